@@ -267,61 +267,27 @@ var z = import.meta.url, B = new URL("..", z), V = {
 	secondsUntil(e) {
 		return Math.max(0, Math.ceil((Date.parse(e) - V.now()) / 1e3));
 	}
-};
-// \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function H(e) {
-	"@babel/helpers - typeof";
-	return H = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
-		return typeof e;
-	} : function(e) {
-		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, H(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function U(e, t) {
-	if (H(e) != "object" || !e) return e;
-	var n;
-	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
-		var r = n.call(e, t || "default");
-		if (H(r) != "object") return r;
-		throw TypeError("@@toPrimitive must return a primitive value.");
-	}
-	return (t === "string" ? String : Number)(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function W(e, t, n) {
-	return (t = function(e) {
-		var t = U(e, "string");
-		return H(t) == "symbol" ? t : t + "";
-	}(t)) in e ? Object.defineProperty(e, t, {
-		value: n,
-		enumerable: !0,
-		configurable: !0,
-		writable: !0
-	}) : e[t] = n, e;
-}
-// src/transport/http.ts
-var G = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
+}, H = (e) => e === 0 || e === 429 || e >= 500, U = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), W(this, "status", void 0), W(this, "code", void 0), W(this, "details", void 0), W(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return G(this.status);
+		return H(this.status);
 	}
 };
-function ee(e, { path: t = {}, query: n = {} }) {
+function W(e, { path: t = {}, query: n = {} }) {
 	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, B);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
 // src/docs/openapi.ts
-var q = (e) => e?.$ref?.split("/").pop() ?? "";
-function J(e, t) {
+var G = (e) => e?.$ref?.split("/").pop() ?? "";
+function K(e, t) {
 	if (!e) return "";
-	let n = t[q(e)];
-	return e.$ref ? n?.type === "string" ? J(n, t) : q(e) : e.enum ? e.enum.map((e) => `\`${e}\``).join(" or ") : e.oneOf ? e.oneOf.flatMap((e) => e.type === "null" ? [] : J(e, t)).join(" or ") : e.type === "array" ? `list of ${J(e.items, t)}` : [e.type].flat().filter((e) => e && e !== "null").join(" or ") || "any";
+	let n = t[G(e)];
+	return e.$ref ? n?.type === "string" ? K(n, t) : G(e) : e.enum ? e.enum.map((e) => `\`${e}\``).join(" or ") : e.oneOf ? e.oneOf.flatMap((e) => e.type === "null" ? [] : K(e, t)).join(" or ") : e.type === "array" ? `list of ${K(e.items, t)}` : [e.type].flat().filter((e) => e && e !== "null").join(" or ") || "any";
 }
-function te(e) {
+function q(e) {
 	let t = new Map();
 	for (let [n, r] of Object.entries(e.paths)) for (let [e, i] of Object.entries(r)) {
 		let r = i.tags?.[0] ?? "other";
@@ -333,7 +299,7 @@ function te(e) {
 	return t;
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var ne = Symbol.for("pv"), re = 0;
+var J = Symbol.for("pv"), ee = 0;
 function Y(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -348,8 +314,8 @@ function Y(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ne,
-		__v: --re,
+		constructor: J,
+		__v: --ee,
 		__i: -1,
 		__u: 0
 	};
@@ -361,9 +327,9 @@ function Z({ heads: e, rows: t }) {
 	return Y("table", { children: [Y("thead", { children: Y("tr", { children: e.map((e) => Y("th", { children: e }, e)) }) }), Y("tbody", { children: t.map((e) => Y("tr", { children: e.map((e, t) => Y("td", { children: Y(X, { text: e }) }, t)) }, e[0])) })] });
 }
 function Q({ schema: e, schemas: t }) {
-	let n = t[q(e)] ?? e, r = Object.entries(n.properties ?? {}).map(([e, r]) => [
+	let n = t[G(e)] ?? e, r = Object.entries(n.properties ?? {}).map(([e, r]) => [
 		e,
-		J(r, t),
+		K(r, t),
 		n.required?.includes(e) ? "yes" : "no",
 		r.description ?? ""
 	]);
@@ -375,13 +341,13 @@ function Q({ schema: e, schemas: t }) {
 			"Description"
 		],
 		rows: r
-	}) : Y("p", { children: Y(X, { text: J(e, t) }) });
+	}) : Y("p", { children: Y(X, { text: K(e, t) }) });
 }
-function ie({ name: e, operation: t, schemas: n }) {
+function te({ name: e, operation: t, schemas: n }) {
 	let r = (t.parameters ?? []).map((e) => [
 		e.name,
 		e.in,
-		J(e.schema, n),
+		K(e.schema, n),
 		e.description ?? ""
 	]), i = t.requestBody?.content?.["application/json"]?.schema;
 	return Y("details", { children: [
@@ -425,10 +391,10 @@ function ie({ name: e, operation: t, schemas: n }) {
 		})
 	] });
 }
-var $ = document.getElementById("page"), ae = await async function(e, t = {}) {
+var $ = document.getElementById("page"), ne = await async function(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(ee(s, t), {
+		c = await fetch(W(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -439,7 +405,7 @@ var $ = document.getElementById("page"), ae = await async function(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new K(0);
+		throw new U(0);
 	}
 	V.sync(c.headers.get("Date"));
 	let u = function(e) {
@@ -450,7 +416,7 @@ var $ = document.getElementById("page"), ae = await async function(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new K(c.status, u, c.headers.get("Retry-After"));
+	throw new U(c.status, u, c.headers.get("Retry-After"));
 }("GET /openapi.json");
 $ && function(t, n) {
 	var r, i, a, o;
@@ -467,9 +433,9 @@ $ && function(t, n) {
 			class: "about",
 			children: Y(X, { text: e.info.description })
 		}),
-		[...te(e)].map(([e, n]) => Y("section", { children: [Y("h2", { children: e }), n.map((e) => Y(ie, {
+		[...q(e)].map(([e, n]) => Y("section", { children: [Y("h2", { children: e }), n.map((e) => Y(te, {
 			...e,
 			schemas: t
 		}, e.name))] }, e))
 	] });
-}, { api: ae }), $);
+}, { api: ne }), $);

@@ -1976,7 +1976,7 @@ function eu(e) {
 }
 var tu = (e) => e.replaceAll("ꙮ", "*").replaceAll(nl, "\\").replaceAll(rl, "_"), nu = 1e3, ru = 16, iu = RegExp("^(?:https?://|www\\.)[!#-;=?-_a-~ꙮ]+", "i"), Q = () => void 0, au = class extends U {
 	constructor(...e) {
-		super(...e), n(this, "code", Q), n(this, "blockquote", Q), n(this, "html", Q), n(this, "def", Q), n(this, "table", Q), n(this, "lheading", Q), n(this, "tag", Q), n(this, "reflink", Q), n(this, "del", Q);
+		super(...e), this.code = Q, this.blockquote = Q, this.html = Q, this.def = Q, this.table = Q, this.lheading = Q, this.tag = Q, this.reflink = Q, this.del = Q;
 	}
 	hr(e) {
 		return /^ {0,3}---/.test(e) ? super.hr(e) : void 0;

@@ -469,7 +469,7 @@ R.prototype.brand = pt, R.prototype.h = function() {
 	}
 }, R.prototype.subscribe = function(e) {
 	var t = this;
-	return B(function() {
+	return V(function() {
 		var n = t.value;
 		_t(function() {
 			return e(n);
@@ -535,10 +535,10 @@ function un(e) {
 	}
 	e.s = n;
 }
-function dn(e, t) {
+function B(e, t) {
 	R.call(this, void 0, t), this.x = e, this.s = void 0, this.g = on - 1, this.f = 4;
 }
-dn.prototype = new R(), dn.prototype.h = function() {
+B.prototype = new R(), B.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
 	if ((36 & this.f) == 32 || (this.f &= -5, this.g === on)) return !0;
 	if (this.g = on, this.f |= 1, this.i > 0 && !cn(this)) return this.f &= -2, !0;
@@ -551,32 +551,32 @@ dn.prototype = new R(), dn.prototype.h = function() {
 		this.v = e, this.f |= 16, this.i++;
 	}
 	return I = e, un(this), this.f &= -2, !0;
-}, dn.prototype.S = function(e) {
+}, B.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
 	R.prototype.S.call(this, e);
-}, dn.prototype.U = function(e) {
+}, B.prototype.U = function(e) {
 	if (this.t !== void 0 && (R.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, dn.prototype.N = function() {
+}, B.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(dn.prototype, "value", { get: function() {
+}, Object.defineProperty(B.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
 	var e = sn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function fn(e, t) {
-	return new dn(e, t);
+function dn(e, t) {
+	return new B(e, t);
 }
-function pn(e) {
+function fn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
 		L++;
@@ -585,29 +585,29 @@ function pn(e) {
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, pn(e), t;
 		} finally {
 			I = n, mt();
 		}
 	}
 }
-function mn(e) {
+function pn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, pn(e);
+	e.s = void 0, fn(e);
 }
-function hn(e) {
+function mn(e) {
 	if (I !== this) throw Error("Out-of-order effect");
 	un(this), I = e, this.f &= -2;
 	try {
-		8 & this.f && mn(this);
+		8 & this.f && pn(this);
 	} finally {
 		mt();
 	}
 }
-function gn(e, t) {
+function hn(e, t) {
 	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, gt && gt.push(this);
 }
-gn.prototype.c = function() {
+hn.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ gn.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, gn.prototype.S = function() {
+}, hn.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, pn(this), ln(this), L++;
+	this.f |= 1, this.f &= -9, fn(this), ln(this), L++;
 	var e = I;
-	return I = this, hn.bind(this, e);
-}, gn.prototype.N = function() {
+	return I = this, mn.bind(this, e);
+}, hn.prototype.N = function() {
 	2 & this.f || (this.f |= 2, this.u = en, en = this);
-}, gn.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
-}, gn.prototype.dispose = function() {
+}, hn.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || pn(this);
+}, hn.prototype.dispose = function() {
 	this.d();
 };
-function B(e, t) {
-	var n = new gn(e, t);
+function V(e, t) {
+	var n = new hn(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function B(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
-B(function() {
-	_n = this.N;
+var gn, _n, er = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, tr = [];
+V(function() {
+	gn = this.N;
 })();
-function rr(t, n) {
+function nr(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function ir(e) {
-	if (er) {
-		var t = er;
-		er = void 0, t();
+function rr(e) {
+	if (_n) {
+		var t = _n;
+		_n = void 0, t();
 	}
-	er = e && e.S();
+	_n = e && e.S();
 }
-function ar(e) {
-	var t = this, r = e.data, i = V(r);
+function ir(e) {
+	var t = this, r = e.data, i = H(r);
 	i.name = "ReactiveDom", i.value = r;
 	var a = F(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = fn(function() {
+		var a = dn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = fn(function() {
+		}), o = dn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = B(function() {
-			if (this.N = lr, o.value) {
+		}), s = V(function() {
+			if (this.N = cr, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function ar(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
+ir.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ar
+		value: ir
 	},
 	props: {
 		configurable: !0,
@@ -700,8 +700,8 @@ ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), rr("__b", function(e, t) {
-	if (ir(), typeof t.type == "string") {
+}), nr("__b", function(e, t) {
+	if (rr(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
@@ -709,26 +709,26 @@ ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		}
 	}
 	e(t);
-}), rr("__r", function(e, t) {
+}), nr("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		ir();
+		rr();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return B(function() {
+			return V(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				er && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), ir(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), rr(n);
 	}
-}), rr("__e", function(e, t, n, r) {
-	ir(), e(t, n, r);
-}), rr("diffed", function(e, t) {
-	ir();
+}), nr("__e", function(e, t, n, r) {
+	rr(), e(t, n, r);
+}), nr("diffed", function(e, t) {
+	rr();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,25 +738,25 @@ ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = or(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = ar(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function or(e, t, n, r) {
+function ar(e, t, n, r) {
 	var i = t in e && e.ownerSVGElement === void 0, a = z(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: B(function() {
-			this.N = lr;
+		d: V(function() {
+			this.N = cr;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-rr("unmount", function(e, t) {
+nr("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -786,9 +786,9 @@ rr("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), rr("__k", function(e) {
+}), nr("__k", function(e) {
 	return _t(e);
-}), rr("__h", function(e, t, n, r) {
+}), nr("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -802,26 +802,26 @@ rr("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function V(e, t) {
+function H(e, t) {
 	return F(function() {
 		return z(e, t);
 	}, []);
 }
-var sr = function(e) {
+var or = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function cr() {
+function sr() {
 	ht(function() {
-		for (var e; e = nr.shift();) _n.call(e);
+		for (var e; e = tr.shift();) gn.call(e);
 	});
 }
-function lr() {
-	nr.push(this) === 1 && (e.requestAnimationFrame || sr)(cr);
+function cr() {
+	tr.push(this) === 1 && (e.requestAnimationFrame || or)(sr);
 }
 // src/i18n/customer/en.ts
-var ur = {
+var lr = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -918,16 +918,16 @@ var ur = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, H = z("en"), dr = [
+}, U = z("en"), ur = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], fr = [], pr = (e) => `⁨${e}⁩`;
-function mr(e, t, { count: n = 0 }) {
+], dr = [], fr = (e) => `⁨${e}⁩`;
+function pr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function hr(e, t) {
+function mr(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -935,14 +935,14 @@ function hr(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var gr = (function() {
+var hr = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), _r = function(e, t) {
+})(), gr = function(e, t) {
 	return new URL(e, t).href;
-}, ei = {}, ti = {}, ni = function(e) {
+}, _r = {}, ei = {}, ti = function(e) {
 	return e.pathname.endsWith(".css");
-}, ri = function(e, t, n) {
+}, ni = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -955,7 +955,7 @@ var gr = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, U = function(e, t, n) {
+}, W = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -969,9 +969,9 @@ var gr = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = _r(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ni(i);
-			return ri(ei, i.href, () => {
+			t = gr(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ti(i);
+			return ni(_r, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -983,12 +983,12 @@ var gr = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ti[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ei[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : gr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ti[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : hr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ei[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ti[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ei[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1003,24 +1003,24 @@ var gr = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ii = {
-	ar: () => U(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => U(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => U(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => U(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => U(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => U(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => U(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => U(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => U(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => U(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => U(() => import("./customer-zh.js"), [], import.meta.url)
-}, ai = ["en", ...Object.keys(ii)], W = function(e, t = {}) {
+}, ri = {
+	ar: () => W(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => W(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => W(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => W(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => W(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => W(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => W(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => W(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => W(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => W(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => W(() => import("./customer-zh.js"), [], import.meta.url)
+}, ii = ["en", ...Object.keys(ri)], G = function(e, t = {}) {
 	let n = z({
 		code: "en",
 		texts: e
 	});
-	return fr.push(async (r) => {
+	return dr.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1036,25 +1036,25 @@ var gr = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? mr(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? pr(o, i, r) : String(o), r, i);
 	};
-}(ur, ii), oi = [
+}(lr, ri), ai = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function si(e) {
+function oi(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: oi[t] ?? "byte",
+		unit: ai[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(H.value, i).format(n);
+	return new Intl.NumberFormat(U.value, i).format(n);
 }
 // src/i18n/errors.ts
-var ci = {
+var si = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1079,108 +1079,74 @@ var ci = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, li = ({ code: e, limit: t = 0 }) => W(e && ci[e] || "refused.other", { size: si(t) }), ui = new Map();
-function di(e, t) {
-	let n = `${H.value} ${e}`, r = ui.get(n);
+}, ci = ({ code: e, limit: t = 0 }) => G(e && si[e] || "refused.other", { size: oi(t) }), li = new Map();
+function ui(e, t) {
+	let n = `${U.value} ${e}`, r = li.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(H.value, t);
-	return ui.set(n, i), i;
+	let i = new Intl.DateTimeFormat(U.value, t);
+	return li.set(n, i), i;
 }
-var G = (e) => di("time", {
+var K = (e) => ui("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), fi = (e) => di("full", {
+}).format(new Date(e)), di = (e) => ui("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function pi(e, t) {
+function fi(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function mi(e, t = Date.now()) {
-	let n = pi(e, t);
+function pi(e, t = Date.now()) {
+	let n = fi(e, t);
 	if (n === 0 || n === 1) return function(e) {
-		let t = new Intl.RelativeTimeFormat(H.value, { numeric: "auto" }).format(e, "day");
-		return t.charAt(0).toLocaleUpperCase(H.value) + t.slice(1);
+		let t = new Intl.RelativeTimeFormat(U.value, { numeric: "auto" }).format(e, "day");
+		return t.charAt(0).toLocaleUpperCase(U.value) + t.slice(1);
 	}(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return di(r ? "day" : "year", r ? i : {
+	return ui(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
 // src/transport/base.ts
-var hi = import.meta.url, gi = new URL("..", hi);
-function _i() {
+var mi = import.meta.url, hi = new URL("..", mi);
+function gi() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var ea = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ta = (e) => new Promise((t) => setTimeout(t, e)), na = {
+var _i = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ea = (e) => new Promise((t) => setTimeout(t, e)), ta = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (na.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (ta.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + na.skew;
+		return Date.now() + ta.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - na.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - ta.now()) / 1e3));
 	}
-};
-// \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function ra(e) {
-	"@babel/helpers - typeof";
-	return ra = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
-		return typeof e;
-	} : function(e) {
-		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, ra(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ia(e, t) {
-	if (ra(e) != "object" || !e) return e;
-	var n;
-	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
-		var r = n.call(e, t || "default");
-		if (ra(r) != "object") return r;
-		throw TypeError("@@toPrimitive must return a primitive value.");
-	}
-	return (t === "string" ? String : Number)(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function K(e, t, n) {
-	return (t = function(e) {
-		var t = ia(e, "string");
-		return ra(t) == "symbol" ? t : t + "";
-	}(t)) in e ? Object.defineProperty(e, t, {
-		value: n,
-		enumerable: !0,
-		configurable: !0,
-		writable: !0
-	}) : e[t] = n, e;
-}
-// src/transport/http.ts
-var aa = (e) => e === 0 || e === 429 || e >= 500, oa = class extends Error {
+}, na = (e) => e === 0 || e === 429 || e >= 500, ra = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), K(this, "status", void 0), K(this, "code", void 0), K(this, "details", void 0), K(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return aa(this.status);
+		return na(this.status);
 	}
 };
-function sa(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, gi);
+function ia(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, hi);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function ca(e, t = {}) {
+async function aa(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(sa(s, t), {
+		c = await fetch(ia(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1191,9 +1157,9 @@ async function ca(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new oa(0);
+		throw new ra(0);
 	}
-	na.sync(c.headers.get("Date"));
+	ta.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1202,141 +1168,181 @@ async function ca(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new oa(c.status, u, c.headers.get("Retry-After"));
+	throw new ra(c.status, u, c.headers.get("Retry-After"));
 }
-var q = ca;
-async function la(e, t = () => {}) {
+var q = aa;
+async function oa(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof oa) || !e.retryable) throw e;
-		t(e), await ta(Math.max(e.retryAfterMs, ea(n)));
+		if (!(e instanceof ra) || !e.retryable) throw e;
+		t(e), await ea(Math.max(e.retryAfterMs, _i(n)));
 	}
 }
-// src/transport/socket.ts
-var ua = {
+// src/transport/watchdog.ts
+var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
+	constructor(e) {
+		this.responseTime = 0, this.backoff = 1, this.refilledAt = 0, this.silentSince = 0, this.unanswered = 0, this.timedWrite = null, this.probe = null, this.jitter = 1 + e / 4;
+	}
+	get delay() {
+		return Math.min(ca, Math.max(sa, la * this.responseTime) * this.backoff) * this.jitter;
+	}
+	connected(e, t) {
+		this.measure(e, t), this.silentSince = t, this.unanswered = 0, this.timedWrite = this.probe = null;
+	}
+	written(e) {
+		this.unanswered === 0 && (this.silentSince = this.timedWrite = e), this.unanswered += 1;
+	}
+	received(e, t) {
+		let n = e.pong ? this.probe : null;
+		this.silentSince = t, this.probe = null, (n || e.ack || e.refused) && (this.measure(n ? n.sentAt : this.timedWrite, t), this.unanswered = n ? 0 : Math.max(0, this.unanswered - 1), this.timedWrite = null, this.backoff = 1);
+	}
+	dueAt(e) {
+		return this.probe?.nextAt ?? this.silentSince + (this.unanswered ? this.delay : e);
+	}
+	poll(e, t) {
+		let { probe: n, delay: r } = this;
+		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > ua ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
+			sentAt: t,
+			nextAt: t + r,
+			tries: 0
+		}, "ping");
+	}
+	spend(e) {
+		let t = Math.max(this.refilledAt, e);
+		return t - e > 3 * da ? !1 : (this.refilledAt = t + da, !0);
+	}
+	measure(e, t) {
+		e !== null && (this.responseTime += (Math.min(ca, t - e) - this.responseTime) / 4);
+	}
+}, pa = {
 	visible: 1500,
 	hidden: 25e3
-}, da = {
-	first: 2e3,
-	longest: 16e3
-}, fa = {
+}, ma = {
 	after: 15e3,
 	longest: 3e3
-}, pa = class {
+}, ha = class {
 	constructor(e) {
-		K(this, "lastReceivedAt", 0), K(this, "options", void 0), K(this, "socket", null), K(this, "opened", !1), K(this, "stopped", !1), K(this, "attempt", 0), K(this, "lastActiveAt", Date.now()), K(this, "pingSentAt", 0), K(this, "pongTimeout", da.first), K(this, "pingTimer", void 0), K(this, "connectTimer", void 0), K(this, "retryTimer", null), K(this, "wake", () => {
+		this.lastReceivedAt = 0, this.watchdog = new fa(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
 			document.visibilityState === "visible" && this.probe();
-		}), this.options = e;
+		}, this.options = e;
 	}
 	start() {
-		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ua[document.visibilityState] && this.probe();
-		}, 500), this.connect();
+		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.connect();
 	}
 	stop() {
-		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), clearInterval(this.pingTimer), this.retryTimer && clearTimeout(this.retryTimer), this.stopped = !0, this.closeSocket();
+		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), this.retryTimer && clearTimeout(this.retryTimer), this.stopped = !0, this.closeSocket();
 	}
 	get open() {
 		return this.socket?.readyState === WebSocket.OPEN && this.opened;
 	}
 	send(e) {
-		return e.op !== "ping" && (this.lastActiveAt = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), !0) : (this.retryTimer && this.connect(), !1);
+		return e.op !== "ping" && (this.lastActiveAt = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), "id" in e && (this.watchdog.written(performance.now()), this.schedule()), !0) : (this.retryTimer && this.connect(), !1);
 	}
 	probe() {
-		if (this.retryTimer) return this.connect();
-		if (!this.open) return;
-		let e = Date.now(), t = this.socket;
-		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(da.longest, this.pongTimeout * 2), this.drop());
-		}, this.pongTimeout);
+		this.retryTimer ? this.connect() : this.opened && this.check(0);
 	}
 	reconnect() {
 		this.socket && this.drop();
 	}
+	get pingAfter() {
+		return document.hidden ? pa.hidden : this.options.pingAfterMs ?? pa.visible;
+	}
+	schedule() {
+		clearTimeout(this.timer), this.opened && (this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now()));
+	}
+	check(e) {
+		let t = this.watchdog.poll(e, performance.now());
+		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.second = this.createSocket()), this.schedule();
+	}
+	createSocket() {
+		let e = performance.now(), t = new URL(this.options.path(), hi);
+		t.protocol = t.protocol.replace("http", "ws");
+		let { token: n } = this.options, r = new WebSocket(t, ["holdfast.v1", `bearer.${typeof n == "string" ? n : n()}`]);
+		return r.onopen = () => this.onOpen(r, e), r;
+	}
 	connect() {
-		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), gi);
-		e.protocol = e.protocol.replace("http", "ws");
-		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
-		this.socket = n, this.opened = !1;
-		let r = Math.min(8e3, 1e3 * 2 ** Math.max(0, this.attempt - 1));
-		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
+		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null, this.socket = this.createSocket(), this.socket.onclose = ({ code: e }) => void this.drop(e);
+		let e = Math.min(8e3, 1e3 * 2 ** Math.max(0, this.attempt - 1));
+		this.timer = setTimeout(() => void this.drop(), e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < da.first && (this.pongTimeout = da.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.watchdog.received(t, performance.now()), this.closeSecond(), this.schedule(), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
-		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
+		this.socket === e && (this.options.busy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
 	}
-	onOpen() {
-		clearTimeout(this.connectTimer), this.attempt = 0, this.lastReceivedAt = Date.now(), this.opened = !0, this.options.onConnect();
+	onOpen(e, t) {
+		e === this.second && (this.second = null, this.closeSocket(), this.options.onDisconnect()), this.socket = e, e.onmessage = ({ data: t }) => this.receive(e, JSON.parse(t)), e.onclose = ({ code: e }) => void this.drop(e), this.attempt = 0, this.lastReceivedAt = Date.now(), this.opened = !0, this.watchdog.connected(t, performance.now()), this.schedule(), this.options.onConnect();
+	}
+	closeSecond() {
+		this.second?.close(), this.second = null;
 	}
 	closeSocket() {
-		clearTimeout(this.connectTimer);
+		clearTimeout(this.timer), this.closeSecond();
 		let e = this.socket;
-		this.socket = null, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
-	}
-	isBusy() {
-		return this.options.busy?.() ?? !1;
+		this.socket = null, this.opened = !1, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > fa.after ? Math.random() * fa.longest : 0;
+		return this.attempt === 1 && Date.now() - this.lastActiveAt > ma.after ? Math.random() * ma.longest : 0;
 	}
 	async drop(e) {
-		let t = this.opened;
-		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ea(this.attempt) + this.idleDelay()));
+		let t = this.opened, n = t && this.options.busy() && this.watchdog.spend(performance.now());
+		if (this.closeSocket(), t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), _i(this.attempt) + this.idleDelay()));
 	}
-}, ma = 3e3, ha = (e) => `${e.seq} ${e.at} ${e.type}`, ga = 0;
-function _a() {
-	return ga = Math.max(ga + 1, Date.now() * 1e3);
+}, ga = 3e3, _a = (e) => `${e.seq} ${e.at} ${e.type}`, eo = 0;
+function to() {
+	return eo = Math.max(eo + 1, Date.now() * 1e3);
 }
-var eo = class {
+var no = class {
 	constructor(e) {
-		K(this, "seq", 0), K(this, "outbox", void 0), K(this, "live", !1), K(this, "options", void 0), K(this, "knownSeq", void 0), K(this, "inFlight", null), K(this, "fingerprints", new Map()), K(this, "unverified", !1), K(this, "verifyFailed", !1), K(this, "verifyTimer", void 0), K(this, "slowTimer", void 0), this.options = e;
+		this.seq = 0, this.live = !1, this.inFlight = null, this.fingerprints = new Map(), this.unverified = !1, this.verifyFailed = !1, this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
 		this.outbox = r.filter((e) => e !== null).sort((e, t) => e.n - t.n);
 	}
+	get from() {
+		return this.verifyFailed ? this.seq : Math.max(0, this.seq - 1);
+	}
 	resume() {
-		let { seq: e, verifyFailed: t } = this;
-		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
+		let { from: e } = this;
+		return this.unverified = this.seq > 0 && !this.verifyFailed, this.verifyFailed = !1, e;
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ha(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === _a(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, ha(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, _a(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? _i()
+			id: e.id ?? gi()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: _a(),
+			n: to(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
 		};
-		return this.outbox.push(n), this.persist(n), this.changed(), this.live || this.options.onSlow?.(), t.id;
+		return this.outbox.push(n), this.persist(n), this.changed(), this.live || this.options.onOffline?.(), t.id;
 	}
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, ma), this.sendNext();
+		}, ga), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
 	}
 	disconnected() {
-		this.live = !1, this.inFlight = null, clearInterval(this.slowTimer);
+		this.live = !1, this.inFlight = null;
 	}
 	acknowledge({ id: e, seq: t }) {
 		this.clearInFlight(e);
@@ -1349,7 +1355,7 @@ var eo = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		aa(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		na(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1374,10 +1380,10 @@ var eo = class {
 	sendNext() {
 		if (!this.live || this.inFlight) return;
 		let e = this.outbox.find((e) => e.state === "sending");
-		e && (this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e)), clearInterval(this.slowTimer), this.slowTimer = setInterval(() => this.options.onSlow?.(), 3e3), this.options.transmit(e.frame));
+		e && (this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e)), this.options.transmit(e.frame));
 	}
 	clearInFlight(e) {
-		this.inFlight === e && (this.inFlight = null, clearInterval(this.slowTimer));
+		this.inFlight === e && (this.inFlight = null);
 	}
 	persist(e) {
 		this.options.store.set(`${this.options.name}.out.${e.n}`, e);
@@ -1389,7 +1395,7 @@ var eo = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function to(e, t) {
+function ro(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1398,23 +1404,23 @@ function to(e, t) {
 	return !0;
 }
 // src/transport/customer.ts
-var no = {
+var io = {
 	send: "POST /v1/sessions/{session}/messages",
 	notice: "POST /v1/sessions/{session}/notices",
 	typing: "POST /v1/sessions/{session}/typing",
 	data: "POST /v1/sessions/{session}/data",
 	leave: "POST /v1/sessions/{session}/leave",
 	close: "POST /v1/sessions/{session}/close"
-}, ro = class {
+}, ao = class {
 	constructor(e) {
-		K(this, "options", void 0), K(this, "socket", void 0), K(this, "polling", !1), K(this, "stopped", !1);
+		this.polling = !1, this.pollLoop = 0, this.stopped = !1;
 		let { thread: t, onState: n, onEnd: r } = e;
-		this.options = e, this.socket = new pa({
-			path: () => `v1/sessions/${e.session}/ws?from=${t.resume()}`,
+		this.options = e, this.socket = new ha({
+			path: () => `v1/sessions/${e.session}/ws?from=${t.from}`,
 			token: e.token,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => {
-				this.polling = !1, n("connected"), t.connected();
+				this.polling = !1, t.resume(), n("connected"), t.connected();
 			},
 			onDisconnect: () => {
 				t.disconnected(), n("reconnecting");
@@ -1440,10 +1446,10 @@ var no = {
 		this.polling ? this.post(e) : this.socket.send(e);
 	}
 	receive(e) {
-		e.typing ? this.options.onTyping(e.typing) : to(this.options.thread, e);
+		e.typing ? this.options.onTyping(e.typing) : ro(this.options.thread, e);
 	}
 	async onLost(e) {
-		if (this.polling) return ta(3e4).then(() => !0);
+		if (this.polling) return ea(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1453,7 +1459,7 @@ var no = {
 		return this.poll(), !0;
 	}
 	stopIfFatal(e) {
-		return !(e instanceof oa) || ![
+		return !(e instanceof ra) || ![
 			401,
 			403,
 			404,
@@ -1476,46 +1482,48 @@ var no = {
 		for (let e of a.events) n.accept(e);
 	}
 	async poll() {
-		let { thread: e, onState: t } = this.options;
+		let { thread: e, onState: t } = this.options, n = ++this.pollLoop;
 		this.polling = !0, t("connected"), e.connected();
-		for (let e = 0; this.polling && !this.stopped;) {
+		for (let e = 0; this.polling && !this.stopped && n === this.pollLoop;) {
 			try {
 				await this.fetch(20), e = 0;
-			} catch (n) {
-				if (this.stopIfFatal(n)) return;
-				e += 1, t("reconnecting"), await ta(ea(e));
+			} catch (r) {
+				if (this.stopIfFatal(r) || n !== this.pollLoop) return;
+				e += 1, t("reconnecting"), await ea(_i(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
 	}
-	async post({ op: e, ...t }) {
-		let { session: n, thread: r, token: i } = this.options, { id: a } = t;
+	async post(e, t = !1) {
+		let { session: n, thread: r, token: i } = this.options, { op: a, ...o } = e, { id: s } = o, { watchdog: c } = this.socket, l = performance.now(), u = () => this.polling && r.outbox.some((e) => e.frame.id === s && e.state === "sending"), d = setTimeout(() => !t && u() && c.spend(performance.now()) && this.post(e, !0), 2 * c.delay);
 		try {
-			let o = await ca(no[e] ?? "", {
+			let e = await aa(io[a] ?? "", {
 				token: i,
 				path: { session: n },
-				body: t
+				body: o
 			});
-			a && r.acknowledge({
-				...o,
-				id: a
+			c.measure(l, performance.now()), t && u() && this.poll(), s && r.acknowledge({
+				...e,
+				id: s
 			});
 		} catch (e) {
-			if (!a || !(e instanceof oa)) return;
-			let { status: t, code: n, message: i, retryAfterMs: o } = e;
+			if (!s || t || !(e instanceof ra)) return;
+			let { status: n, code: i, message: a, retryAfterMs: o } = e;
 			r.reject({
 				...e.details,
-				id: a,
-				status: t,
-				code: n,
-				detail: i,
+				id: s,
+				status: n,
+				code: i,
+				detail: a,
 				retry_ms: o
 			});
+		} finally {
+			clearTimeout(d);
 		}
 	}
 };
 // src/transport/store.ts
-function io() {
+function oo() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1527,14 +1535,14 @@ function io() {
 		}
 	};
 }
-var ao = class {
+var so = class {
 	constructor(e, t) {
-		K(this, "prefix", void 0), K(this, "area", void 0), this.prefix = t;
+		this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = io();
+			n = oo();
 		}
 		this.area = n;
 	}
@@ -1556,36 +1564,36 @@ var ao = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, oo = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function so(e) {
+}, co = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function lo(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-function co(e, t) {
-	let [n, r] = [so(e), so(t)].sort((e, t) => t - e);
+function uo(e, t) {
+	let [n, r] = [lo(e), lo(t)].sort((e, t) => t - e);
 	return (n + .05) / (r + .05);
 }
-var lo = [
+var fo = [
 	255,
 	255,
 	255
-], uo = [
+], po = [
 	0,
 	0,
 	0
-], fo = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function po(e, t) {
-	let n = so(t) > .4 ? uo : lo;
+], mo = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function ho(e, t) {
+	let n = lo(t) > .4 ? po : fo;
 	for (let r = 0; r < 1; r += .04) {
-		let i = fo(e, n, r);
-		if (co(i, t) >= 4.6) return i;
+		let i = mo(e, n, r);
+		if (uo(i, t) >= 4.6) return i;
 	}
 	return n;
 }
-function mo(e, t) {
+function go(e, t) {
 	let n = function(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
@@ -1595,38 +1603,38 @@ function mo(e, t) {
 		31,
 		41,
 		44
-	] : lo, i = po(n, r), a = po(n, lo), o = co(i, lo) >= 4.5 ? lo : uo;
+	] : fo, i = ho(n, r), a = ho(n, fo), o = uo(i, fo) >= 4.5 ? fo : po;
 	return {
-		"--accent": oo(i),
-		"--on-accent": oo(o),
-		"--call": oo(a),
-		"--on-call": oo(lo),
-		"--mine": oo(fo(n, r, .84))
+		"--accent": co(i),
+		"--on-accent": co(o),
+		"--call": co(a),
+		"--on-call": co(fo),
+		"--mine": co(mo(n, r, .84))
 	};
 }
 // src/chat/asked.ts
-var ho = new URLSearchParams(location.search), go = new URLSearchParams(location.hash.slice(1)), _o = go.get("invitation"), es = go.get("session");
-function ts(e) {
-	let t = go.get(e);
-	return es && t ? {
-		session: es,
+var _o = new URLSearchParams(location.search), es = new URLSearchParams(location.hash.slice(1)), ts = es.get("invitation"), ns = es.get("session");
+function rs(e) {
+	let t = es.get(e);
+	return ns && t ? {
+		session: ns,
 		token: t
 	} : null;
 }
 var J = {
-	service: ho.get("service") || "support",
-	title: ho.get("title") ?? "",
-	language: ho.get("language") ?? "",
-	accent: ho.get("accent") ?? "",
-	theme: ho.get("theme") ?? "",
-	invited: _o && es ? {
-		invitation: _o,
-		session: es
+	service: _o.get("service") || "support",
+	title: _o.get("title") ?? "",
+	language: _o.get("language") ?? "",
+	accent: _o.get("accent") ?? "",
+	theme: _o.get("theme") ?? "",
+	invited: ts && ns ? {
+		invitation: ts,
+		session: ns
 	} : null,
-	resume: ts("resume"),
-	unsubscribe: ts("unsubscribe"),
-	notify: go.has("notify")
-}, ns = window.parent !== window, rs = Symbol.for("pv"), is = 0;
+	resume: rs("resume"),
+	unsubscribe: rs("unsubscribe"),
+	notify: es.has("notify")
+}, is = window.parent !== window, as = Symbol.for("pv"), os = 0;
 function Y(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1641,8 +1649,8 @@ function Y(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: rs,
-		__v: --is,
+		constructor: as,
+		__v: --os,
 		__i: -1,
 		__u: 0
 	};
@@ -1654,24 +1662,24 @@ var X = (e) => ({ size: t, mirror: n, class: r }) => Y("svg", {
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), as = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), os = X(() => Y("path", {
+}), ss = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), cs = X(() => Y("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), ss = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), cs = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ls = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), us = X(() => Y(x, { children: [Y("circle", {
+})), ls = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), us = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ds = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), fs = X(() => Y(x, { children: [Y("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), ds = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), fs = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ps = X(() => Y(x, { children: [Y("circle", {
+}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), ps = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ms = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), hs = X(() => Y(x, { children: [Y("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ms = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), hs = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), gs = X(() => Y("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), _s = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ec = X(() => Y(x, { children: [Y("rect", {
+}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), gs = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), _s = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), ec = X(() => Y("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), tc = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), nc = X(() => Y(x, { children: [Y("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), tc = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), nc = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), rc = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), ic = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/ui/index.tsx
 function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
@@ -1692,7 +1700,7 @@ function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Y(r, {}), a]
 	});
 }
-function rc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function ac({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = it(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -1742,7 +1750,7 @@ function rc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function ic({ name: e, highlighted: t, icon: n, class: r }) {
+function oc({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Y("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1751,13 +1759,13 @@ function ic({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/conversation/composer/typing.ts
-var ac = 1e3, oc = 5e3, sc = class {
+var sc = 1e3, cc = 5e3, lc = class {
 	constructor(e) {
-		K(this, "notify", void 0), K(this, "sentAt", -1e3), K(this, "isOn", !1), K(this, "idleTimer", void 0), K(this, "sendTimer", void 0), this.notify = e;
+		this.sentAt = -1e3, this.isOn = !1, this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), oc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + ac - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), cc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + sc - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -1765,14 +1773,14 @@ var ac = 1e3, oc = 5e3, sc = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, cc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function lc(e) {
+}, uc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function dc(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = F(() => new sc((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = F(() => new lc((e, t) => l.current?.(e, t)), []), d = t.value;
 	rt(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), cc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), uc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
@@ -1793,8 +1801,8 @@ function lc(e) {
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? W("write.label"),
-				placeholder: e.hint ?? W("write.hint"),
+				"aria-label": e.label ?? G("write.label"),
+				placeholder: e.hint ?? G("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1811,42 +1819,42 @@ function lc(e) {
 			o ?? Y(Z, {
 				type: "submit",
 				primary: !0,
-				iconLabel: W("write.send"),
-				icon: _s,
+				iconLabel: G("write.send"),
+				icon: tc,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var uc = new Map(), dc = new ao("sessionStorage", "holdfast.tab.");
-function fc(e, t) {
-	let n = e.prefix + t, r = uc.get(n);
+var fc = new Map(), pc = new so("sessionStorage", "holdfast.tab.");
+function mc(e, t) {
+	let n = e.prefix + t, r = fc.get(n);
 	if (r) return r;
-	let i = z(dc.get(n) ?? e.get(t) ?? "");
-	return B(() => {
-		dc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), uc.set(n, i), i;
+	let i = z(pc.get(n) ?? e.get(t) ?? "");
+	return V(() => {
+		pc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), fc.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function pc({ type: e, items: t }) {
+function hc({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function mc(e, { picked: t = [], values: n = {} }) {
-	let r = pc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function gc(e, { picked: t = [], values: n = {} }) {
+	let r = hc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function hc(e, { items: t }) {
+function _c(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function gc(e, t) {
+function el(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1855,13 +1863,13 @@ function gc(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var _c = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, el = String.raw`\p{sc=Latin}\d`, tl = `[${el}-]{1,63}`, nl = String.raw`[${el}][${el}._%+'-]{0,63}@(?:${tl}\.){1,8}\p{sc=Latin}{2,24}`, rl = RegExp(`(${_c})|${nl}`, "giu"), il = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, al = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${il}`, "iu"), ol = 200, sl = {
+var tl = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, nl = String.raw`\p{sc=Latin}\d`, rl = `[${nl}-]{1,63}`, il = String.raw`[${nl}][${nl}._%+'-]{0,63}@(?:${rl}\.){1,8}\p{sc=Latin}{2,24}`, al = RegExp(`(${tl})|${il}`, "giu"), ol = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, sl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${ol}`, "iu"), cl = 200, ll = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function cl(e) {
-	let t = al.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function ul(e) {
+	let t = sl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1869,12 +1877,12 @@ function cl(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : sl[r] && i.pop()?.bracket !== sl[r] && (n = t);
+		}) : ll[r] && i.pop()?.bracket !== ll[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function ll(e) {
+function dl(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1886,41 +1894,41 @@ function ll(e) {
 		return null;
 	}
 }
-var ul = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, dl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, fl = (e) => new URL(ll(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function pl(e, t) {
+var fl = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, pl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, ml = (e) => new URL(dl(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function hl(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(nl, "gu"))?.some((e) => e !== o)) return !0;
-	let s = fl(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && ml(a).some((e) => typeof e != "string" && fl(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(ul) ?? []).some((e) => !dl.test(e) && !`.${s}`.endsWith(`.${fl(`https://${e}`)}`));
+	if (i && a.match(new RegExp(il, "gu"))?.some((e) => e !== o)) return !0;
+	let s = ml(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && gl(a).some((e) => typeof e != "string" && ml(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(fl) ?? []).some((e) => !pl.test(e) && !`.${s}`.endsWith(`.${ml(`https://${e}`)}`));
 }
-function ml(e) {
+function gl(e) {
 	let t = [], n = 0;
-	rl.lastIndex = 0;
-	for (let r = 0; r < ol; r += 1) {
-		let r = rl.exec(e);
+	al.lastIndex = 0;
+	for (let r = 0; r < cl; r += 1) {
+		let r = al.exec(e);
 		if (!r) break;
-		let i = r[1] ? cl(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : ll(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? ul(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : dl(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, rl.lastIndex = n);
+		}), n = r.index + i.length, al.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var hl = z(null), gl = 8, _l;
-async function eu() {
-	for (let e = 0; e < gl && !hl.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, gi).href;
+var _l = z(null), eu = 8, tu;
+async function nu() {
+	for (let e = 0; e < eu && !_l.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, hi).href;
 		try {
-			hl.value = await import(t);
+			_l.value = await import(t);
 		} catch {
-			await ta(ea(e));
+			await ea(_i(e));
 		}
 	}
-	_l = void 0;
+	tu = void 0;
 }
-function tu({ href: e, dir: t, children: n }) {
+function ru({ href: e, dir: t, children: n }) {
 	return Y("a", {
 		href: e,
 		title: e,
@@ -1930,52 +1938,52 @@ function tu({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function nu({ text: e }) {
-	return Y(x, { children: F(() => ml(e), [e]).map((e, t) => typeof e == "string" ? e : Y(tu, {
+function iu({ text: e }) {
+	return Y(x, { children: F(() => gl(e), [e]).map((e, t) => typeof e == "string" ? e : Y(ru, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function ru(e, t = !1) {
-	if (typeof e == "string") return t ? e : Y(nu, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? ll(e.href ?? "") : null;
+function au(e, t = !1) {
+	if (typeof e == "string") return t ? e : Y(iu, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? dl(e.href ?? "") : null;
 	if (n === "hr") return Y("hr", {});
-	if (a && pl(au(e), a)) {
-		let t = Y(tu, {
+	if (a && hl(su(e), a)) {
+		let t = Y(ru, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			au(e),
+			su(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => ru(e, t || a !== null));
-	return a ? Y(tu, {
+	let o = r.map((e) => au(e, t || a !== null));
+	return a ? Y(ru, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === au(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === su(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function iu({ text: e, markdown: t }) {
-	let n = t ? hl.value?.parse : void 0;
+function ou({ text: e, markdown: t }) {
+	let n = t ? _l.value?.parse : void 0;
 	return Y("div", {
 		class: "text",
 		dir: "auto",
-		children: F(() => n?.(e)?.map((e) => ru(e)) ?? Y(nu, { text: e }), [e, n])
+		children: F(() => n?.(e)?.map((e) => au(e)) ?? Y(iu, { text: e }), [e, n])
 	});
 }
-var au = (e) => typeof e == "string" ? e : e.children.map(au).join("") + ([
+var su = (e) => typeof e == "string" ? e : e.children.map(su).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), ou = (e) => hl.value?.parse(e)?.map(au).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), cu = (e) => _l.value?.parse(e)?.map(su).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function su({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = gc(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
+function lu({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = el(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -1991,7 +1999,7 @@ function su({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && uu(() => n({ picked: t }))(e);
+			t.length && fu(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => Y("label", {
 			class: "reply",
@@ -1999,26 +2007,26 @@ function su({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Y(cu, { item: e })]
+			}), Y(uu, { item: e })]
 		}, e.id)), Y(Z, {
 			type: "submit",
 			primary: !0,
-			children: o || W("write.send")
+			children: o || G("write.send")
 		})]
 	}) : Y("div", {
 		class: "rich",
 		children: c((e) => Y("button", {
 			type: "button",
 			class: "reply",
-			onClick: uu(() => n({ picked: [e.id ?? ""] })),
-			children: [Y(cu, { item: e }), Y(ds, { mirror: !0 })]
+			onClick: fu(() => n({ picked: [e.id ?? ""] })),
+			children: [Y(uu, { item: e }), Y(ps, { mirror: !0 })]
 		}, e.id))
-	}) : Y(x, { children: c((e) => Y(lu, {
+	}) : Y(x, { children: c((e) => Y(du, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var cu = ({ item: { title: e, text: t } }) => Y("span", {
+var uu = ({ item: { title: e, text: t } }) => Y("span", {
 	class: "grow",
 	dir: "auto",
 	children: [Y("b", { children: e }), t && Y("span", {
@@ -2026,54 +2034,54 @@ var cu = ({ item: { title: e, text: t } }) => Y("span", {
 		children: t
 	})]
 });
-function lu({ item: e, isPicked: t }) {
+function du({ item: e, isPicked: t }) {
 	return Y("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && Y(ss, { size: "small" }), e.title]
+		children: [t && Y(ls, { size: "small" }), e.title]
 	});
 }
-var uu = (e) => ({ currentTarget: t }) => {
+var fu = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function du({ content: e, pictures: t }) {
+function pu({ content: e, pictures: t }) {
 	return Y("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Y("div", {
 			class: "slide",
 			children: [
-				t && Y(hu, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Y(mu, {
+				t && Y(_u, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Y(gu, {
 					url: a,
-					title: n || pu(a)
-				}) : Y(fu, {
+					title: n || hu(a)
+				}) : Y(mu, {
 					title: n,
 					file: o
 				}),
 				r && Y("span", {
 					class: "soft",
 					dir: "auto",
-					children: Y(nu, { text: r })
+					children: Y(iu, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var fu = ({ title: e, file: t }) => Y("span", {
+var mu = ({ title: e, file: t }) => Y("span", {
 	class: "row",
 	"data-file": t,
-	children: [Y(tc, {}), Y("b", {
+	children: [Y(rc, {}), Y("b", {
 		dir: "auto",
 		children: e
 	})]
-}), pu = (e) => {
-	let t = ll(e);
+}), hu = (e) => {
+	let t = dl(e);
 	return t ? new URL(t).host : e;
 };
-function mu({ url: e, title: t }) {
+function gu({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? Y("a", {
 		class: "reply",
 		href: e,
@@ -2081,20 +2089,20 @@ function mu({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			Y(ps, { size: "small" }),
+			Y(hs, { size: "small" }),
 			Y("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			Y(ds, { mirror: !0 })
+			Y(ps, { mirror: !0 })
 		]
 	}) : Y("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function hu({ url: e }) {
+function _u({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : Y("img", {
 		src: e,
 		alt: "",
@@ -2106,20 +2114,20 @@ function hu({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var gu = {
+var ed = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, _u = {
+}, td = {
 	email: "email",
 	phone: "tel"
-}, ed = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), td = {
-	quick_replies: su,
-	list: su,
+}, nd = ({ at: e = "", minutes: t }) => t ? `${K(e)} – ${K(Date.parse(e) + t * 6e4)}` : K(e), rd = {
+	quick_replies: lu,
+	list: lu,
 	time: function({ content: e, given: t, pick: n }) {
 		return Y("div", {
 			class: "rich",
-			children: gc(e.items, ({ at: e = "" }) => mi(e)).map(([e, r]) => Y("div", {
+			children: el(e.items, ({ at: e = "" }) => pi(e)).map(([e, r]) => Y("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2129,11 +2137,11 @@ var gu = {
 				}), r.map((e) => n ? Y("button", {
 					type: "button",
 					class: "reply",
-					title: fi(e.at ?? ""),
-					onClick: uu(() => n({ picked: [e.id ?? ""] })),
-					children: ed(e)
-				}, e.id) : Y(lu, {
-					item: { title: ed(e) },
+					title: di(e.at ?? ""),
+					onClick: fu(() => n({ picked: [e.id ?? ""] })),
+					children: nd(e)
+				}, e.id) : Y(du, {
+					item: { title: nd(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2147,7 +2155,7 @@ var gu = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Y("li", {
 				class: "slide",
 				children: [
-					r && Y(hu, { url: a }),
+					r && Y(_u, { url: a }),
 					Y("b", {
 						dir: "auto",
 						children: e
@@ -2155,17 +2163,17 @@ var gu = {
 					i && Y("span", {
 						class: "soft",
 						dir: "auto",
-						children: Y(nu, { text: i })
+						children: Y(iu, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(mu, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(gu, {
 						url: i,
 						title: r
 					}, r) : n ? Y("button", {
 						type: "button",
 						class: "reply",
-						onClick: uu(() => n({ picked: [e] })),
+						onClick: fu(() => n({ picked: [e] })),
 						children: r
-					}, e) : Y(lu, {
+					}, e) : Y(du, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2180,25 +2188,25 @@ var gu = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && uu(() => n({ values: r }))(e);
+				Object.keys(r).length && fu(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(rc, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(ac, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : W("form.optional")),
+				hint: n ?? (i ? void 0 : G("form.optional")),
 				required: i,
-				type: gu[r] ?? "text",
+				type: ed[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: _u[r] ?? "on",
+				autocomplete: td[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: W("form.choose")
+				emptyLabel: G("form.choose")
 			}, e)), Y(Z, {
 				type: "submit",
 				primary: !0,
-				children: i || W("write.send")
+				children: i || G("write.send")
 			})]
 		}) : Y("dl", {
 			class: "filled",
@@ -2211,11 +2219,11 @@ var gu = {
 			})] }, e))
 		});
 	},
-	link: du,
-	media: du
+	link: pu,
+	media: pu
 };
-function nd({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = td[e.type];
+function id({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = rd[e.type];
 	return i ? Y(i, {
 		content: e,
 		given: t,
@@ -2223,11 +2231,11 @@ function nd({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function rd({ event: e, model: t, customer: n }) {
+function ad({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Y(nd, {
+	if (!n) return Y(id, {
 		content: r,
 		given: o
 	});
@@ -2236,10 +2244,10 @@ function rd({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Y(nd, {
+	].includes(r.type) ? null : Y(id, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(mc(r, e), {
+		pick: s ? void 0 : (e) => n(gc(r, e), {
 			to: i,
 			...e
 		}),
@@ -2247,10 +2255,10 @@ function rd({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function id(e) {
+function od(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function ad(e) {
+function sd(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2259,19 +2267,19 @@ function ad(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var od = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), sd = {
+var cd = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), ld = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, cd = ({ kind: e }) => sd[e] ?? !0;
+}, ud = ({ kind: e }) => ld[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function ld({ model: e, audience: t = "all", low: n = !1 }) {
+function dd({ model: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return dd(e, (e) => r.add(e, o.current));
+		if (r && e && a) return pd(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
 		ref: i,
 		type: "file",
@@ -2285,16 +2293,16 @@ function ld({ model: e, audience: t = "all", low: n = !1 }) {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: W("file.send"),
-		icon: fs,
+		iconLabel: G("file.send"),
+		icon: ms,
 		onClick: () => i.current?.click()
 	})] });
 }
-var ud = (e) => [...e?.files ?? []];
-function dd(e, t) {
+var fd = (e) => [...e?.files ?? []];
+function pd(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ud(e.clipboardData);
+		let n = fd(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2302,39 +2310,39 @@ function dd(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ud(e.dataTransfer);
+		let n = fd(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var fd = [
+var md = [
 	410,
 	413,
 	415,
 	422
 ];
-function pd({ model: e }) {
+function hd({ model: e }) {
 	let { files: t } = e;
 	return t?.uploads.value.length ? Y("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": W("file.pending"),
-		children: t.uploads.value.map((t) => Y(md, {
+		"aria-label": G("file.pending"),
+		children: t.uploads.value.map((t) => Y(gd, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function md({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = pr(t.name), s = () => a.files?.cancel(e);
+function gd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = fr(t.name), s = () => a.files?.cancel(e);
 	return Y("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [Y("div", {
 			class: "what file",
 			children: [
-				Y(tc, { size: "large" }),
+				Y(rc, { size: "large" }),
 				Y("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -2344,44 +2352,44 @@ function md({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: W("file.cancel", { file: o }),
-					icon: hs,
+					iconLabel: G("file.cancel", { file: o }),
+					icon: _s,
 					onClick: s
 				}),
 				!i && Y("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": W("file.progress", { file: o })
+					"aria-label": G("file.progress", { file: o })
 				})
 			]
 		}), i ? Y("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				Y("p", { children: li(i) }),
-				!fd.includes(i.status ?? 0) && Y(Z, {
+				Y("p", { children: ci(i) }),
+				!md.includes(i.status ?? 0) && Y(Z, {
 					onClick: () => a.files?.retry(e),
-					children: W("file.again")
+					children: G("file.again")
 				}),
 				Y(Z, {
 					bare: !0,
 					onClick: s,
-					children: W("talk.throwAway")
+					children: G("talk.throwAway")
 				})
 			]
 		}) : Y("span", {
 			class: "at",
-			children: t.size > 0 && W("file.sent", {
-				sent: si(n),
-				all: si(t.size)
+			children: t.size > 0 && G("file.sent", {
+				sent: oi(n),
+				all: oi(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/files/files.ts
-var hd = 4, gd = 24e4, _d = ca, ef = class {
+var _d = 4, ef = 24e4, tf = aa, nf = class {
 	constructor(e, t, n = "") {
-		K(this, "uploads", z([])), K(this, "limits", z(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		this.uploads = z([]), this.limits = z(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2389,11 +2397,11 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await _d("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await tf("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: _i(),
+			id: gi(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2407,7 +2415,7 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: _i(),
+			id: gi(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2420,14 +2428,14 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: _i(),
+			id: gi(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = _d("GET /v1/sessions/{session}/files/{seq}", {
+		let r = tf("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2436,15 +2444,15 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), gi).href
+			url: new URL(e.url.slice(1), hi).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + gd
+			until: Date.now() + ef
 		}), r;
 	}
 	remove(e) {
-		return _d("DELETE /v1/sessions/{session}/files/{seq}", {
+		return tf("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2461,11 +2469,11 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hd && !!n?.status;
-				n && aa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= _d && !!n?.status;
+				n && na(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ta(Math.max(n.retry_ms ?? 0, ea(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await ea(Math.max(n.retry_ms ?? 0, _i(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2476,14 +2484,14 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, gi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, hi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...tf(t),
+					...rf(t),
 					status: e
 				});
 			}, this.current = {
@@ -2493,7 +2501,7 @@ var hd = 4, gd = 24e4, _d = ca, ef = class {
 		});
 	}
 };
-function tf(e) {
+function rf(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2501,11 +2509,11 @@ function tf(e) {
 	}
 }
 // src/conversation/model.ts
-var nf = 30, rf = 8e3, af = class {
+var af = 30, of = 8e3, sf = class {
 	constructor(e) {
-		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", z([])), K(this, "parties", z(new Map())), K(this, "outbox", z([])), K(this, "typists", z(new Map())), K(this, "answers", z(new Map())), K(this, "originals", z(new Map())), K(this, "read", z(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "markedRead", 0);
+		this.events = z([]), this.parties = z(new Map()), this.outbox = z([]), this.typists = z(new Map()), this.answers = z(new Map()), this.originals = z(new Map()), this.read = z(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new ef(t, e.token, e.through) : null, this.thread = new eo({
+		this.options = e, this.session = t, this.files = e.token ? new nf(t, e.token, e.through) : null, this.thread = new no({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2515,11 +2523,11 @@ var nf = 30, rf = 8e3, af = class {
 				this.clear(), i();
 			},
 			onUnverified: i,
-			...a ? { onSlow: a } : {}
+			...a ? { onOffline: a } : {}
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : to(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : ro(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2543,10 +2551,10 @@ var nf = 30, rf = 8e3, af = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), rf))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), of))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => id(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => od(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2571,12 +2579,12 @@ var nf = 30, rf = 8e3, af = class {
 			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
 				...s,
-				text: od(s.text, t)
+				text: cd(s.text, t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), id(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), od(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2597,7 +2605,7 @@ var nf = 30, rf = 8e3, af = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= nf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), nf - e);
+		e >= af ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), af - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
@@ -2606,13 +2614,13 @@ var nf = 30, rf = 8e3, af = class {
 	}
 };
 // src/conversation/Pending.tsx
-function of({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "", actions: i, id: a }) {
+function cf({ model: e, onEdit: t, explain: n = ci, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Y("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": W("talk.pending"),
+		"aria-label": G("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
 			return Y("div", {
@@ -2625,17 +2633,17 @@ function of({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "",
 						children: Y("p", {
 							class: "text",
 							dir: "auto",
-							children: Y(nu, { text: a.frame.content ? hc(o, a.frame.content) : o })
+							children: Y(iu, { text: a.frame.content ? _c(o, a.frame.content) : o })
 						})
 					}),
-					s ? Y(sf, {
+					s ? Y(lf, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
 					}) : Y("span", {
 						class: "at state",
-						children: [Y(us, { size: "small" }), W("talk.sending")]
+						children: [Y(fs, { size: "small" }), G("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2643,7 +2651,7 @@ function of({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "",
 		})
 	});
 }
-function sf({ entry: e, reason: t, model: n, onEdit: r }) {
+function lf({ entry: e, reason: t, model: n, onEdit: r }) {
 	return Y("div", {
 		class: "why",
 		role: "alert",
@@ -2652,61 +2660,61 @@ function sf({ entry: e, reason: t, model: n, onEdit: r }) {
 			e.frame.text !== void 0 && Y(Z, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: W("talk.takeBack")
+				children: G("talk.takeBack")
 			}),
 			Y(Z, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: W("talk.throwAway")
+				children: G("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var cf = {
+var uf = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function lf(e) {
-	return pr(e?.nick || W("talk.someone"));
+function df(e) {
+	return fr(e?.nick || G("talk.someone"));
 }
-var uf = (e, t) => {
+var ff = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: lf(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : G(e, { name: df(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return W("talk.retracted");
-		case "closed": return W(cf[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: pr(e.nick) }) : e.kind === "file" ? W("talk.file", {
-			name: lf(t.party(e.by)),
-			file: pr(e.name)
+		case "message_deleted": return G("talk.retracted");
+		case "closed": return G(uf[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? G("talk.renamed", { name: fr(e.nick) }) : e.kind === "file" ? G("talk.file", {
+			name: df(t.party(e.by)),
+			file: fr(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function df({ model: e }) {
+function pf({ model: e }) {
 	return Y("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return Y("div", {
 				class: "message theirs last",
-				children: [Y(ic, {
+				children: [Y(oc, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
 				}), Y("div", {
 					class: "what",
 					children: [Y("span", {
 						class: "unseen",
-						children: W("talk.typing", { name: lf(r) })
+						children: G("talk.typing", { name: df(r) })
 					}), n ? Y("span", {
 						class: "preview",
 						dir: "auto",
@@ -2726,48 +2734,48 @@ function df({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function ff({ label: e, by: t, model: n }) {
+function mf({ label: e, by: t, model: n }) {
 	return e ? Y("p", {
 		class: "author",
 		children: e
 	}) : Y("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? W("talk.you") : lf(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? G("talk.you") : df(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var pf = [
+var hf = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function mf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
-	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = V(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
+function gf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
+	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = H(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
 		m.value = !1, location.assign(`${e}?download=1`);
-	}, () => m.value = !0), g = pf.includes(l) && !!t.files && !m.value;
+	}, () => m.value = !0), g = hf.includes(l) && !!t.files && !m.value;
 	return Y("div", {
 		class: `message shared last ${r ? "whisper" : p ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
 		"data-seq": u,
 		"data-id": e.id,
 		children: [
-			r && Y(cs, {}),
-			!r && !p && Y(ic, {
+			r && Y(us, {}),
+			!r && !p && Y(oc, {
 				name: t.party(d)?.nick ?? "",
 				highlighted: !0
 			}),
 			Y("div", {
 				class: `what ${g && !n ? "picture" : "file"}`,
 				children: [
-					r ? Y("b", { children: r }) : Y(ff, {
+					r ? Y("b", { children: r }) : Y(mf, {
 						label: i,
 						by: d,
 						model: t
 					}),
 					n ? Y("p", {
 						class: "soft",
-						children: W("file.gone", { file: pr(s) })
-					}) : g ? Y(hf, {
+						children: G("file.gone", { file: fr(s) })
+					}) : g ? Y(_f, {
 						seq: u,
 						name: s,
 						model: t,
@@ -2778,7 +2786,7 @@ function mf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 						onClick: h,
 						disabled: !t.files,
 						children: [
-							Y(tc, { size: "large" }),
+							Y(rc, { size: "large" }),
 							Y("span", {
 								class: "cut",
 								dir: "auto",
@@ -2786,39 +2794,39 @@ function mf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 							}),
 							Y("span", {
 								class: "soft",
-								children: si(c)
+								children: oi(c)
 							}),
-							t.files && Y(ms, {}),
+							t.files && Y(gs, {}),
 							t.files && Y("span", {
 								class: "unseen",
-								children: W("file.save")
+								children: G("file.save")
 							})
 						]
 					}),
 					o,
 					m.value && !n && Y("p", {
 						class: "trouble",
-						children: W("file.trouble")
+						children: G("file.trouble")
 					})
 				]
 			}),
 			Y("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (p || a) && Y(gf, {
+				children: [!n && t.files?.through === "" && (p || a) && Y(ep, {
 					seq: u,
 					name: s,
 					model: t
 				}), Y("time", {
 					dateTime: f,
-					title: fi(f),
-					children: G(f)
+					title: di(f),
+					children: K(f)
 				})]
 			})
 		]
 	});
 }
-function hf({ seq: e, name: t, model: n, onError: r }) {
-	let i = V(""), a = V(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+function _f({ seq: e, name: t, model: n, onError: r }) {
+	let i = H(""), a = H(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	N(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
@@ -2836,7 +2844,7 @@ function hf({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": W("file.open", { file: pr(t) }),
+		"aria-label": G("file.open", { file: fr(t) }),
 		children: Y("img", {
 			src: i.value || void 0,
 			alt: t,
@@ -2847,8 +2855,8 @@ function hf({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function gf({ seq: e, name: t, model: n }) {
-	let r = V(!1), i = () => {
+function ep({ seq: e, name: t, model: n }) {
+	let r = H(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
 	return r.value ? Y(Z, {
@@ -2856,31 +2864,31 @@ function gf({ seq: e, name: t, model: n }) {
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: W("file.sure")
+		children: G("file.sure")
 	}) : Y(Z, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: W("file.remove", { file: pr(t) }),
-		icon: hs,
+		iconLabel: G("file.remove", { file: fr(t) }),
+		icon: _s,
 		onClick: i
 	});
 }
 // src/conversation/timeline/Day.tsx
-var _f = z(Date.now());
+var tp = z(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(_f.value).getDate() && (_f.value = Date.now());
+	new Date().getDate() !== new Date(tp.value).getDate() && (tp.value = Date.now());
 }, 3e4);
-function ep({ at: e }) {
+function np({ at: e }) {
 	return Y("p", {
 		class: "day",
-		children: mi(e, _f.value)
+		children: pi(e, tp.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function tp({ event: e, model: t, original: n, shown: r = e.text }) {
+function rp({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Y(x, { children: [Y(iu, {
+	return Y(x, { children: [Y(ou, {
 		text: i ? i.text : r,
 		markdown: o
 	}), i && Y("p", {
@@ -2888,20 +2896,20 @@ function tp({ event: e, model: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var np = ({ at: e }) => Y("time", {
+var ip = ({ at: e }) => Y("time", {
 	dateTime: e,
-	title: fi(e),
-	children: G(e)
+	title: di(e),
+	children: K(e)
 });
-function rp({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Y(ap, {
+	if (r !== null) return Y(sp, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(rd, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(ad, {
 		event: o,
 		model: t,
 		customer: n
@@ -2911,24 +2919,24 @@ function rp({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? Y(ic, {
+			!s && (c ? Y(oc, {
 				name: l?.nick ?? "",
 				highlighted: !f,
-				...f ? { icon: ec } : {}
+				...f ? { icon: nc } : {}
 			}) : Y("span", { class: "face none" })),
 			Y("div", {
 				class: "what",
 				children: [
-					Y(ff, {
+					Y(mf, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					Y(tp, {
+					Y(rp, {
 						event: o,
 						model: t,
 						original: a,
-						shown: u ? hc(o.text, u) : o.text
+						shown: u ? _c(o.text, u) : o.text
 					}),
 					!n && d
 				]
@@ -2936,49 +2944,49 @@ function rp({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			n && d,
 			Y("span", {
 				class: "at",
-				children: [s && Y(ip, {
+				children: [s && Y(op, {
 					seq: o.seq,
 					model: t
-				}), Y(np, { at: o.at })]
+				}), Y(ip, { at: o.at })]
 			})
 		]
 	});
 }
-function ip({ seq: e, model: t }) {
+function op({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return Y(x, { children: [Y(n ? ls : ss, { size: "small" }), Y("span", {
+	return Y(x, { children: [Y(n ? ds : ls, { size: "small" }), Y("span", {
 		class: "mark",
-		children: W(n ? "talk.read" : "talk.sent")
+		children: G(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function ap({ event: e, to: t, ...n }) {
+function sp({ event: e, to: t, ...n }) {
 	return Y("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			Y(cs, {}),
+			Y(us, {}),
 			Y("div", {
 				class: "what",
-				children: [Y("b", { children: t }), Y(tp, {
+				children: [Y("b", { children: t }), Y(rp, {
 					event: e,
 					...n
 				})]
 			}),
 			Y("span", {
 				class: "at",
-				children: Y(np, { at: e.at })
+				children: Y(ip, { at: e.at })
 			})
 		]
 	});
 }
-function op({ event: e, model: t }) {
+function cp({ event: e, model: t }) {
 	let { url: n } = e;
 	return Y("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : lf(t.parties.value.get(e.by ?? 0)) }),
+			G("talk.shared", { name: t.isMine(e.by) ? G("talk.you") : df(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Y("a", {
 				href: n,
@@ -2994,58 +3002,58 @@ function op({ event: e, model: t }) {
 	});
 }
 // src/conversation/timeline/rows.ts
-var sp = (e) => `e${e.seq}`;
-function cp(e, { model: t, describe: n, unread: r }) {
+var lp = (e) => `e${e.seq}`;
+function up(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = lp(s, t, n, a);
-		e && (o && pi(o.at, s.at) === 0 || i.push({
+		let e = dp(s, t, n, a);
+		e && (o && fi(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), up(i.at(-1), e), i.push(e), o = s);
+		}), fp(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function lp(e, t, n, r) {
+function dp(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: sp(e),
+		key: lp(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: sp(e),
+		key: lp(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: sp(e),
+		key: lp(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: sp(e),
+		key: lp(e),
 		event: e,
 		text: i
 	};
 }
-function up(e, t) {
+function fp(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var dp = 120, fp = 80;
-function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
-	let f = P(null), p = P(!0), m = P(0), h = P(0), g = V(dp), _ = !!s, v = F(() => fn(() => (e.parties.value, cp(_ ? ad(t.value) : t.value, {
+var pp = 120, mp = 80;
+function hp({ model: e, events: t = e.events, Row: n = gp, describe: r = ff, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
+	let f = P(null), p = P(!0), m = P(0), h = P(0), g = H(pp), _ = !!s, v = F(() => dn(() => (e.parties.value, up(_ ? sd(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3055,18 +3063,18 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 		r,
 		c,
 		_
-	]), y = F(() => fn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
+	]), y = F(() => dn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
 		let { current: e } = f;
 		e && p.current && !l && (e.scrollTop = e.scrollHeight);
 	}, C = () => {
 		let { current: e } = f;
-		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += dp);
+		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += pp);
 	};
 	return rt(() => {
 		f.current && h.current && (f.current.scrollTop = f.current.scrollHeight - h.current), h.current = 0;
 	}, [g.value]), rt(() => {
 		y && (p.current = !0);
-	}, [y]), rt(S), rt(() => void (hl.peek() ? Promise.resolve() : _l ??= eu()), []), N(() => {
+	}, [y]), rt(S), rt(() => void (_l.peek() ? Promise.resolve() : tu ??= nu()), []), N(() => {
 		let { current: e } = f;
 		if (!e) return;
 		let t = new ResizeObserver(S);
@@ -3081,12 +3089,12 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 			if (!e) return;
 			let t = e.scrollTop < m.current;
 			m.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < fp;
-			p.current = n || p.current && !t, e.scrollTop < fp ? C() : p.current && g.value > dp && (g.value = dp);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < mp;
+			p.current = n || p.current && !t, e.scrollTop < mp ? C() : p.current && g.value > pp && (g.value = pp);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": W("talk.messages"),
+		"aria-label": G("talk.messages"),
 		children: Y("div", {
 			class: a ? "flow authored" : "flow",
 			children: [
@@ -3094,13 +3102,13 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 					type: "button",
 					class: "button bare earlier",
 					onClick: C,
-					children: W("talk.earlier")
+					children: G("talk.earlier")
 				}),
 				Y("div", {
 					class: "log",
 					id: u,
 					role: "log",
-					"aria-label": W("talk.messages"),
+					"aria-label": G("talk.messages"),
 					"aria-relevant": "additions",
 					children: b.map((t) => Y(n, {
 						row: t,
@@ -3116,23 +3124,23 @@ function pp({ model: e, events: t = e.events, Row: n = mp, describe: r = uf, whi
 		})
 	});
 }
-function mp({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function gp({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Y(ep, { at: e.at });
+		case "day": return Y(np, { at: e.at });
 		case "new": return Y("p", {
 			class: "fresh",
-			children: W("talk.new")
+			children: G("talk.new")
 		});
 		case "line": return Y("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Y(op, {
+		case "link": return Y(cp, {
 			event: e.event,
 			model: t
 		});
-		case "file": return Y(mf, {
+		case "file": return Y(gf, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3140,7 +3148,7 @@ function mp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Y(rp, {
+		case "message": return Y(ap, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3151,13 +3159,13 @@ function mp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/chat/notify/push.ts
-var hp = `push.${J.service}`, gp = z(null);
-async function _p(e) {
-	e?.vapid_key && "PushManager" in window && (gp.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
+var _p = `push.${J.service}`, em = z(null);
+async function tm(e) {
+	e?.vapid_key && "PushManager" in window && (em.value = await W(() => import("./notify-subscription.js"), [], import.meta.url));
 }
-var em = class {
+var nm = class {
 	constructor(e, t) {
-		K(this, "choice", z(null)), K(this, "hasFailed", z(!1)), K(this, "store", void 0), K(this, "key", ""), K(this, "visit", null), K(this, "requests", Promise.resolve()), this.store = e, this.choice.value = e.get(hp), B(() => {
+		this.choice = z(null), this.hasFailed = z(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(_p), V(() => {
 			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
 		});
 	}
@@ -3169,14 +3177,14 @@ var em = class {
 	async toggle() {
 		let [e, t, { key: n }] = [
 			this.choice.value,
-			gp.value,
+			em.value,
 			this
 		];
 		if (this.hasFailed.value = !1, e) return this.choose(null), this.send(e, !1);
 		try {
-			let e = await (ns ? t?.subscribeInWindow() : t?.subscribe(n));
+			let e = await (is ? t?.subscribeInWindow() : t?.subscribe(n));
 			e && this.choose({
-				device: _i(),
+				device: gi(),
 				key: n,
 				subscription: e
 			}), this.visit && this.follow(this.visit);
@@ -3185,7 +3193,7 @@ var em = class {
 		}
 	}
 	choose(e) {
-		this.choice.value = e, e ? this.store.set(hp, e) : this.store.remove(hp);
+		this.choice.value = e, e ? this.store.set(_p, e) : this.store.remove(_p);
 	}
 	send({ device: e, subscription: t }, n) {
 		if (!this.visit) return;
@@ -3202,27 +3210,27 @@ var em = class {
 				...t
 			}
 		}) : q("DELETE /v1/sessions/{session}/push/{device}", r);
-		this.requests = this.requests.then(() => la(i)).catch(({ status: e }) => {
+		this.requests = this.requests.then(() => oa(i)).catch(({ status: e }) => {
 			e === 422 && (this.choose(null), this.hasFailed.value = !0);
 		});
 	}
-}, tm = new ao("localStorage", "holdfast."), nm = z(tm.get("sound") ?? !0);
-B(() => tm.set("sound", nm.value));
-var rm = null;
-function im() {
-	if (nm.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		rm ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) am(rm, rm.currentTime + e, t);
+}, rm = new so("localStorage", "holdfast."), im = z(rm.get("sound") ?? !0);
+V(() => rm.set("sound", im.value));
+var am = null;
+function om() {
+	if (im.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		am ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) sm(am, am.currentTime + e, t);
 	} catch {}
 }
-function am(e, t, n) {
+function sm(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/site/currentPage.ts
-var om = 5e3, sm = 100, cm = class {
+var cm = 5e3, lm = 100, um = class {
 	constructor(e) {
-		K(this, "store", void 0), K(this, "key", `page.${J.service}`), K(this, "timer", void 0), this.store = e;
+		this.key = `page.${J.service}`, this.store = e;
 	}
 	created(e, t) {
 		this.store.set(this.key, {
@@ -3240,8 +3248,8 @@ var om = 5e3, sm = 100, cm = class {
 			count: 0,
 			at: 0
 		};
-		if (a.page === t || a.count >= sm) return;
-		let o = Math.min(a.at + om - Date.now(), om);
+		if (a.page === t || a.count >= lm) return;
+		let o = Math.min(a.at + cm - Date.now(), cm);
 		this.timer = setTimeout(() => {
 			let e = {
 				...a,
@@ -3250,7 +3258,7 @@ var om = 5e3, sm = 100, cm = class {
 			};
 			this.store.set(this.key, e);
 			let i = {
-				id: _i(),
+				id: gi(),
 				set: { "customer.page": t }
 			};
 			q("POST /v1/sessions/{session}/data", {
@@ -3266,25 +3274,25 @@ var om = 5e3, sm = 100, cm = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, lm = 512, um = z(!ns), dm = z({}), fm = z({}), pm = z("");
+}, dm = 512, fm = z(!is), pm = z({}), mm = z({}), hm = z("");
 function Q(e, t = {}) {
-	ns && window.parent.postMessage({
+	is && window.parent.postMessage({
 		holdfast: e,
 		service: J.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && ns && (t?.holdfast === "shown" && (um.value = t.on), t?.holdfast === "identify" && (dm.value = {
-		...dm.value,
-		...mm(t.known)
-	}), t?.holdfast === "page" && (pm.value = String(t.page).slice(0, lm)), t?.holdfast === "set" && (fm.value = {
-		...fm.value,
-		...mm(t.data)
+	e === window.parent && is && (t?.holdfast === "shown" && (fm.value = t.on), t?.holdfast === "identify" && (pm.value = {
+		...pm.value,
+		...gm(t.known)
+	}), t?.holdfast === "page" && (hm.value = String(t.page).slice(0, dm)), t?.holdfast === "set" && (mm.value = {
+		...mm.value,
+		...gm(t.data)
 	}));
 });
-var mm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), hm = (e) => !!e?.session, gm = (e) => hm(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
-function _m(e, t) {
+var gm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), _m = (e) => !!e?.session, eh = (e) => _m(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
+function th(e, t) {
 	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
 	if (o) return q("POST /v1/sessions/{session}/resume", {
 		path: { session: s },
@@ -3314,17 +3322,17 @@ function _m(e, t) {
 		}
 	});
 }
-function eh(e, t) {
-	return t instanceof oa ? e.resume ? W("refused.link") : e.invitation && [
+function nh(e, t) {
+	return t instanceof ra ? e.resume ? G("refused.link") : e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? W("refused.invitation") : li(t.details) : li({});
+	].includes(t.status) ? G("refused.invitation") : ci(t.details) : ci({});
 }
-var th = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), nh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
-async function rh(e, t) {
-	let { session: n, token: r } = e, i = await la(() => q("POST /v1/sessions/{session}/reopen", {
+var rh = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), ih = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+async function ah(e, t) {
+	let { session: n, token: r } = e, i = await oa(() => q("POST /v1/sessions/{session}/reopen", {
 		token: r,
 		path: { session: n }
 	}), t);
@@ -3333,12 +3341,12 @@ async function rh(e, t) {
 		...i
 	};
 }
-var ih = {
+var oh = {
 	live: 3,
 	asynchronous: 29
 };
-async function ah(e, t, n) {
-	let r = ih[n ? "asynchronous" : "live"];
+async function sh(e, t, n) {
+	let r = oh[n ? "asynchronous" : "live"];
 	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
 	let { session: i, token: a } = e, o = await q("POST /v1/sessions/{session}/token", {
 		token: a,
@@ -3347,16 +3355,16 @@ async function ah(e, t, n) {
 	}).catch(() => null);
 	o && t.get()?.session === i && t.keep(Object.assign(e, o));
 }
-var oh = class {
+var ch = class {
 	constructor(e, t) {
-		K(this, "store", void 0), K(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
+		this.store = e, this.name = `visit.${t}`;
 	}
 	get() {
 		return this.store.get(this.name);
 	}
 	begin(e) {
 		let t = {
-			key: _i(),
+			key: gi(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3373,9 +3381,9 @@ var oh = class {
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, sh = class {
+}, lh = class {
 	constructor() {
-		K(this, "number", z(null)), K(this, "minutes", z(null)), K(this, "timer", void 0), K(this, "turn", 0);
+		this.number = z(null), this.minutes = z(null), this.turn = 0;
 	}
 	async wait(e) {
 		this.turn += 1;
@@ -3393,63 +3401,63 @@ var oh = class {
 	over() {
 		this.turn += 1, clearTimeout(this.timer), this.number.value = null, this.minutes.value = null;
 	}
-}, ch = class {
+}, uh = class {
 	constructor() {
-		K(this, "left", z(null)), K(this, "timer", void 0);
+		this.left = z(null);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = na.secondsUntil(e);
+			this.left.value = ta.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, lh = [
+}, dh = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
 ];
-function uh(e, t) {
-	return e.type === "message" ? lh.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? cd(e) : e.type === "closed";
+function fh(e, t) {
+	return e.type === "message" ? dh.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? ud(e) : e.type === "closed";
 }
 // src/chat/chat.ts
-var $ = new ao("localStorage", "holdfast."), dh = class {
+var $ = new so("localStorage", "holdfast."), ph = class {
 	constructor(e) {
-		K(this, "view", z("form")), K(this, "model", z(null)), K(this, "line", z("")), K(this, "ended", z("")), K(this, "asks", z(!1)), K(this, "trouble", z("")), K(this, "unread", z(0)), K(this, "peek", z(null)), K(this, "place", new sh()), K(this, "idle", new ch()), K(this, "push", void 0), K(this, "question", fc($, `question.${J.service}`)), K(this, "text", fc($, `draft.${J.service}`)), K(this, "partner", fn(() => {
+		this.view = z("form"), this.model = z(null), this.line = z(""), this.ended = z(""), this.asks = z(!1), this.trouble = z(""), this.unread = z(0), this.peek = z(null), this.place = new lh(), this.idle = new uh(), this.question = mc($, `question.${J.service}`), this.text = mc($, `draft.${J.service}`), this.partner = dn(() => {
 			let { value: e } = this.model;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), K(this, "canReopen", fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen)), K(this, "service", void 0), K(this, "pages", new cm($)), K(this, "isReopening", !1), K(this, "visits", void 0), K(this, "visit", void 0), K(this, "connection", null), K(this, "isInvited", void 0), this.service = e, this.push = new em($, e);
-		let t = new oh($, J.service), n = t.get(), r = gm(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
-		this.isInvited = !!i, this.visits = i ? new oh($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !gm(this.visit) && (this.visit = this.visits.begin({
+		}), this.canReopen = dn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new um($), this.isReopening = !1, this.connection = null, this.service = e, this.push = new nm($, e);
+		let t = new ch($, J.service), n = t.get(), r = eh(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
+		this.isInvited = !!i, this.visits = i ? new ch($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !eh(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
 			invited: r.session
-		})), this.visits.watch((e) => this.elsewhere(e)), hm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
-			let [e, t] = [pm.value, this.line.value === "connected"];
-			e && t && hm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
-		}), B(() => {
+		})), this.visits.watch((e) => this.elsewhere(e)), _m(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), V(() => this.looked()), V(() => {
+			let [e, t] = [hm.value, this.line.value === "connected"];
+			e && t && _m(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
+		}), V(() => {
 			let t = !!e.value?.async;
-			this.model.value && hm(this.visit) && ah(this.visit, this.visits, t);
+			this.model.value && _m(this.visit) && sh(this.visit, this.visits, t);
 		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = dm.value, a = {
-			...th({
+		let { token: t, name: n, email: r, phone: i } = pm.value, a = {
+			...rh({
 				name: n,
 				email: r,
 				phone: i
 			}),
 			...e.contact
 		}, o = {
-			"customer.language": H.value,
-			...th({ "customer.page": pm.value }),
-			...nh(fm.value),
+			"customer.language": U.value,
+			...rh({ "customer.page": hm.value }),
+			...ih(mm.value),
 			...e.data
 		}, s = {
-			...th({
+			...rh({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
@@ -3464,7 +3472,7 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 		this.create(this.visits.begin(s));
 	}
 	say(e) {
-		this.canReopen.value && !this.asks.value && hm(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
+		this.canReopen.value && !this.asks.value && _m(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
 	}
 	typing(e, t) {
 		this.model.value?.thread.live && this.connection?.transmit({
@@ -3482,15 +3490,15 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), hm(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), _m(this.visit) && this.open(this.visit);
 	}
 	leaveLink() {
-		this.isInvited = !1, this.visits = new oh($, J.service);
+		this.isInvited = !1, this.visits = new ch($, J.service);
 	}
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = await rh(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = await ah(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
 			if (!n) return this.again();
 			this.visits.keep(n), this.open(n), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), this.say(t));
@@ -3499,12 +3507,12 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
 		try {
-			let t = await la(() => _m(e, J.service), () => this.line.value = "reconnecting");
+			let t = await oa(() => th(e, J.service), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
 			let { key: n, nick: r } = e, i = {
 				...t,
 				key: n,
-				...th({ nick: r })
+				...rh({ nick: r })
 			};
 			this.visits.keep(i), this.question.value = "", this.pages.created(t.session, e.data?.["customer.page"] ?? ""), this.open(i), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
@@ -3513,12 +3521,12 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 	}
 	notCreated(e, t) {
 		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), ht(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = eh(e, t), this.view.value = "form", this.line.value = "";
+			this.question.value ||= e.text ?? "", this.trouble.value = nh(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new af({
+		let { session: t, party: n } = e, r = new sf({
 			session: t,
 			store: $,
 			isMe: (e) => e.party === n,
@@ -3533,7 +3541,7 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 		});
 	}
 	connect(e, t) {
-		this.connection = new ro({
+		this.connection = new ao({
 			session: e.session,
 			token: e.token,
 			thread: t.thread,
@@ -3548,12 +3556,12 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && uh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
-		let r = id(e);
-		r === null || e.by === t.party || na.now() - Date.parse(e.at) > 6e4 || (fh() || (this.unread.value += 1, um.value || (this.peek.value = {
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && fh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		let r = od(e);
+		r === null || e.by === t.party || ta.now() - Date.parse(e.at) > 6e4 || (mh() || (this.unread.value += 1, fm.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), im()), queueMicrotask(() => this.looked()));
+		}), om()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
@@ -3564,62 +3572,62 @@ var $ = new ao("localStorage", "holdfast."), dh = class {
 		});
 	}
 	elsewhere(e) {
-		hm(e) && this.view.value === "form" && this.open(e);
+		_m(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		um.value && fh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		fm.value && mh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
-}, fh = () => um.peek() && document.visibilityState === "visible" && (document.hasFocus() || !um.peek());
+}, mh = () => fm.peek() && document.visibilityState === "visible" && (document.hasFocus() || !fm.peek());
 // src/i18n/names.ts
-function ph(e, t = e) {
+function hh(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var mh = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function hh(e) {
-	let t = (t) => e.isMine(t) ? W("talk.you") : e.party(t)?.nick || W("talk.someone");
-	return ad(e.events.value).flatMap((n) => {
-		if (n.type === "message") return [`${G(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${G(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = uf(n, e);
-		return r ? [`${G(n.at)} ${mh(r)}`] : [];
+var gh = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function _h(e) {
+	let t = (t) => e.isMine(t) ? G("talk.you") : e.party(t)?.nick || G("talk.someone");
+	return sd(e.events.value).flatMap((n) => {
+		if (n.type === "message") return [`${K(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${K(n.at)} ${t(n.by)}: ${n.url}`];
+		let r = ff(n, e);
+		return r ? [`${K(n.at)} ${gh(r)}`] : [];
 	});
 }
-function gh(e, t) {
+function eg(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		fi(n),
+		di(n),
 		"",
-		...hh(e),
+		..._h(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${W("copy.title", { day: mh(mi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${G("copy.title", { day: gh(pi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function _h({ chat: e, title: t }) {
+function tg({ chat: e, title: t }) {
 	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value, o = e.place.minutes.value;
 	return Y("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && Y(pp, {
+			n && Y(hp, {
 				model: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					Y(df, { model: n }),
-					Y(of, {
+					Y(pf, { model: n }),
+					Y(cf, {
 						model: n,
 						id: "pending",
-						onEdit: (t) => e.text.value = tg(e.text.value, t)
+						onEdit: (t) => e.text.value = rg(e.text.value, t)
 					}),
-					Y(pd, { model: n }),
+					Y(hd, { model: n }),
 					e.ended.value === "token" && Y("p", {
 						class: "event",
-						children: W("refused.gone")
+						children: G("refused.gone")
 					})
 				]
 			}, n.session),
@@ -3629,21 +3637,21 @@ function _h({ chat: e, title: t }) {
 				role: "status",
 				hidden: a === null,
 				children: [
-					a !== null && Y("b", { children: a ? W("wait.place", { count: a }) : W("wait.moment") }),
-					!!a && o !== null && Y("p", { children: W("wait.estimate", { count: o }) }),
+					a !== null && Y("b", { children: a ? G("wait.place", { count: a }) : G("wait.moment") }),
+					!!a && o !== null && Y("p", { children: G("wait.estimate", { count: o }) }),
 					!!a && Y("p", {
 						class: "soft",
-						children: W("wait.more")
+						children: G("wait.more")
 					})
 				]
 			}),
-			Y(eg, { chat: e }),
-			n && (!i || e.canReopen.value) && Y(lc, {
+			Y(ng, { chat: e }),
+			n && (!i || e.canReopen.value) && Y(dc, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: !i && Y(ld, { model: n }),
+				before: !i && Y(dd, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -3653,19 +3661,19 @@ function _h({ chat: e, title: t }) {
 				children: [Y(Z, {
 					primary: !0,
 					id: "again",
-					icon: gs,
+					icon: ec,
 					onClick: () => e.again(),
-					children: W("menu.new")
+					children: G("menu.new")
 				}), Y(Z, {
-					icon: ms,
-					onClick: () => n && gh(n, t),
-					children: W("menu.save")
+					icon: gs,
+					onClick: () => n && eg(n, t),
+					children: G("menu.save")
 				})]
 			})
 		]
 	});
 }
-function eg({ chat: e }) {
+function ng({ chat: e }) {
 	let t = e.idle.left.value;
 	return Y(x, { children: [
 		Y("p", {
@@ -3673,54 +3681,54 @@ function eg({ chat: e }) {
 			class: "notice",
 			role: "alert",
 			hidden: t === null,
-			children: t ? W("idle.left", { count: t }) : W("idle.over")
+			children: t ? G("idle.left", { count: t }) : G("idle.over")
 		}),
 		Y("p", {
 			class: "notice",
 			role: "status",
 			hidden: e.line.value !== "reconnecting",
-			children: W("line.reconnecting")
+			children: G("line.reconnecting")
 		}),
 		e.push.hasFailed.value && Y("p", {
 			id: "notify-failed",
 			class: "notice",
 			role: "alert",
-			children: W("notify.failed")
+			children: G("notify.failed")
 		})
 	] });
 }
-var tg = (e, t) => e.trim() ? `${t}
-${e}` : t, ng = new ao("localStorage", "holdfast."), rg = [
+var rg = (e, t) => e.trim() ? `${t}
+${e}` : t, ig = new so("localStorage", "holdfast."), ag = [
 	"name",
 	"email",
 	"phone"
-], ig = {
+], og = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, ag = {
+}, sg = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, og = () => [{
+}, cg = () => [{
 	name: "name",
-	label: W("form.name"),
+	label: G("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function sg(e, t) {
+function lg(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = W("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = W("form.email"));
+		a && !e ? n[r] = G("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = G("form.email"));
 	}
 	return n;
 }
-function cg({ chat: e, service: t, hidden: n }) {
-	let r = V({}), i = t?.fields.length ? t.fields : og(), a = e.view.value === "starting";
+function ug({ chat: e, service: t, hidden: n }) {
+	let r = H({}), i = t?.fields.length ? t.fields : cg(), a = e.view.value === "starting";
 	return Y("form", {
 		id: "welcome",
 		class: "form",
@@ -3728,21 +3736,21 @@ function cg({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = sg(i, c);
+			e.question.value = l, r.value = lg(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => rg.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !rg.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => ag.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !ag.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			Y(rc, {
-				label: W("form.question"),
+			Y(ac, {
+				label: G("form.question"),
 				id: "first",
 				name: "first",
 				lines: 3,
@@ -3751,7 +3759,7 @@ function cg({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Y(lg, {
+			i.map((e) => Y(dg, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3765,20 +3773,20 @@ function cg({ chat: e, service: t, hidden: n }) {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: W(a ? "line.connecting" : "form.start")
+				children: G(a ? "line.connecting" : "form.start")
 			})
 		]
 	});
 }
-function lg({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = fc(ng, `field.${n}`), c = dm.value[n];
-	return Y(rc, {
+function dg({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = mc(ig, `field.${n}`), c = pm.value[n];
+	return Y(ac, {
 		label: r,
-		hint: a ? "" : W("form.optional"),
+		hint: a ? "" : G("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: ig[i],
-		autocomplete: ag[n] ?? "off",
+		type: og[i],
+		autocomplete: sg[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3789,7 +3797,7 @@ function lg({ field: e, trouble: t }) {
 				value: e,
 				label: e
 			})),
-			emptyLabel: W("form.choose")
+			emptyLabel: G("form.choose")
 		} : {},
 		onInput: ({ currentTarget: e }) => {
 			s.value = e.value;
@@ -3797,10 +3805,10 @@ function lg({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function ug({ chat: e, title: t }) {
+function fg({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
 	return Y("header", { children: [
-		n && Y(ic, {
+		n && Y(oc, {
 			name: n.nick ?? "",
 			highlighted: !0
 		}),
@@ -3816,23 +3824,23 @@ function ug({ chat: e, title: t }) {
 				class: "cut",
 				role: "status",
 				"data-state": r,
-				children: r === "connected" && n ? `${t}, ${W("line.here")}` : r && r !== "reconnecting" ? W(`line.${r}`) : ""
+				children: r === "connected" && n ? `${t}, ${G("line.here")}` : r && r !== "reconnecting" ? G(`line.${r}`) : ""
 			})]
 		}),
-		e.model.value && Y(dg, {
+		e.model.value && Y(pg, {
 			chat: e,
 			title: t
 		}),
-		ns && Y(Z, {
+		is && Y(Z, {
 			bare: !0,
-			iconLabel: W("menu.close"),
-			icon: as,
+			iconLabel: G("menu.close"),
+			icon: ss,
 			onClick: () => Q("close")
 		})
 	] });
 }
-function dg({ chat: e, title: t }) {
-	let n = V(!1), r = P(null), i = e.model.value, a = !!e.push.choice.value;
+function pg({ chat: e, title: t }) {
+	let n = H(!1), r = P(null), i = e.model.value, a = !!e.push.choice.value;
 	N(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
@@ -3852,8 +3860,8 @@ function dg({ chat: e, title: t }) {
 		},
 		children: [Y(Z, {
 			bare: !0,
-			iconLabel: W("menu.open"),
-			icon: os,
+			iconLabel: G("menu.open"),
+			icon: cs,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
@@ -3864,83 +3872,83 @@ function dg({ chat: e, title: t }) {
 			children: [
 				Y(Z, {
 					bare: !0,
-					icon: ms,
-					onClick: o(() => i && gh(i, t)),
-					children: W("menu.save")
+					icon: gs,
+					onClick: o(() => i && eg(i, t)),
+					children: G("menu.save")
 				}),
 				Y(Z, {
 					bare: !0,
-					icon: nc,
-					"aria-pressed": nm.value,
+					icon: ic,
+					"aria-pressed": im.value,
 					onClick: () => {
-						nm.value = !nm.value;
+						im.value = !im.value;
 					},
-					children: [W("menu.sound"), nm.value ? Y(ss, {}) : null]
+					children: [G("menu.sound"), im.value ? Y(ls, {}) : null]
 				}),
-				gp.value && !e.ended.value && Y(Z, {
+				em.value && !e.ended.value && Y(Z, {
 					bare: !0,
 					id: "notify",
-					icon: gs,
+					icon: ec,
 					"aria-pressed": a,
 					onClick: () => e.push.toggle(),
-					children: [W("notify.button"), a ? Y(ss, {}) : null]
+					children: [G("notify.button"), a ? Y(ls, {}) : null]
 				}),
 				e.ended.value ? Y(Z, {
 					bare: !0,
-					icon: gs,
+					icon: ec,
 					onClick: o(() => e.again()),
-					children: W("menu.new")
+					children: G("menu.new")
 				}) : Y(Z, {
 					bare: !0,
 					id: "end",
-					icon: hs,
+					icon: _s,
 					onClick: o(() => e.end()),
-					children: W("menu.end")
+					children: G("menu.end")
 				})
 			]
 		})]
 	});
 }
-function fg({ name: e, text: t, onClose: n }) {
+function mg({ name: e, text: t, onClose: n }) {
 	return Y("div", {
 		class: "peek",
 		children: [
-			Y(ic, {
+			Y(oc, {
 				name: e,
 				highlighted: !0
 			}),
 			Y("button", {
 				type: "button",
 				class: "said",
-				"aria-label": W("peek.open"),
+				"aria-label": G("peek.open"),
 				onClick: () => Q("open"),
 				children: [Y("b", {
 					dir: "auto",
 					children: e
 				}), Y("span", {
 					dir: "auto",
-					children: ou(t)
+					children: cu(t)
 				})]
 			}),
 			Y(Z, {
 				bare: !0,
-				iconLabel: W("menu.close"),
-				icon: hs,
+				iconLabel: G("menu.close"),
+				icon: _s,
 				onClick: n
 			})
 		]
 	});
 }
-function pg({ service: e }) {
+function hg({ service: e }) {
 	var t;
 	let n = e?.open === !1;
 	return Y("div", {
 		class: "hello",
 		children: [
-			Y("h2", { children: n ? (t = e.opens_at) ? pi(Date.now(), t) === 0 ? W("form.opensToday", { time: G(t) }) : W("form.opens", {
-				day: mi(t),
-				time: G(t)
-			}) : W("form.closed") : W("form.hello") }),
+			Y("h2", { children: n ? (t = e.opens_at) ? fi(Date.now(), t) === 0 ? G("form.opensToday", { time: K(t) }) : G("form.opens", {
+				day: pi(t),
+				time: K(t)
+			}) : G("form.closed") : G("form.hello") }),
 			e?.greeting && !n && Y("p", {
 				dir: "auto",
 				children: e.greeting
@@ -3956,48 +3964,48 @@ function pg({ service: e }) {
 	});
 }
 // src/chat/main.tsx
-var mg = document.documentElement;
-mg.classList.toggle("framed", ns), ["light", "dark"].includes(J.theme) && mg.classList.add(J.theme);
-function hg() {
-	let e = J.theme ? J.theme === "dark" : gg.matches;
-	for (let [t, n] of Object.entries(mo(J.accent, e) ?? {})) mg.style.setProperty(t, n);
+var gg = document.documentElement;
+gg.classList.toggle("framed", is), ["light", "dark"].includes(J.theme) && gg.classList.add(J.theme);
+function _g() {
+	let e = J.theme ? J.theme === "dark" : e_.matches;
+	for (let [t, n] of Object.entries(go(J.accent, e) ?? {})) gg.style.setProperty(t, n);
 }
-var gg = matchMedia("(prefers-color-scheme: dark)");
-gg.addEventListener("change", hg), hg();
-var _g = document.getElementById("page"), e_ = z(null), t_ = J.notify || J.unsubscribe ? null : new dh(e_), n_ = async function(e, t) {
-	let n = hr(e, t);
+var e_ = matchMedia("(prefers-color-scheme: dark)");
+e_.addEventListener("change", _g), _g();
+var t_ = document.getElementById("page"), n_ = z(null), r_ = J.notify || J.unsubscribe ? null : new ph(n_), i_ = async function(e, t) {
+	let n = mr(e, t);
 	try {
-		await Promise.all(fr.map((e) => e(n)));
+		await Promise.all(dr.map((e) => e(n)));
 	} catch {
-		await Promise.all(fr.map((e) => e("en")));
+		await Promise.all(dr.map((e) => e("en")));
 	}
-	H.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = H.value, document.documentElement.dir = dr.includes(n) ? "rtl" : "ltr";
-}([J.language, ...navigator.languages].filter(Boolean), ai), r_ = async function(e) {
+	U.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = U.value, document.documentElement.dir = ur.includes(n) ? "rtl" : "ltr";
+}([J.language, ...navigator.languages].filter(Boolean), ii), a_ = async function(e) {
 	let t = { language: J.language || navigator.language };
 	try {
-		return await la(() => q("GET /v1/services/{service}", {
+		return await oa(() => q("GET /v1/services/{service}", {
 			path: { service: e },
 			query: t
 		}));
 	} catch (e) {
-		if (e instanceof oa) return null;
+		if (e instanceof ra) return null;
 		throw e;
 	}
 }(J.service).then((e) => {
-	e_.value = e, e?.track_page && Q("track"), _p(e);
+	n_.value = e, e?.track_page && Q("track"), tm(e);
 });
-mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), ta(500)]).then(() => mg.classList.remove("early")), _g && function(t, n) {
+gg.classList.add("early"), Promise.race([Promise.all([i_, a_]), ea(500)]).then(() => gg.classList.remove("early")), t_ && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
-}(t_ ? Y(
+}(r_ ? Y(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = J.title || ph(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = J.title || hh(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = um.value ? null : e.peek.value;
+		let a = fm.value ? null : e.peek.value;
 		return N(() => Q("unread", { count: i }), [i]), N(() => {
 			document.documentElement.classList.toggle("peeks", !!a), Q("peek", { on: !!a });
-		}, [!!a]), a ? Y(fg, {
+		}, [!!a]), a ? Y(mg, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : Y("main", {
@@ -4006,17 +4014,17 @@ mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), ta(500)]).then((
 				e.key === "Escape" && Q("close");
 			},
 			children: [
-				Y(ug, {
+				Y(fg, {
 					chat: e,
 					title: n
 				}),
-				r && Y(pg, { service: t }),
-				Y(cg, {
+				r && Y(hg, { service: t }),
+				Y(ug, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Y(_h, {
+				Y(tg, {
 					chat: e,
 					title: n
 				})
@@ -4024,16 +4032,16 @@ mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), ta(500)]).then((
 		});
 	},
 	{
-		chat: t_,
-		service: e_
+		chat: r_,
+		service: n_
 	}
 ) : Y(
 	// src/chat/notify/Prompt.tsx
 	function({ service: { value: e } }) {
-		let t = V("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || ph(J.service, e?.title), a = async () => {
-			if (!n) return gp.value?.subscribeForOpener(e?.vapid_key ?? "");
+		let t = H("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || hh(J.service, e?.title), a = async () => {
+			if (!n) return em.value?.subscribeForOpener(e?.vapid_key ?? "");
 			let { session: t, token: r } = n;
-			await la(() => q("POST /v1/sessions/{session}/unsubscribe", {
+			await oa(() => q("POST /v1/sessions/{session}/unsubscribe", {
 				path: { session: t },
 				query: { token: r }
 			}));
@@ -4047,21 +4055,21 @@ mg.classList.add("early"), Promise.race([Promise.all([n_, r_]), ta(500)]).then((
 				}),
 				Y("p", {
 					role: "status",
-					children: W(`${r}.${t.value}`)
+					children: G(`${r}.${t.value}`)
 				}),
 				Y(Z, {
 					primary: !0,
 					hidden: t.value === "done",
-					disabled: !n && !gp.value,
+					disabled: !n && !em.value,
 					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
-					children: W(`${r}.button`)
+					children: G(`${r}.button`)
 				})
 			]
 		});
 	},
-	{ service: e_ }
-), _g), Q("ready"), window.addEventListener("hashchange", () => location.reload());
-var i_ = () => {
+	{ service: n_ }
+), t_), Q("ready"), window.addEventListener("hashchange", () => location.reload());
+var o_ = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", i_), i_(), B(() => Q("talking", { on: !!t_?.model.value && !t_.ended.value }));
+window.addEventListener("focus", o_), o_(), V(() => Q("talking", { on: !!r_?.model.value && !r_.ended.value }));

@@ -1,4 +1,4 @@
-import { On as e, Ot as t, Rn as n, Un as r, _t as i, jn as a, jt as o, kn as s, qn as c, zn as l } from "./shared.js";
+import { An as e, Dn as t, Hn as n, Kn as r, Ln as i, On as a, Ot as o, Rn as s, _t as c, jt as l } from "./shared.js";
 // src/admin/i18n/en.ts
 var u = {
 	"change.title": "What will change",
@@ -589,48 +589,48 @@ var u = {
 	words: "Handover words",
 	wrap_up_max: "Longest wrap-up",
 	zone: "Time zone"
-}, f = s(u, { de: () => e(() => import("./admin-de.js"), [], import.meta.url) }), p = s(d, { de: () => e(() => import("./admin-labels-de.js"), [], import.meta.url) }), m = l({});
-n(() => {
-	a.value.toLowerCase().startsWith("de") && e(() => import("./admin-help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
+}, f = a(u, { de: () => t(() => import("./admin-de.js"), [], import.meta.url) }), p = a(d, { de: () => t(() => import("./admin-labels-de.js"), [], import.meta.url) }), m = s({});
+i(() => {
+	e.value.toLowerCase().startsWith("de") && t(() => import("./admin-help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
 });
 // src/admin/parts/Notice.tsx
-function h({ kind: e = "info", children: n }) {
-	return o("div", {
+function h({ kind: e = "info", children: t }) {
+	return l("div", {
 		class: `admin-notice ${e}`,
 		role: e === "error" ? "alert" : void 0,
-		children: [e !== "info" && o(t, {}), o("div", {
+		children: [e !== "info" && l(o, {}), l("div", {
 			class: "grow",
-			children: n
+			children: t
 		})]
 	});
 }
 // src/admin/parts/Sheet.tsx
-function g({ title: e, parent: t, actions: n, class: a, children: s }) {
-	let l = r(null);
-	return c(() => {
-		document.title = `${e} · ${f("title")}`, document.activeElement === document.body && l.current?.focus();
-	}, [e]), o("section", {
+function g({ title: e, parent: t, actions: i, class: a, children: o }) {
+	let s = n(null);
+	return r(() => {
+		document.title = `${e} · ${f("title")}`, document.activeElement === document.body && s.current?.focus();
+	}, [e]), l("section", {
 		class: `admin-sheet ${a ?? ""}`,
 		"aria-labelledby": "sheet-title",
-		children: [o("header", { children: [
+		children: [l("header", { children: [
 			t,
-			t && o(i, {
+			t && l(c, {
 				size: "small",
 				class: "soft",
 				mirror: !0
 			}),
-			o("h1", {
+			l("h1", {
 				id: "sheet-title",
-				ref: l,
+				ref: s,
 				tabIndex: -1,
 				class: "grow cut",
 				dir: "auto",
 				children: e
 			}),
-			n
-		] }), o("div", {
+			i
+		] }), l("div", {
 			class: "admin-body",
-			children: s
+			children: o
 		})]
 	});
 }

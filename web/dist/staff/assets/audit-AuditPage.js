@@ -1,9 +1,9 @@
-import { C as e, F as t, Jn as n, Jt as r, Nn as i, On as a, P as o, S as s, Un as c, Wn as l, Zt as u, cn as d, i as f, jn as p, jt as m, kn as h, nn as g, r as _, x as v } from "./shared.js";
+import { An as e, C as t, Dn as n, F as r, Hn as i, Jt as a, Mn as o, On as s, P as c, S as l, Un as u, Zt as d, i as f, jt as p, nn as m, qn as h, r as g, sn as _, x as v } from "./shared.js";
 import { n as y, r as b, t as x } from "./Sheet.js";
 import { t as S } from "./Link.js";
 import { t as C } from "./saveFile.js";
 // src/admin/audit/i18n.ts
-var w = h({
+var w = s({
 	"filter.label": "Filters",
 	"filter.from": "From",
 	"filter.to": "Until",
@@ -30,7 +30,7 @@ var w = h({
 	more: "Show older entries",
 	export: "Export CSV",
 	level: "The audit log needs storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => a(() => import("./audit-de.js"), [], import.meta.url) }), T = [
+}, { de: () => n(() => import("./audit-de.js"), [], import.meta.url) }), T = [
 	"time",
 	"actor",
 	"action",
@@ -38,68 +38,68 @@ var w = h({
 	"outcome",
 	"origin"
 ];
-function E({ entries: e }) {
-	let t = new Intl.DateTimeFormat(p.value, {
+function E({ entries: t }) {
+	let n = new Intl.DateTimeFormat(e.value, {
 		dateStyle: "medium",
 		timeStyle: "medium"
 	});
-	return m("section", {
+	return p("section", {
 		class: "audit-entries",
 		tabIndex: 0,
 		"aria-label": w("entries"),
-		children: m("table", {
+		children: p("table", {
 			class: "admin-table",
-			children: [m("thead", { children: m("tr", { children: T.map((e) => m("th", {
+			children: [p("thead", { children: p("tr", { children: T.map((e) => p("th", {
 				scope: "col",
 				children: w(e)
-			}, e)) }) }), m("tbody", { children: e.map((e, n) => m("tr", { children: [
-				m("td", { children: m("time", {
+			}, e)) }) }), p("tbody", { children: t.map((e, t) => p("tr", { children: [
+				p("td", { children: p("time", {
 					dateTime: e.at,
-					children: t.format(new Date(e.at))
+					children: n.format(new Date(e.at))
 				}) }),
-				m("td", { children: m(D, {
+				p("td", { children: p(D, {
 					entry: e,
 					by: "actor"
 				}) }),
-				m("td", { children: m(D, {
+				p("td", { children: p(D, {
 					entry: e,
 					by: "action"
 				}) }),
-				m("td", {
+				p("td", {
 					class: "audit-object",
-					children: [m(D, {
+					children: [p(D, {
 						entry: e,
 						by: "object"
-					}), e.detail && m("p", {
+					}), e.detail && p("p", {
 						class: "soft small-text",
-						children: m("bdi", { children: e.detail })
+						children: p("bdi", { children: e.detail })
 					})]
 				}),
-				m("td", { children: m(O, { entry: e }) }),
-				m("td", {
+				p("td", { children: p(O, { entry: e }) }),
+				p("td", {
 					class: "soft small-text",
 					title: e.request_id,
 					children: [e.address, e.node].filter(Boolean).join(" · ")
 				})
-			] }, n)) })]
+			] }, t)) })]
 		})
 	});
 }
 function D({ entry: e, by: t }) {
 	let n = e[t];
-	return n ? m(S, {
+	return n ? p(S, {
 		to: {
 			...f.value,
 			[t]: n
 		},
-		children: m("bdi", { children: n })
+		children: p("bdi", { children: n })
 	}) : null;
 }
 function O({ entry: { action: e, outcome: t, count: n } }) {
-	return e === "gap" ? m("span", {
+	return e === "gap" ? p("span", {
 		class: "audit-outcome unknown",
 		children: w("lost", { number: n })
-	}) : m("span", {
+	}) : p("span", {
 		class: `audit-outcome ${t}`,
 		children: [w(`outcome.${t}`), n > 1 && ` × ${n}`]
 	});
@@ -125,11 +125,11 @@ async function N(e, t) {
 		let t = {
 			limit: A - n.entries.length,
 			...n.cursor && { cursor: n.cursor }
-		}, i = await r("GET /v1/admin/audit", { query: {
+		}, r = await a("GET /v1/admin/audit", { query: {
 			...e,
 			...t
 		} });
-		if (n.entries.push(...i.entries), n.cursor = i.cursor, !i.cursor || n.entries.length >= A) break;
+		if (n.entries.push(...r.entries), n.cursor = r.cursor, !r.cursor || n.entries.length >= A) break;
 	}
 	return n;
 }
@@ -139,121 +139,121 @@ async function P(e) {
 		format: "csv",
 		bom: "true",
 		separator: t
-	})}`, d), r = () => Promise.reject(new g(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${u.peek()?.token ?? ""}` } }).catch(r);
-	if (!i.ok) throw new g(i.status, await i.json().catch(() => null));
+	})}`, _), r = () => Promise.reject(new m(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${d.peek()?.token ?? ""}` } }).catch(r);
+	if (!i.ok) throw new m(i.status, await i.json().catch(() => null));
 	return i.blob().catch(r);
 }
-function F(t) {
-	return t.code === "level_too_low" ? w("level") : t.code === "malformed_query" && t.detail || e(t);
+function F(e) {
+	return e.code === "level_too_low" ? w("level") : e.code === "malformed_query" && e.detail || t(e);
 }
 // src/admin/audit/AuditPage.tsx
 function I() {
 	let e = function(e) {
 		let t = Object.fromEntries(k.flatMap((t) => e[t] ? [[t, e[t]]] : []));
 		return t.from &&= M(t.from, 0), t.to &&= M(t.to, 1), t;
-	}(f.value), t = JSON.stringify(e), n = i(0), r = v(F), a = () => r.run(async () => C(await P(e), "audit.csv"));
-	return m(x, {
+	}(f.value), t = JSON.stringify(e), n = o(0), r = v(F), i = () => r.run(async () => C(await P(e), "audit.csv"));
+	return p(x, {
 		title: b("page.audit"),
 		class: "audit",
-		actions: m(o, {
+		actions: p(c, {
 			disabled: r.busy.value,
-			onClick: () => void a(),
+			onClick: () => void i(),
 			children: w("export")
 		}),
 		children: [
-			m(L, {
+			p(L, {
 				isFiltered: Object.keys(e).length > 0,
 				onSearch: () => n.value += 1
 			}),
-			r.error.value && m(y, {
+			r.error.value && p(y, {
 				kind: "error",
 				children: r.error.value
 			}),
-			m(R, { query: e }, `${n.value}${t}`)
+			p(R, { query: e }, `${n.value}${t}`)
 		]
 	});
 }
-function L({ isFiltered: e, onSearch: r }) {
-	let a = i(!1), s = (e) => {
-		let t = Object.fromEntries(k.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: n, to: i } = t;
-		a.value = !!n && !!i && i < n, a.value || (_(t, { step: !0 }), r());
-	}, u = (e) => ({
+function L({ isFiltered: e, onSearch: t }) {
+	let n = o(!1), a = (e) => {
+		let r = Object.fromEntries(k.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: i, to: a } = r;
+		n.value = !!i && !!a && a < i, n.value || (g(r, { step: !0 }), t());
+	}, s = (e) => ({
 		name: e,
 		defaultValue: f.value[e] ?? "",
 		autocomplete: "off",
 		spellcheck: !1
-	}), d = c(null);
-	return l(() => d.current?.reset(), [f.value]), m(n, { children: [m("form", {
-		ref: d,
+	}), l = i(null);
+	return u(() => l.current?.reset(), [f.value]), p(h, { children: [p("form", {
+		ref: l,
 		class: "admin-toolbar",
 		"aria-label": w("filter.label"),
 		onSubmit: (e) => {
-			e.preventDefault(), s(new FormData(e.currentTarget));
+			e.preventDefault(), a(new FormData(e.currentTarget));
 		},
 		children: [
-			m(t, {
+			p(r, {
 				label: w("filter.from"),
 				type: "date",
 				min: "1970-01-02",
-				...u("from")
+				...s("from")
 			}),
-			m(t, {
+			p(r, {
 				label: w("filter.to"),
 				type: "date",
 				min: "1970-01-02",
-				...u("to")
+				...s("to")
 			}),
-			m(t, {
+			p(r, {
 				label: w("actor"),
-				...u("actor")
+				...s("actor")
 			}),
-			m(t, {
+			p(r, {
 				label: w("action"),
-				...u("action")
+				...s("action")
 			}),
-			m(t, {
+			p(r, {
 				label: w("object"),
 				hint: w("object.hint"),
-				...u("object")
+				...s("object")
 			}),
-			m(o, {
+			p(c, {
 				type: "submit",
 				primary: !0,
 				children: w("filter.go")
 			}),
-			e && m(S, {
+			e && p(S, {
 				class: "button",
 				to: { page: "audit" },
 				children: w("filter.clear")
 			})
 		]
-	}), a.value && m(y, {
+	}), n.value && p(y, {
 		kind: "error",
 		children: w("filter.order")
 	})] });
 }
 function R({ query: e }) {
-	let t = s(() => N(e), ""), r = i([]), a = v(F), c = t.data.value ? [t.data.value, ...r.value] : [], l = c.flatMap((e) => e.entries), u = c.at(-1)?.cursor, d = (t) => a.run(async () => r.value = [...r.value, await N(e, t)]);
-	if (t.problem.value) return m(y, {
+	let t = l(() => N(e), ""), n = o([]), r = v(F), i = t.data.value ? [t.data.value, ...n.value] : [], a = i.flatMap((e) => e.entries), s = i.at(-1)?.cursor, u = (t) => r.run(async () => n.value = [...n.value, await N(e, t)]);
+	if (t.problem.value) return p(y, {
 		kind: "error",
 		children: F(t.problem.value.details)
 	});
-	let f = w(c.length === 0 ? "loading" : u ? "noneYet" : "none");
-	return m(n, { children: [
-		l.length > 0 && m(E, { entries: l }),
-		a.error.value && m(y, {
+	let d = w(i.length === 0 ? "loading" : s ? "noneYet" : "none");
+	return p(h, { children: [
+		a.length > 0 && p(E, { entries: a }),
+		r.error.value && p(y, {
 			kind: "error",
-			children: a.error.value
+			children: r.error.value
 		}),
-		m("div", {
+		p("div", {
 			class: "row audit-end",
-			children: [u && m(o, {
-				onClick: () => void d(u),
+			children: [s && p(c, {
+				onClick: () => void u(s),
 				children: w("more")
-			}), m("p", {
+			}), p("p", {
 				class: "soft",
 				role: "status",
-				children: a.busy.value ? w("loading") : l.length > 0 ? w("shown", { number: l.length }) : f
+				children: r.busy.value ? w("loading") : a.length > 0 ? w("shown", { number: a.length }) : d
 			})]
 		})
 	] });

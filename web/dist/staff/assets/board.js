@@ -1,6 +1,6 @@
-import { It as e, Ln as t, On as n, an as r, d as i, i as a, j as o, jt as s, kn as c, tn as l, yn as u, zn as d, zt as f } from "./shared.js";
+import { Dn as e, In as t, It as n, On as r, Rn as i, d as a, i as o, j as s, jt as c, tn as l, vn as u, zt as d } from "./shared.js";
 // src/watch/i18n.ts
-var p = c({
+var f = r({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -194,13 +194,13 @@ var p = c({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => n(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => e(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
-function m(e) {
+function p(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
 	return [...e].sort((e, t) => r(e, t) || n(e) - n(t) || t.waiting - e.waiting || e.queue.localeCompare(t.queue));
 }
-function h({ waiting: e, open: t }) {
+function m({ waiting: e, open: t }) {
 	let n = t.map(({ state: e, ...t }) => ({
 		...t,
 		state: e === "online" ? "open" : "after"
@@ -211,10 +211,10 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = i(s).split(/\s+/).filter(Boolean);
+function h(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = a(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && s || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!a || e.service === a) && (!o || e.agent === o), m = i([
+		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && s || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!o || e.agent === o), m = a([
 			e.nick,
 			e.queue,
 			e.service,
@@ -224,7 +224,7 @@ function g(e, { state: t = "", unit: n = "", queue: r = "", service: a = "", age
 		return f && p && (!n || l(e.service) === n) && d.every((e) => m.includes(e));
 	});
 }
-function _(e) {
+function g(e) {
 	let t = new Map([
 		["look", []],
 		["room", []],
@@ -232,50 +232,50 @@ function _(e) {
 		["away", []]
 	]);
 	for (let n of e) {
-		let e = y(n);
+		let e = v(n);
 		e && t.get(e)?.push(n);
 	}
 	for (let e of t.values()) e.sort((e, t) => e.nick.localeCompare(t.nick));
 	return t;
 }
-var v = ({ load: e, busy: t }) => e ?? t;
-function y(e) {
+var _ = ({ load: e, busy: t }) => e ?? t;
+function v(e) {
 	let { state: t, busy: n, capacity: r } = e;
-	return t === "signed_out" || t === "unknown" ? n > 0 ? "look" : null : t === "not_ready" ? "away" : v(e) < r ? "room" : "full";
+	return t === "signed_out" || t === "unknown" ? n > 0 ? "look" : null : t === "not_ready" ? "away" : _(e) < r ? "room" : "full";
 }
 // src/watch/board/limit.ts
-var b = [
+var y = [
 	30,
 	60,
 	120,
 	300,
 	600,
 	1800
-], x = new l("localStorage", "holdfast.watch."), S = d(x.get("limit") ?? 120), C = t(() => {
-	let e = Number(a.value.limit);
-	return e > 0 ? e : S.value;
+], b = new l("localStorage", "holdfast.watch."), x = i(b.get("limit") ?? 120), S = t(() => {
+	let e = Number(o.value.limit);
+	return e > 0 ? e : x.value;
 });
-function w(e) {
-	S.value = e, x.set("limit", e);
+function C(e) {
+	x.value = e, b.set("limit", e);
 }
-function T(e) {
+function w(e) {
 	if (!e) return {
 		seconds: 0,
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((o.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((s.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
-		part: Math.min(1, t / C.value),
+		part: Math.min(1, t / S.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(t, C.value)
+		}(t, S.value)
 	};
 }
-var E = 6e4;
-function D(e, t, n) {
-	let r = Math.floor(n / E), i = {};
+var T = 6e4;
+function E(e, t, n) {
+	let r = Math.floor(n / T), i = {};
 	for (let { queue: n, waiting: a } of t) {
 		let t = Object.entries(e[n] ?? {}).filter(([e]) => Number(e) > r - 60);
 		i[n] = {
@@ -285,80 +285,80 @@ function D(e, t, n) {
 	}
 	return i;
 }
-function O(e, t, n) {
-	let r = Math.floor(n / E) - 60 + 1;
+function D(e, t, n) {
+	let r = Math.floor(n / T) - 60 + 1;
 	return Array.from({ length: 60 }, (n, i) => e[t]?.[r + i]);
 }
-var k = class {
+var O = class {
 	constructor(e) {
-		r(this, "trend", d({})), r(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+		this.trend = i({}), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
-		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
+		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function A({ board: e, trend: t }) {
-	let { queues: n, agents: r, open: i, more: a } = e, c = n.reduce((e, t) => e + t.waiting, 0), l = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], d = T(l?.longest_since), m = r.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && v(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - v(t), 0), _ = n.map(({ queue: e }) => O(t, e, o.value)[0]), y = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return s("dl", {
+function k({ board: e, trend: t }) {
+	let { queues: n, agents: r, open: i, more: a } = e, o = n.reduce((e, t) => e + t.waiting, 0), l = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(l?.longest_since), m = r.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = n.map(({ queue: e }) => D(t, e, s.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return c("dl", {
 		class: "card tiles",
 		children: [
-			s(j, {
-				name: p("tile.line"),
-				value: String(c),
-				more: y === void 0 ? "" : p("tile.hourAgo", { count: y })
+			c(A, {
+				name: f("tile.line"),
+				value: String(o),
+				more: y === void 0 ? "" : f("tile.hourAgo", { count: y })
 			}),
-			s(j, {
-				name: p("tile.longest"),
-				value: l ? u(d.seconds) : "–",
-				more: l ? p("tile.where", {
-					queue: f(l.queue),
-					time: u(C.value)
-				}) : p("tile.nobody"),
-				heat: d.heat
+			c(A, {
+				name: f("tile.longest"),
+				value: l ? u(p.seconds) : "–",
+				more: l ? f("tile.where", {
+					queue: d(l.queue),
+					time: u(S.value)
+				}) : f("tile.nobody"),
+				heat: p.heat
 			}),
-			s(j, {
-				name: p("tile.room"),
+			c(A, {
+				name: f("tile.room"),
 				value: String(h.length),
-				more: p("tile.signedIn", { count: m.length }),
-				heat: c > 0 && h.length === 0 ? "hot" : ""
+				more: f("tile.signedIn", { count: m.length }),
+				heat: o > 0 && h.length === 0 ? "hot" : ""
 			}),
-			s(j, {
-				name: p("tile.open"),
+			c(A, {
+				name: f("tile.open"),
 				value: String(i.length + a.open),
-				more: p("tile.more", { count: g })
+				more: f("tile.more", { count: g })
 			})
 		]
 	});
 }
-function j({ name: e, value: t, more: n, heat: r = "" }) {
-	return s("div", {
+function A({ name: e, value: t, more: n, heat: r = "" }) {
+	return c("div", {
 		class: `tile ${r}`,
 		children: [
-			s("dt", { children: e }),
-			s("dd", {
+			c("dt", { children: e }),
+			c("dd", {
 				class: "figure",
 				children: t
 			}),
-			s("dd", { children: n })
+			c("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function M(t, n) {
-	let r = e.value;
-	if (!n || !r) return t;
-	let i = new Set(r.queues.filter((e) => e.unit === n).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === n).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(n)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+function j(e, t) {
+	let r = n.value;
+	if (!t || !r) return e;
+	let i = new Set(r.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
-		...t,
-		queues: t.queues.filter(({ queue: e }) => i.has(e)),
-		agents: t.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: t.waiting.filter(s),
-		open: t.open.filter(s),
-		today: t.today && {
-			...t.today,
-			queues: t.today.queues.filter(({ queue: e }) => i.has(e))
+		...e,
+		queues: e.queues.filter(({ queue: e }) => i.has(e)),
+		agents: e.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: e.waiting.filter(s),
+		open: e.open.filter(s),
+		today: e.today && {
+			...e.today,
+			queues: e.today.queues.filter(({ queue: e }) => i.has(e))
 		}
 	};
 }
-export { b as a, T as c, v as d, h as f, O as i, g as l, p as m, A as n, C as o, m as p, k as r, w as s, M as t, _ as u };
+export { y as a, w as c, _ as d, m as f, D as i, h as l, f as m, k as n, S as o, p, O as r, C as s, j as t, g as u };

@@ -1,27 +1,27 @@
-import { An as e, Bn as t, C as n, Cn as r, F as i, Ft as a, G as o, Gn as s, Hn as c, It as l, J as u, Jn as d, Jt as f, Ln as p, Lt as m, Nn as h, On as g, Ot as _, P as v, Pt as y, Qt as ee, S as b, T as x, Tn as te, U as ne, Un as S, V as re, Vn as ie, Vt as ae, W as oe, Wn as se, Xn as ce, Xt as le, Y as ue, Yt as de, _n as et, bn as C, dn as w, g as tt, gt as nt, h as T, j as rt, jt as E, kn as it, kt as at, ln as ot, m as st, mt as ct, nt as lt, on as ut, pt as dt, q as D, qn as O, tt as en, w as tn, x as k, xn as nn, xt as A, z as rn, zn as an } from "./shared.js";
-import { E as j, b as on, d as sn, f as M, h as cn, l as ln, o as un, p as dn, s as er, u as tr } from "./talk.js";
+import { Bn as e, C as t, Dn as n, F as r, Ft as i, G as a, Hn as o, In as s, It as c, J as l, Jt as u, Kn as d, Lt as f, Mn as p, On as m, Ot as h, P as g, Pt as _, Qt as v, Rn as ee, S as y, Sn as te, T as b, U as ne, Un as re, V as ie, Vn as ae, Vt as oe, W as se, Wn as ce, Xt as le, Y as ue, Yn as de, Yt as et, an as tt, bn as nt, cn as rt, g as it, gn as at, gt as ot, h as x, j as st, jt as S, kn as ct, kt as lt, m as ut, mt as dt, nt as en, pt as tn, q as C, qn as w, tt as nn, un as T, w as rn, wn as an, x as E, xt as D, yn as O, z as on, zn as k } from "./shared.js";
+import { E as A, b as sn, d as cn, f as j, h as ln, l as un, o as dn, p as er, s as tr, u as nr } from "./talk.js";
 // src/channels/Badge.tsx
-var nr = new Map([
-	["whatsapp", dt],
-	["twilio", A],
-	["smpp", A],
-	["telegram", ct],
+var rr = new Map([
+	["whatsapp", tn],
+	["twilio", D],
+	["smpp", D],
+	["telegram", dt],
 	["instagram", ne]
 ]);
-function rr({ channel: e, ...t }) {
-	let n = e ? nr.get(y(e)?.kind) ?? re : at;
-	return E(n, { ...t });
+function ir({ channel: e, ...t }) {
+	let n = e ? rr.get(_(e)?.kind) ?? ie : lt;
+	return S(n, { ...t });
 }
-function ir({ channel: e, bare: t }) {
+function ar({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = a(e);
-	return E("span", {
+	let n = i(e);
+	return S("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && E(rr, {
+		children: [!t && S(ir, {
 			channel: e,
 			size: "small"
-		}), E("span", {
+		}), S("span", {
 			class: "cut",
 			dir: "auto",
 			children: n
@@ -29,63 +29,63 @@ function ir({ channel: e, bare: t }) {
 	});
 }
 // src/channels/composer/fallback.ts
-var N = (e) => e.filter((e) => e?.trim()).join("\n");
-function P(e, t, n) {
+var M = (e) => e.filter((e) => e?.trim()).join("\n");
+function N(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return ar(t, n) ? null : {
+		case "time": return or(t, n) ? null : {
 			kind: "menu",
-			text: N([j(e, t), sr(t.items)])
+			text: M([A(e, t), cr(t.items)])
 		};
-		case "cards": return or(t, n) ? null : {
+		case "cards": return sr(t, n) ? null : {
 			kind: "cards",
-			text: cr(j(e, t), t)
+			text: lr(A(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : lr(e, r);
-		case "media": return r.file || ur(r.url) && n.files.length > 0 ? null : lr(e, r);
+		case "link": return n.link && r.url ? null : ur(e, r);
+		case "media": return r.file || dr(r.url) && n.files.length > 0 ? null : ur(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function ar({ type: e, items: t, multiple: n }, r) {
+function or({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function or({ items: e }, { cards: t }) {
+function sr({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function sr(e, t = 1) {
-	return N(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function cr(e, t = 1) {
+	return M(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function cr(e, { items: t }) {
+function lr(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, N([
+		return n += a.length, M([
 			e,
 			t,
 			r,
 			...o,
-			sr(a, n - a.length)
+			cr(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function lr(e, { title: t, text: n, url: r }) {
+function ur(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: N([e, ...[
+		text: M([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var ur = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), F = {
+var dr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), P = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -195,51 +195,51 @@ var ur = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), F = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, I = it(F, { de: () => g(() => import("./channels-de.js"), [], import.meta.url) });
+}, F = m(P, { de: () => n(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
-function dr(e, t) {
+function ei(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/sms.ts
-var ei = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, L = /[\f^{}\\[~\]|€]/, ti = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function ni(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !ei.test(e) && !L.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => L.test(e)).length);
+var ti = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, I = /[\f^{}\\[~\]|€]/, ni = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function ri(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !ti.test(e) && !I.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => I.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of ti(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of ni(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var R = (e) => e === "twilio" || e === "smpp";
+var L = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function ri({ obstacle: e, onTemplate: t }) {
+function ii({ obstacle: e, onTemplate: t }) {
 	let n = e === "optedOut";
-	return E("div", {
+	return S("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			E(n ? _ : D, {}),
-			E("p", { children: n ? I("closed.optedOut") : E(d, { children: [
-				E("b", { children: I(`closed.${e}`) }),
+			S(n ? h : C, {}),
+			S("p", { children: n ? F("closed.optedOut") : S(w, { children: [
+				S("b", { children: F(`closed.${e}`) }),
 				" ",
-				I(t ? "closed.useTemplate" : "closed.wait")
+				F(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!n && t && E(v, {
+			!n && t && S(g, {
 				small: !0,
 				onClick: t,
-				children: I("template.choose")
+				children: F("template.choose")
 			})
 		]
 	});
 }
-function ii({ channel: e, text: t, content: n }) {
+function ai({ channel: e, text: t, content: n }) {
 	let { window: r, quota: i, kind: a, capabilities: o } = e, s = r?.closes_at, c = s && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
@@ -252,68 +252,68 @@ function ii({ channel: e, text: t, content: n }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(s, rt.value);
-	return E("p", {
+	}(s, st.value);
+	return S("p", {
 		class: "channel-status",
 		children: [
-			s && c && E("span", {
+			s && c && S("span", {
 				class: c.unit === "minutes" ? "running-out" : "",
-				title: C(s),
-				children: I(`window.${c.unit}`, { count: c.count })
+				title: O(s),
+				children: F(`window.${c.unit}`, { count: c.count })
 			}),
-			i && E("span", {
+			i && S("span", {
 				class: i.left <= 1 ? "running-out" : "",
-				children: I("window.quota", i)
+				children: F("window.quota", i)
 			}),
-			R(a) && E(z, { text: (o && P(t, n, o)?.text) ?? t })
+			L(a) && S(R, { text: (o && N(t, n, o)?.text) ?? t })
 		]
 	});
 }
-function z({ text: t }) {
-	if (!t.trim()) return null;
-	let { segments: n, forcesUcs2: r } = ni(t.trim());
-	return E(d, { children: [E("span", { children: I("sms.segments", { count: n }) }), r && E("span", { children: I("sms.ucs2", { character: e(function(e) {
+function R({ text: e }) {
+	if (!e.trim()) return null;
+	let { segments: t, forcesUcs2: n } = ri(e.trim());
+	return S(w, { children: [S("span", { children: F("sms.segments", { count: t }) }), n && S("span", { children: F("sms.ucs2", { character: ct(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
-	}(r)) }) })] });
+	}(n)) }) })] });
 }
-function ai({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
-	let i = e && P(t, n, e);
-	return E(d, { children: [i && E("figure", {
+function oi({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
+	let i = e && N(t, n, e);
+	return S(w, { children: [i && S("figure", {
 		class: "channel-preview",
-		children: [E("figcaption", { children: I(`fallback.${i.kind}`) }), E("p", {
+		children: [S("figcaption", { children: F(`fallback.${i.kind}`) }), S("p", {
 			dir: "auto",
 			tabIndex: 0,
 			children: i.text
 		})]
-	}), r && e?.files.length === 0 && E("p", {
+	}), r && e?.files.length === 0 && S("p", {
 		class: "channel-status",
-		children: I("fallback.file")
+		children: F("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var B = /\{\{\s*(\d+)\s*\}\}/g, oi = (e) => Math.max(0, ...Array.from(e.matchAll(B), ([, e]) => Number(e))), si = (e, t) => e.replace(B, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), V = (e) => ({
+var z = /\{\{\s*(\d+)\s*\}\}/g, si = (e) => Math.max(0, ...Array.from(e.matchAll(z), ([, e]) => Number(e))), ci = (e, t) => e.replace(z, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), B = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function H({ templates: e }) {
-	let t = h(""), n = h({}), r = e.find((e) => e.key === t.value) ?? e[0];
-	if (!r) return null;
-	let a = (e) => `${r.key} ${e}`, o = r.values.map((e, t) => n.value[a(t)] ?? e);
-	return E(d, { children: [
-		E(i, {
+function V({ templates: e }) {
+	let t = p(""), n = p({}), i = e.find((e) => e.key === t.value) ?? e[0];
+	if (!i) return null;
+	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => n.value[a(t)] ?? e);
+	return S(w, { children: [
+		S(r, {
 			name: "template",
-			label: I("template.open"),
-			value: r.key,
+			label: F("template.open"),
+			value: i.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${w(e.key)} (${nn(e.language.replace("_", "-"))})`
+				label: `${T(e.key)} (${nt(e.language.replace("_", "-"))})`
 			})),
 			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		o.map((e, t) => E(i, {
+		o.map((e, t) => S(r, {
 			name: "value",
-			label: I("template.value", { number: t + 1 }),
+			label: F("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
@@ -322,123 +322,123 @@ function H({ templates: e }) {
 				[a(t)]: e.value
 			}
 		}, a(t))),
-		E("figure", {
+		S("figure", {
 			class: "channel-preview",
-			children: [E("figcaption", { children: I("template.preview") }), E("p", {
+			children: [S("figcaption", { children: F("template.preview") }), S("p", {
 				dir: "auto",
-				children: si(r.text, o)
+				children: ci(i.text, o)
 			})]
 		})
 	] });
 }
-function ci({ templates: e, onSend: t, onClose: n }) {
-	return E(x, {
-		title: I("template.title"),
-		action: I("template.send"),
+function li({ templates: e, onSend: t, onClose: n }) {
+	return S(b, {
+		title: F("template.title"),
+		action: F("template.send"),
 		onSubmit: (e) => {
-			t(V(e)), n();
+			t(B(e)), n();
 		},
 		onClose: n,
-		children: E(H, { templates: e })
+		children: S(V, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var li = [
+var ui = [
 	1,
 	7,
 	30,
 	90,
 	365
-], ui = 7;
-function di({ session: t, name: n, isOnChannel: r, revision: i }) {
-	let a = { session: t }, o = b(() => f("GET /v1/sessions/{session}/block", { path: a }), t, i), s = h(!1), { busy: c, error: l, run: u } = k(), p = (e) => u(async () => {
+], di = 7;
+function ea({ session: e, name: t, isOnChannel: n, revision: r }) {
+	let i = { session: e }, a = y(() => u("GET /v1/sessions/{session}/block", { path: i }), e, r), o = p(!1), { busy: s, error: c, run: l } = E(), d = (e) => l(async () => {
 		let t = await e();
-		o.cancel(), o.data.value = t, s.value = !1;
-	}), m = (e) => () => {
-		l.value = "", s.value = e;
-	}, g = (e) => p(() => ee("PUT /v1/sessions/{session}/block", {
-		path: a,
+		a.cancel(), a.data.value = t, o.value = !1;
+	}), f = (e) => () => {
+		c.value = "", o.value = e;
+	}, m = (e) => d(() => v("PUT /v1/sessions/{session}/block", {
+		path: i,
 		body: { for: `${e.get("days")}d` }
-	})), _ = () => p(() => ee("DELETE /v1/sessions/{session}/block", { path: a }));
-	if (!o.data.value) return null;
-	let { until: y } = o.data.value;
-	return E(d, { children: [E("div", {
-		class: y ? "block-control blocked" : "block-control",
-		children: [y && E("span", {
+	})), h = () => d(() => v("DELETE /v1/sessions/{session}/block", { path: i }));
+	if (!a.data.value) return null;
+	let { until: _ } = a.data.value;
+	return S(w, { children: [S("div", {
+		class: _ ? "block-control blocked" : "block-control",
+		children: [_ && S("span", {
 			class: "grow",
-			title: C(y),
-			children: I("block.until", { time: et(y) })
-		}), E(v, {
+			title: O(_),
+			children: F("block.until", { time: at(_) })
+		}), S(g, {
 			small: !0,
-			...y ? {} : { icon: rn },
-			onClick: y ? _ : m(!0),
-			children: I(y ? "block.lift" : "block.open")
+			..._ ? {} : { icon: on },
+			onClick: _ ? h : f(!0),
+			children: F(_ ? "block.lift" : "block.open")
 		})]
-	}), s.value ? E(x, {
-		title: I("block.title", { name: e(n) }),
-		action: I("block.open"),
-		disabled: c.value,
-		error: l.value,
-		onSubmit: g,
-		onClose: m(!1),
-		children: [E("p", { children: I(r ? "block.channel" : "block.web") }), E(ea, {})]
-	}) : E(tn, { text: l.value })] });
+	}), o.value ? S(b, {
+		title: F("block.title", { name: ct(t) }),
+		action: F("block.open"),
+		disabled: s.value,
+		error: c.value,
+		onSubmit: m,
+		onClose: f(!1),
+		children: [S("p", { children: F(n ? "block.channel" : "block.web") }), S(ta, {})]
+	}) : S(rn, { text: c.value })] });
 }
-function ea() {
-	let e = h(String(ui));
-	return E(i, {
+function ta() {
+	let e = p(String(di));
+	return S(r, {
 		name: "days",
-		label: I("block.for"),
+		label: F("block.for"),
 		value: e.value,
-		choices: li.map((e) => ({
+		choices: ui.map((e) => ({
 			value: String(e),
-			label: I("block.days", { count: e })
+			label: F("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var U = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, W = (e = [], t) => e.filter((e) => e.can_start || U(e, t));
-function G(e, t) {
+var H = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, U = (e = [], t) => e.filter((e) => e.can_start || H(e, t));
+function W(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return U(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+	return H(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var K = ({ kind: e }) => e === "whatsapp" || R(e), ta = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => K(e) && G(e, t)) ?? e.find((e) => U(e, t)) ?? e.find(K) ?? e[0];
+var G = ({ kind: e }) => e === "whatsapp" || L(e), na = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => G(e) && W(e, t)) ?? e.find((e) => H(e, t)) ?? e.find(G) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function na({ recipient: e, onOpen: t }) {
-	return !m() || W(l.value?.channels, e).length === 0 ? null : E(v, {
+function ra({ recipient: e, onOpen: t }) {
+	return !f() || U(c.value?.channels, e).length === 0 ? null : S(g, {
 		small: !0,
-		icon: re,
+		icon: ie,
 		onClick: () => t(e),
-		children: I("new.title")
+		children: F("new.title")
 	});
 }
-function ra(e) {
-	return e.code === "session_open" ? I("new.open") : e.code === "not_allowed" && e.field === "to" ? I("new.blocked") : n(e);
+function ia(e) {
+	return e.code === "session_open" ? F("new.open") : e.code === "not_allowed" && e.field === "to" ? F("new.blocked") : t(e);
 }
-function ia({ recipient: e, onStarted: t, onClose: n }) {
-	let { busy: r, error: o, run: s } = k(ra), c = W(l.value?.channels, e), u = h(""), d = h({}), p = h(e.name === "Customer" ? "" : e.name), m = h(""), g = S({
+function aa({ recipient: e, onStarted: t, onClose: n }) {
+	let { busy: a, error: s, run: l } = E(ia), d = U(c.value?.channels, e), f = p(""), m = p({}), h = p(e.name === "Customer" ? "" : e.name), g = p(""), _ = o({
 		body: "",
 		key: ""
-	}), _ = c.find((e) => e.channel === u.value) ?? ta(c, e);
-	return _ ? E(x, {
-		title: I("new.title"),
-		action: I("new.send"),
-		disabled: r.value,
-		error: o.value,
+	}), v = d.find((e) => e.channel === f.value) ?? na(d, e);
+	return v ? S(b, {
+		title: F("new.title"),
+		action: F("new.send"),
+		disabled: a.value,
+		error: s.value,
 		onSubmit: async (e) => {
-			let r = e.has("template") ? V(e) : { text: m.value.trim() }, i = {
-				channel: _.channel,
+			let r = e.has("template") ? B(e) : { text: g.value.trim() }, i = {
+				channel: v.channel,
 				to: String(e.get("to")),
-				nick: p.value.trim(),
+				nick: h.value.trim(),
 				...r
 			};
-			g.current.body !== JSON.stringify(i) && (g.current = {
+			_.current.body !== JSON.stringify(i) && (_.current = {
 				body: JSON.stringify(i),
-				key: ot()
-			}), await s(async () => {
-				let { session: e } = await f("POST /v1/sessions", {
-					header: { "Idempotency-Key": g.current.key },
+				key: rt()
+			}), await l(async () => {
+				let { session: e } = await u("POST /v1/sessions", {
+					header: { "Idempotency-Key": _.current.key },
 					body: i
 				});
 				n(), t(e);
@@ -446,78 +446,78 @@ function ia({ recipient: e, onStarted: t, onClose: n }) {
 		},
 		onClose: n,
 		children: [
-			E(i, {
-				label: I("new.channel"),
-				value: _.channel,
-				choices: c.map((e) => ({
+			S(r, {
+				label: F("new.channel"),
+				value: v.channel,
+				choices: d.map((e) => ({
 					value: e.channel,
-					label: a(e.channel)
+					label: i(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					u.value = e.value, o.value = "";
+					f.value = e.value, s.value = "";
 				}
 			}),
-			E(i, {
+			S(r, {
 				name: "to",
-				label: I(K(_) ? "new.phone" : "new.address"),
-				value: d.value[_.channel] ?? G(_, e),
+				label: F(G(v) ? "new.phone" : "new.address"),
+				value: m.value[v.channel] ?? W(v, e),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => d.value = {
-					...d.value,
-					[_.channel]: e.value
+				onInput: ({ currentTarget: e }) => m.value = {
+					...m.value,
+					[v.channel]: e.value
 				}
 			}),
-			E(i, {
-				label: I("new.name"),
-				hint: I("new.optional"),
-				value: p.value,
+			S(r, {
+				label: F("new.name"),
+				hint: F("new.optional"),
+				value: h.value,
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => p.value = e.value
+				onInput: ({ currentTarget: e }) => h.value = e.value
 			}),
-			E(oa, {
-				channel: _,
-				name: p.value.trim(),
-				text: m.value,
-				onText: (e) => m.value = e
-			}, _.channel)
+			S(sa, {
+				channel: v,
+				name: h.value.trim(),
+				text: g.value,
+				onText: (e) => g.value = e
+			}, v.channel)
 		]
 	}) : null;
 }
-var aa = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
+var oa = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 	...n,
-	values: Array.from({ length: oi(n.text) }, (n, r) => function(e, t) {
+	values: Array.from({ length: si(n.text) }, (n, r) => function(e, t) {
 		let n = e.split(/\{\{\s*nick\s*\}\}/);
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function oa({ channel: e, name: t, text: n, onText: r }) {
-	let a = e.templates.length > 0, o = h(a && e.has_window);
-	return E(d, { children: [a && E("fieldset", {
+function sa({ channel: e, name: t, text: n, onText: i }) {
+	let a = e.templates.length > 0, o = p(a && e.has_window);
+	return S(w, { children: [a && S("fieldset", {
 		class: "switch first-message",
-		children: [E("legend", {
+		children: [S("legend", {
 			class: "unseen",
-			children: I("new.kind")
-		}), [!0, !1].map((e) => E("label", { children: [E("input", {
+			children: F("new.kind")
+		}), [!0, !1].map((e) => S("label", { children: [S("input", {
 			type: "radio",
 			name: "kind",
 			checked: o.value === e,
 			onChange: () => o.value = e
-		}), I(e ? "template.open" : "new.text")] }, e))]
-	}), o.value ? E(H, { templates: aa(e, t) }) : E(d, { children: [E(i, {
-		label: I("new.message"),
+		}), F(e ? "template.open" : "new.text")] }, e))]
+	}), o.value ? S(V, { templates: oa(e, t) }) : S(w, { children: [S(r, {
+		label: F("new.message"),
 		lines: 4,
 		value: n,
 		required: !0,
-		onInput: ({ currentTarget: e }) => r(e.value)
-	}), E("p", {
+		onInput: ({ currentTarget: e }) => i(e.value)
+	}), S("p", {
 		class: "channel-status",
-		children: [e.has_window && E("span", { children: I("new.needsWindow") }), R(e.kind) && E(z, { text: n })]
+		children: [e.has_window && S("span", { children: F("new.needsWindow") }), L(e.kind) && S(R, { text: n })]
 	})] })] });
 }
 // src/channels/redaction/ranges.ts
-function sa(e, { from: t, to: n }) {
+function ca(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -525,12 +525,12 @@ function sa(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function ca(e, t) {
+function la(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = q(n + r, r).length - 1, a = q(e, r)[i];
+	let { before: n, text: r } = t, i = K(n + r, r).length - 1, a = K(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -539,13 +539,13 @@ function ca(e, t) {
 		to: a + r.length
 	};
 }
-function q(e, t) {
+function K(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var la = an(0);
+var q = ee(0);
 function ua(e) {
 	let t = getSelection();
 	if (!t?.rangeCount) return null;
@@ -563,43 +563,43 @@ async function da(e, t, n) {
 			session: e.session,
 			seq: r
 		};
-		await f("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await u("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: a,
 			body: i.length ? { ranges: i } : {}
 		}), e.showRedaction({
 			of: r,
 			ranges: i
-		}), la.value += 1;
+		}), q.value += 1;
 	}
 }
 function eo({ model: e, message: { versions: t, text: n, selected: r }, onClose: i }) {
-	let a = s(), o = S(null), c = h(ca(n, r)), { busy: l, error: u, run: d } = k(), f = n.replaceAll("\r", " ");
-	se(() => {
-		o.current?.focus(), o.current?.setSelectionRange(c.peek().from, c.peek().to);
+	let a = ce(), s = o(null), c = p(la(n, r)), { busy: l, error: u, run: d } = E(), f = n.replaceAll("\r", " ");
+	re(() => {
+		s.current?.focus(), s.current?.setSelectionRange(c.peek().from, c.peek().to);
 	}, []);
-	let p = ({ currentTarget: e }) => {
+	let m = ({ currentTarget: e }) => {
 		c.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, m = sa(n, c.value);
-	return E(x, {
-		title: I("redact.title"),
-		action: I(m.length ? "redact.selection" : "redact.whole"),
+	}, h = ca(n, c.value);
+	return S(b, {
+		title: F("redact.title"),
+		action: F(h.length ? "redact.selection" : "redact.whole"),
 		disabled: l.value,
 		error: u.value,
-		onSubmit: () => void d(() => da(e, t, m).then(i)),
+		onSubmit: () => void d(() => da(e, t, h).then(i)),
 		onClose: i,
 		children: [
-			E("div", {
+			S("div", {
 				class: "labelled",
-				children: [E("label", {
+				children: [S("label", {
 					class: "label",
 					for: a,
-					children: I("redact.select")
-				}), E("textarea", {
+					children: F("redact.select")
+				}), S("textarea", {
 					id: a,
-					ref: o,
+					ref: s,
 					class: "field",
 					rows: 4,
 					dir: "auto",
@@ -609,42 +609,42 @@ function eo({ model: e, message: { versions: t, text: n, selected: r }, onClose:
 					value: f,
 					onBeforeInput: (e) => e.preventDefault(),
 					onInput: ({ currentTarget: e }) => e.value = f,
-					onSelect: p,
-					onKeyUp: p,
-					onClick: p
+					onSelect: m,
+					onKeyUp: m,
+					onClick: m
 				})]
 			}),
-			E("div", {
+			S("div", {
 				class: "labelled",
-				children: [E("span", {
+				children: [S("span", {
 					class: "label",
-					children: I("redact.result")
-				}), E("p", {
+					children: F("redact.result")
+				}), S("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: tt(n, m)
+					children: it(n, h)
 				})]
 			}),
-			t.length > 1 && E("p", { children: I("redact.versions") }),
-			E("p", {
+			t.length > 1 && S("p", { children: F("redact.versions") }),
+			S("p", {
 				class: "soft",
-				children: I("redact.warning")
+				children: F("redact.warning")
 			})
 		]
 	});
 }
 // src/channels/session.ts
-var to = ([e]) => e?.type === "created" && e.channel || "", J = (e) => f("GET /v1/sessions/{session}/channel", { path: { session: e } }), no = [
+var to = ([e]) => e?.type === "created" && e.channel || "", J = (e) => u("GET /v1/sessions/{session}/channel", { path: { session: e } }), no = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
 function ro({ session: e, events: t, outbox: n }) {
-	let r = to(t.value), i = t.value.findLast((e) => T(e) !== null || no.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
-	return b(async () => r ? J(e) : null, `${e} ${r}`, o).data.value;
+	let r = to(t.value), i = t.value.findLast((e) => x(e) !== null || no.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+	return y(async () => r ? J(e) : null, `${e} ${r}`, o).data.value;
 }
-var io = (e) => t(() => p(() => dr(e, rt.value)), [e]).value;
+var io = (e) => k(() => s(() => ei(e, st.value)), [e]).value;
 // src/channels/timeline/amendments.ts
 function ao(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
@@ -758,9 +758,9 @@ function es(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var ts = new WeakMap();
-function Z(e) {
-	let t = ts.get(e) ?? p(() => {
+var Z = new WeakMap();
+function Q(e) {
+	let t = Z.get(e) ?? s(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
 			...ao(t),
@@ -769,17 +769,17 @@ function Z(e) {
 			deliveries: so(t)
 		};
 	});
-	return ts.set(e, t), t;
+	return Z.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-function Q(e, t) {
+function ts(e, t) {
 	switch (e.type) {
-		case "message_deleted": return I("message.unsent");
-		case "attachment_pending": return e.name || I("file.unnamed");
-		case "opt_out_changed": return I(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "message_deleted": return F("message.unsent");
+		case "attachment_pending": return e.name || F("file.unnamed");
+		case "opt_out_changed": return F(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? I("event.emailed") : e.outcome === "failed" ? I("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? F("event.emailed") : e.outcome === "failed" ? F("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -800,57 +800,57 @@ var ns = new Map([
 	["x", "X"]
 ]);
 function $(e, t) {
-	if (!("external" in e && e.external)) return un(e, t);
-	let n = ns.get(y(Z(t).peek().channel)?.kind);
-	return n ? I("message.fromApp", { app: n }) : I("message.fromOtherApp");
+	if (!("external" in e && e.external)) return dn(e, t);
+	let n = ns.get(_(Q(t).peek().channel)?.kind);
+	return n ? F("message.fromApp", { app: n }) : F("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
 function rs({ model: e, seq: t }) {
-	let { bySeq: n, amendments: r } = Z(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
-	return E("blockquote", {
+	let { bySeq: n, amendments: r } = Q(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
+	return S("blockquote", {
 		class: "quote",
 		children: [
-			E("span", {
+			S("span", {
 				class: "unseen",
-				children: [I("quote.label"), " "]
+				children: [F("quote.label"), " "]
 			}),
-			o?.nick && E("b", { children: cn(o) }),
-			E("span", {
+			o?.nick && S("b", { children: ln(o) }),
+			S("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (T(a) ?? Q(a, e))) ?? I("quote.missing")
+				children: (a && (x(a) ?? ts(a, e))) ?? F("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
 function is({ event: e, failure: t }) {
-	let n = t && (`file.failed.${t}` in F ? t : "unavailable");
-	return E(d, { children: [E("p", {
+	let n = t && (`file.failed.${t}` in P ? t : "unavailable");
+	return S(w, { children: [S("p", {
 		class: "row",
 		children: [
-			E(lt, { size: "large" }),
-			E("span", {
+			S(en, { size: "large" }),
+			S("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || I("file.unnamed")
+				children: e.name || F("file.unnamed")
 			}),
-			e.bytes !== void 0 && E("span", {
+			e.bytes !== void 0 && S("span", {
 				class: "soft",
-				children: te(e.bytes)
+				children: an(e.bytes)
 			})
 		]
-	}), E("p", {
+	}), S("p", {
 		class: `small-text ${n ? "trouble" : "soft"}`,
-		children: I(n ? `file.failed.${n}` : "file.pending")
+		children: F(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
 function as({ model: e, seq: t, name: n }) {
-	let r = h(""), i = h(!1), a = S(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return O(() => void o(!1), [t]), i.value ? E("p", {
+	let r = p(""), i = p(!1), a = o(null), s = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return d(() => void s(!1), [t]), i.value ? S("p", {
 		class: "small-text soft",
-		children: I("file.unplayable")
-	}) : r.value ? E("audio", {
+		children: F("file.unplayable")
+	}) : r.value ? S("audio", {
 		controls: !0,
 		preload: "metadata",
 		src: r.value,
@@ -859,7 +859,7 @@ function as({ model: e, seq: t, name: n }) {
 			i.value = a.current !== null, a.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, i.value || o(!0);
+			}, i.value || s(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
 			let t = a.current;
@@ -869,103 +869,103 @@ function as({ model: e, seq: t, name: n }) {
 }
 // src/channels/timeline/Status.tsx
 var os = {
-	sending: D,
-	retrying: D,
-	sent: oe,
-	delivered: o,
-	read: o,
-	skipped: u,
-	failed: _
+	sending: C,
+	retrying: C,
+	sent: se,
+	delivered: a,
+	read: a,
+	skipped: l,
+	failed: h
 };
 function ss({ delivery: e, lacksReceipts: t, onResend: n }) {
-	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = os[r], u = r === "sent" && t, f = r === "failed", p = a && `reason.${a}` in F ? I(`reason.${a}`) : "";
-	return E(d, { children: [
-		c && E("span", { children: I("status.fallback") }),
-		s && i && E("span", { children: [
-			E(ue, { size: "small" }),
+	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = os[r], u = r === "sent" && t, d = r === "failed", f = a && `reason.${a}` in P ? F(`reason.${a}`) : "";
+	return S(w, { children: [
+		c && S("span", { children: F("status.fallback") }),
+		s && i && S("span", { children: [
+			S(ue, { size: "small" }),
 			" ",
-			I("status.duplicated")
+			F("status.duplicated")
 		] }),
-		f && i && i !== "sent" && E("span", { children: I(`status.${i}`) }),
-		E("span", {
+		d && i && i !== "sent" && S("span", { children: F(`status.${i}`) }),
+		S("span", {
 			class: `delivery ${r}`,
-			title: u ? I("status.final") : o && I("status.code", { code: o }),
+			title: u ? F("status.final") : o && F("status.code", { code: o }),
 			children: [
-				E(l, { size: "small" }),
+				S(l, { size: "small" }),
 				" ",
-				I(`status.${r}`),
-				p && `${r === "retrying" ? "." : ":"} ${p}`,
-				u && E("span", {
+				F(`status.${r}`),
+				f && `${r === "retrying" ? "." : ":"} ${f}`,
+				u && S("span", {
 					class: "unseen",
-					children: [". ", I("status.final")]
+					children: [". ", F("status.final")]
 				})
 			]
 		}),
-		f && n && E(v, {
+		d && n && S(g, {
 			small: !0,
 			onClick: n,
-			children: I("status.resend")
+			children: F("status.resend")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var cs = ce({});
+var cs = de({});
 function ls(e) {
-	let { row: t, model: n } = e, r = c(cs), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !i) return E(M, { ...e });
-	let { event: a } = t, { amendments: o, deliveries: s, channel: l } = Z(n).value, u = a.type === "message_deleted", d = !u && o.get(a.seq) || {}, f = s.get(a.seq), p = n.party(a.by)?.role === "customer" && !("external" in a && a.external), m = t.kind === "file" ? t.event : d.file, h = l !== "" && a.audience === "all", g = [
+	let { row: t, model: n } = e, r = ae(cs), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !i) return S(j, { ...e });
+	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Q(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", h = [
 		"entry",
-		p ? "inbound" : "outbound",
-		h && "on-channel",
-		d.isRetracted && "retracted"
+		f ? "inbound" : "outbound",
+		m && "on-channel",
+		u.isRetracted && "retracted"
 	];
-	return E("div", {
-		class: g.filter(Boolean).join(" "),
-		"data-status": f?.status,
+	return S("div", {
+		class: h.filter(Boolean).join(" "),
+		"data-status": d?.status,
 		children: [
-			"reply_to" in a && a.reply_to !== void 0 && E(rs, {
+			"reply_to" in a && a.reply_to !== void 0 && S(rs, {
 				model: n,
 				seq: a.reply_to
 			}),
-			E("div", {
+			S("div", {
 				class: "entry-row",
 				children: [
-					m ? E(ds, {
-						file: m,
+					p ? S(ds, {
+						file: p,
 						model: n,
-						isGone: d.isGone === !0
-					}) : t.kind === "line" ? E(tc, {
+						isGone: u.isGone === !0
+					}) : t.kind === "line" ? S(tc, {
 						event: a,
 						model: n,
-						amendment: d
-					}) : E(M, { ...e }),
-					r.onQuote && h && !u && E(v, {
+						amendment: u
+					}) : S(j, { ...e }),
+					r.onQuote && m && !l && S(g, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: nt,
-						iconLabel: I("message.reply"),
+						icon: ot,
+						iconLabel: F("message.reply"),
 						onClick: () => r.onQuote?.(a.seq)
 					}),
-					r.canWrite && !l && !d.isRetracted && a.type === "message" && n.isMine(a.by) && E(ic, {
+					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && S(ic, {
 						event: a,
 						model: n
 					}),
-					r.onRedact && E(rc, {
+					r.onRedact && S(rc, {
 						event: a,
-						amendment: d,
+						amendment: u,
 						onRedact: r.onRedact
 					})
 				]
 			}),
-			d.caption && E(ec, { text: d.caption }),
-			E("div", {
+			u.caption && S(ec, { text: u.caption }),
+			S("div", {
 				class: "entry-notes",
-				children: [E(nc, {
+				children: [S(nc, {
 					event: a,
-					amendment: d
-				}), f && E(ss, {
-					delivery: f,
+					amendment: u
+				}), d && S(ss, {
+					delivery: d,
 					lacksReceipts: r.lacksReceipts === !0,
 					onResend: r.canWrite ? () => us(n, "resend", a.seq) : void 0
 				})]
@@ -981,14 +981,14 @@ function us(e, t, n) {
 	}));
 }
 function ds({ file: e, model: t, isGone: n }) {
-	return E(dn, {
+	return S(er, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
 		author: $(e, t),
-		whisper: tr(e, t),
-		children: !n && e.mime.startsWith("audio/") && E(as, {
+		whisper: nr(e, t),
+		children: !n && e.mime.startsWith("audio/") && S(as, {
 			model: t,
 			seq: e.seq,
 			name: e.name
@@ -996,71 +996,71 @@ function ds({ file: e, model: t, isGone: n }) {
 	});
 }
 function ec({ text: e }) {
-	return E("div", {
+	return S("div", {
 		class: "entry-row",
-		children: E("div", {
+		children: S("div", {
 			class: "message theirs customer",
-			children: E("div", {
+			children: S("div", {
 				class: "what",
-				children: E("p", {
+				children: S("p", {
 					class: "text",
 					dir: "auto",
-					children: E(on, { text: e })
+					children: S(sn, { text: e })
 				})
 			})
 		})
 	});
 }
 function tc({ event: e, model: t, amendment: n }) {
-	return E("div", {
+	return S("div", {
 		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [E("div", {
+		children: [S("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? E(d, { children: [E("p", {
+			children: e.type === "attachment_pending" ? S(w, { children: [S("p", {
 				class: "author",
 				children: $(e, t)
-			}), E(is, {
+			}), S(is, {
 				event: e,
 				failure: n.failure
-			})] }) : E("p", {
+			})] }) : S("p", {
 				class: "text soft",
-				children: I("message.unsent")
+				children: F("message.unsent")
 			})
-		}), E("span", {
+		}), S("span", {
 			class: "at",
-			children: E("time", {
+			children: S("time", {
 				dateTime: e.at,
-				title: C(e.at),
-				children: r(e.at)
+				title: O(e.at),
+				children: te(e.at)
 			})
 		})]
 	});
 }
 function nc({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return E(d, { children: [
-		[...t ?? []].map(([e, t]) => E("span", {
+	return S(w, { children: [
+		[...t ?? []].map(([e, t]) => S("span", {
 			class: "reaction",
-			children: [E("span", {
+			children: [S("span", {
 				class: "unseen",
-				children: [I("message.reaction"), " "]
+				children: [F("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && E("span", { children: I("message.edited") }),
-		r && E("span", { children: I("message.retracted") }),
-		e.type === "message" && e.template && E("span", { children: I("message.template", { name: w(e.template.key) }) })
+		n && S("span", { children: F("message.edited") }),
+		r && S("span", { children: F("message.retracted") }),
+		e.type === "message" && e.template && S("span", { children: F("message.template", { name: T(e.template.key) }) })
 	] });
 }
 function rc({ event: e, amendment: t, onRedact: n }) {
 	let r = e.type === "message" || e.type === "note" ? e : void 0, i = r?.text ?? t.caption;
 	if (!i) return null;
 	let a = [...r ? [r.seq] : [], ...t.edits ?? []];
-	return E(v, {
+	return S(g, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: en,
-		iconLabel: I("message.redact"),
+		icon: nn,
+		iconLabel: F("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
 		onClick: ({ currentTarget: e }) => n({
 			versions: a,
@@ -1070,11 +1070,11 @@ function rc({ event: e, amendment: t, onRedact: n }) {
 	});
 }
 function ic({ event: e, model: t }) {
-	let n = h(!1), r = h(0), i = ae(Z(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - ut.now() : 0;
-	return O(() => {
+	let n = p(!1), r = p(0), i = oe(Q(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - tt.now() : 0;
+	return d(() => {
 		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
 		return () => clearTimeout(e);
-	}, [a]), o <= 0 ? null : E(v, {
+	}, [a]), o <= 0 ? null : S(g, {
 		bare: !n.value,
 		small: !0,
 		class: "entry-action",
@@ -1082,41 +1082,41 @@ function ic({ event: e, model: t }) {
 			n.value && us(t, "retract", e.seq), n.value = !n.value;
 		},
 		onBlur: () => n.value = !1,
-		children: I(n.value ? "message.retractSure" : "message.retract")
+		children: F(n.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function ac({ model: e, describe: n = er, canWrite: r, onQuote: i, ...a }) {
-	let { session: o } = e, { channel: s } = Z(e).value, c = t(() => p(() => Z(e).value.events), [e]), l = ie((e, t) => {
-		let r = Q(e, t);
+function ac({ model: t, describe: n = tr, canWrite: r, onQuote: i, ...a }) {
+	let { session: o } = t, { channel: c } = Q(t).value, l = k(() => s(() => Q(t).value.events), [t]), u = e((e, t) => {
+		let r = ts(e, t);
 		return r === void 0 ? n(e, t) : r;
-	}, [n]), { data: u } = b(async () => s ? J(o) : null, `${o} ${s}`), d = u.value?.capabilities != null && !u.value.receipts, f = h(null), g = e instanceof st && m() && (le.value || de.value) ? (t) => f.value = {
-		model: e,
-		message: t
+	}, [n]), { data: d } = y(async () => c ? J(o) : null, `${o} ${c}`), m = d.value?.capabilities != null && !d.value.receipts, h = p(null), g = t instanceof ut && f() && (le.value || et.value) ? (e) => h.value = {
+		model: t,
+		message: e
 	} : void 0;
-	return E(cs.Provider, {
+	return S(cs.Provider, {
 		value: {
 			canWrite: r,
 			onQuote: i,
-			lacksReceipts: d,
+			lacksReceipts: m,
 			onRedact: g
 		},
-		children: [E(sn, {
+		children: [S(cn, {
 			...a,
-			model: e,
-			events: c,
+			model: t,
+			events: l,
 			Row: ls,
-			describe: l,
+			describe: u,
 			author: $,
-			whisper: (e, t) => tr(e.event, t),
-			original: ln
-		}), f.value && E(eo, {
-			...f.value,
-			onClose: () => f.value = null
+			whisper: (e, t) => nr(e.event, t),
+			original: un
+		}), h.value && S(eo, {
+			...h.value,
+			onClose: () => h.value = null
 		})]
 	});
 }
 function oc({ frame: e }) {
-	return e.template ? I("message.template", { name: w(e.template) }) : e.op === "resend" ? I("status.resend") : e.op === "retract" ? I("message.retract") : void 0;
+	return e.template ? F("message.template", { name: T(e.template) }) : e.op === "resend" ? F("status.resend") : e.op === "retract" ? F("message.retract") : void 0;
 }
-export { I as _, J as a, rr as b, la as c, W as d, di as f, ai as g, ii as h, ao as i, na as l, ri as m, oc as n, io as o, ci as p, rs as r, ro as s, ac as t, ia as u, P as v, ir as y };
+export { F as _, J as a, ir as b, q as c, U as d, ea as f, oi as g, ai as h, ao as i, ra as l, ii as m, oc as n, io as o, li as p, rs as r, ro as s, ac as t, aa as u, N as v, ar as y };

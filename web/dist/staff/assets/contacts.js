@@ -1,9 +1,9 @@
-import { $ as e, An as t, Bn as n, Bt as r, D as i, Dt as a, E as o, F as s, Ht as c, J as l, Jn as u, Jt as d, Lt as f, Mt as p, N as m, Nn as h, Nt as g, Ot as _, P as v, Q as ee, Qt as y, S as b, Sn as x, T as S, Tt as C, Un as w, Xt as T, Yt as te, an as E, at as ne, b as D, bn as re, f as ie, ht as O, jt as k, ln as A, lt as ae, mn as j, nn as oe, nt as se, qn as M, u as ce, w as N, x as P, xn as le, y as F } from "./shared.js";
-import { b as I, n as ue, x as de } from "./talk.js";
+import { $ as e, Bt as t, D as n, Dt as r, E as i, F as a, Hn as o, Ht as s, J as c, Jt as l, Kn as u, Lt as d, Mn as f, Mt as p, N as m, Nt as h, Ot as g, P as _, Q as ee, Qt as v, S as y, T as b, Tt as x, Xt as S, Yt as C, at as w, b as T, bn as te, cn as E, f as D, ht as O, jt as k, kn as A, lt as ne, nn as re, nt as ie, pn as ae, qn as j, u as oe, w as M, x as N, xn as P, y as F, yn as se, zn as ce } from "./shared.js";
+import { b as I, n as le, x as ue } from "./talk.js";
 import { i as L, n as R, r as z, t as B } from "./labels.js";
-import { b as et, y as tt } from "./channels.js";
+import { b as de, y as et } from "./channels.js";
 // src/contacts/profile.ts
-var nt = (e, t = {}) => ({
+var tt = (e, t = {}) => ({
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
@@ -13,7 +13,7 @@ function V(e, t, n) {
 	return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
 }
 var H = ({ record: e }) => e !== void 0 && e.ended === null;
-function rt(e, t = "") {
+function nt(e, t = "") {
 	let n = e.filter(({ record: e }) => e?.session !== t);
 	return [...n.filter(H), ...n.filter((e) => !H(e))];
 }
@@ -22,11 +22,11 @@ var U = [
 	"email",
 	"phone",
 	"customer"
-], it = ({ key: e, value: t }) => ({
+], rt = ({ key: e, value: t }) => ({
 	kind: e,
 	value: t.trim()
-}), W = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(it);
-function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
+}), W = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(rt);
+function it({ attributes: e, conversation_attributes: t, identifiers: n }) {
 	let r = new Map(Object.entries(t).filter(([e, t]) => !V(e, t, n))), i = new Map(Object.entries(e));
 	return [...new Set([
 		"name",
@@ -39,12 +39,12 @@ function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function ot({ contact: e, profile: t, onClose: n }) {
-	let { current: r } = w(t), i = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function at({ contact: e, profile: t, onClose: n }) {
+	let { current: r } = o(t), i = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), a = h(i), o = h(at(r)), { busy: s, error: c, run: l } = P(), u = async () => {
+	})), a = f(i), s = f(it(r)), { busy: c, error: l, run: u } = N(), d = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -52,23 +52,23 @@ function ot({ contact: e, profile: t, onClose: n }) {
 					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
-			}(r.attributes, o.value),
+			}(r.attributes, s.value),
 			add_identifiers: W(a.value, i),
 			remove_identifiers: W(i, a.value)
 		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await l(() => e.edit(t))) && n();
+		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && n();
 	};
-	return k(S, {
+	return k(b, {
 		title: L("edit.title"),
 		action: L("save"),
-		disabled: s.value,
-		error: c.value,
-		onSubmit: () => void u(),
+		disabled: c.value,
+		error: l.value,
+		onSubmit: () => void d(),
 		onClose: n,
 		children: [k(G, {
 			kind: "attribute",
-			rows: o.value,
-			onChange: (e) => o.value = e
+			rows: s.value,
+			onChange: (e) => s.value = e
 		}), k(G, {
 			kind: "identifier",
 			rows: a.value,
@@ -77,7 +77,7 @@ function ot({ contact: e, profile: t, onClose: n }) {
 	});
 }
 function G({ kind: e, rows: t, onChange: n }) {
-	let r = w(null), i = (e, r) => n(t.map((t, n) => n === e ? {
+	let r = o(null), i = (e, r) => n(t.map((t, n) => n === e ? {
 		...t,
 		...r
 	} : t));
@@ -89,7 +89,7 @@ function G({ kind: e, rows: t, onChange: n }) {
 			t.map((r, a) => k("div", {
 				class: "contact-row",
 				children: [
-					k(st, {
+					k(ot, {
 						kind: e,
 						row: r,
 						onChange: (e) => i(a, { key: e })
@@ -102,16 +102,16 @@ function G({ kind: e, rows: t, onChange: n }) {
 						placeholder: r.inherited,
 						onInput: ({ currentTarget: e }) => i(a, { value: e.value })
 					}),
-					k(v, {
+					k(_, {
 						bare: !0,
 						small: !0,
-						icon: l,
+						icon: c,
 						iconLabel: L("edit.remove", { name: r.value || z(r.key) }),
 						onClick: () => n(t.filter((e) => e !== r))
 					})
 				]
 			}, a)),
-			k(v, {
+			k(_, {
 				bare: !0,
 				small: !0,
 				icon: O,
@@ -126,7 +126,7 @@ function G({ kind: e, rows: t, onChange: n }) {
 		]
 	});
 }
-function st({ kind: e, row: t, onChange: n }) {
+function ot({ kind: e, row: t, onChange: n }) {
 	if (t.isStored) return k("span", {
 		class: "cut soft",
 		children: z(t.key)
@@ -150,66 +150,66 @@ function st({ kind: e, row: t, onChange: n }) {
 	});
 }
 // src/contacts/search.ts
-var ct = 250, lt = 2, K = {
+var st = 250, ct = 2, K = {
 	contacts: [],
 	error: "",
 	isDone: !1
 };
 function q(e) {
-	let t = e.trim(), n = h({
+	let t = e.trim(), n = f({
 		q: "",
 		...K
 	});
-	return M(() => {
-		if (t.length < lt) return;
+	return u(() => {
+		if (t.length < ct) return;
 		let e = !0, r = setTimeout(async () => {
-			let r = await d("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
+			let r = await l("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: D(e)
+				error: T(e)
 			}));
 			e && (n.value = {
 				q: t,
 				...r,
 				isDone: !0
 			});
-		}, ct);
+		}, st);
 		return () => {
 			e = !1, clearTimeout(r);
 		};
 	}, [t]), n.value.q === t ? n.value : K;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function ut({ title: e, hint: t, action: n, except: r, onSelect: i, onClose: a }) {
-	let c = h(""), l = h(""), { busy: u, error: d, run: f } = P(), p = q(c.value), m = p.contacts.filter(({ contact_id: e }) => e !== r), g = m.find(({ contact_id: e }) => e === l.value);
-	return k(S, {
+function lt({ title: e, hint: t, action: n, except: r, onSelect: o, onClose: s }) {
+	let c = f(""), l = f(""), { busy: u, error: d, run: p } = N(), m = q(c.value), h = m.contacts.filter(({ contact_id: e }) => e !== r), g = h.find(({ contact_id: e }) => e === l.value);
+	return k(b, {
 		title: e,
 		action: n,
 		disabled: !g || u.value,
-		error: d.value || p.error,
-		onSubmit: () => g && void f(() => i(g)),
-		onClose: a,
+		error: d.value || m.error,
+		onSubmit: () => g && void p(() => o(g)),
+		onClose: s,
 		children: [
 			t && k("p", {
 				class: "soft",
 				children: t
 			}),
-			k(s, {
+			k(a, {
 				label: L("find.label"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => c.value = e.value
 			}),
 			k("fieldset", {
 				class: "options",
-				hidden: m.length === 0,
+				hidden: h.length === 0,
 				children: [k("legend", {
 					class: "unseen",
 					children: L("find.results")
 				}), k("div", {
 					class: "scrolls",
-					children: m.map((e) => k(o, {
+					children: h.map((e) => k(i, {
 						name: "contact",
 						value: e.contact_id,
 						checked: e === g,
@@ -222,14 +222,14 @@ function ut({ title: e, hint: t, action: n, except: r, onSelect: i, onClose: a }
 			k("p", {
 				class: "soft",
 				role: "status",
-				children: p.isDone && !p.error && L(m.length ? "find.count" : "find.none", { count: m.length })
+				children: m.isDone && !m.error && L(h.length ? "find.count" : "find.none", { count: h.length })
 			})
 		]
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function dt({ contact: e, profile: t, other: n, onClose: r }) {
-	let i = h(!1), a = h(new Map()), { busy: s, error: c, run: l } = P(), [u, d] = i.value ? [n, t] : [t, n], f = function(e, t) {
+function ut({ contact: e, profile: t, other: n, onClose: r }) {
+	let a = f(!1), o = f(new Map()), { busy: s, error: c, run: l } = N(), [u, d] = a.value ? [n, t] : [t, n], p = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -240,17 +240,17 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 	}(t.attributes, n.attributes ?? {}).map(({ key: e, values: t }) => ({
 		key: e,
 		values: t,
-		kept: a.value.get(e) ?? t[+!!i.value]
-	})), p = async () => {
-		let t = Object.fromEntries(f.map(({ key: e, kept: t }) => [e, t]));
+		kept: o.value.get(e) ?? t[+!!a.value]
+	})), m = async () => {
+		let t = Object.fromEntries(p.map(({ key: e, kept: t }) => [e, t]));
 		await l(() => e.merge(u.contact_id, d.contact_id, t)) && r();
 	};
-	return k(S, {
+	return k(b, {
 		title: L("merge.title"),
 		action: L("merge.go"),
 		disabled: s.value,
 		error: c.value,
-		onSubmit: () => void p(),
+		onSubmit: () => void m(),
 		onClose: r,
 		children: [
 			k("p", {
@@ -259,23 +259,23 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 			}),
 			k("fieldset", {
 				class: "options",
-				children: [k("legend", { children: L("merge.survivor") }), [t, n].map((e) => k(o, {
+				children: [k("legend", { children: L("merge.survivor") }), [t, n].map((e) => k(i, {
 					name: "survivor",
 					value: e.contact_id,
 					checked: e === u,
 					detail: B(e),
 					status: e === t && L("merge.current"),
-					onSelect: () => i.value = e === n,
+					onSelect: () => a.value = e === n,
 					children: R(e)
 				}, e.contact_id))]
 			}),
-			f.map(({ key: e, values: t, kept: n }) => k("fieldset", {
+			p.map(({ key: e, values: t, kept: n }) => k("fieldset", {
 				class: "options",
-				children: [k("legend", { children: L("merge.value", { name: z(e) }) }), t.map((t) => k(o, {
+				children: [k("legend", { children: L("merge.value", { name: z(e) }) }), t.map((t) => k(i, {
 					name: `value.${e}`,
 					value: t,
 					checked: t === n,
-					onSelect: () => a.value = new Map(a.value).set(e, t),
+					onSelect: () => o.value = new Map(o.value).set(e, t),
 					children: t
 				}, t))]
 			}, e))
@@ -283,14 +283,14 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 	});
 }
 // src/contacts/model.ts
-var en = 25, tn = class {
+var dt = 25, en = class {
 	constructor(e, t = "") {
-		E(this, "through", void 0), E(this, "profile", void 0), E(this, "history", void 0), E(this, "notes", void 0), E(this, "requestedId", void 0), this.requestedId = e, this.through = t;
+		this.requestedId = e, this.through = t;
 		let n = {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new F(() => d("GET /v1/contacts/{contact}", n)), this.history = new F(() => this.readHistory(e, "")), this.notes = new F(() => d("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new F(() => l("GET /v1/contacts/{contact}", n)), this.history = new F(() => this.readHistory(e, "")), this.notes = new F(() => l("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -321,11 +321,11 @@ var en = 25, tn = class {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await y("PATCH /v1/contacts/{contact}", {
+			await v("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: A(),
+					id: E(),
 					...e
 				}
 			});
@@ -338,20 +338,20 @@ var en = 25, tn = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof oe && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof re && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await y("POST /v1/contacts/{contact}/notes", {
+		await v("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: A(),
+				id: E(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await y("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await v("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -364,20 +364,20 @@ var en = 25, tn = class {
 			...this.target(),
 			path: { contact: e }
 		};
-		await y("POST /v1/contacts/{contact}/merge", {
+		await v("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: A(),
+				id: E(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await y("POST /v1/contacts/{contact}/split", {
+		await v("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: A(),
+				id: E(),
 				member: e
 			}
 		}), await this.load();
@@ -392,41 +392,41 @@ var en = 25, tn = class {
 		let n = {
 			through: this.through,
 			cursor: t,
-			limit: en
+			limit: dt
 		};
-		return d("GET /v1/contacts/{contact}/history", {
+		return l("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
-function J(e, t = "", r = null) {
-	let i = n(() => new tn(e, t), [e, t]);
-	return M(() => (i.load(), () => i.cancel()), [i, r]), i;
+function J(e, t = "", n = null) {
+	let r = ce(() => new en(e, t), [e, t]);
+	return u(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
 async function Y(e, t) {
-	await y("POST /v1/sessions/{session}/identify", {
+	await v("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: A(),
+			id: E(),
 			contact_id: t
 		}
 	});
 }
 // src/contacts/PrivacyMenu.tsx
-var nn = [
+var tn = [
 	"holds",
 	"export",
 	"erasure"
 ];
 function X({ of: e }) {
-	if (!te.value || !f()) return null;
-	let { href: t, target: n } = ce("", "admin");
-	return k(ie, {
+	if (!C.value || !d()) return null;
+	let { href: t, target: n } = oe("", "admin");
+	return k(D, {
 		label: L("privacy.menu"),
-		icon: a,
+		icon: r,
 		worded: !0,
-		children: nn.map((r) => k(v, {
+		children: tn.map((r) => k(_, {
 			bare: !0,
 			onClick: () => open(`${t}?${new URLSearchParams({
 				page: "privacy",
@@ -446,11 +446,11 @@ function Q({ name: e, value: t }) {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
 		title: t,
-		children: /(^|\.)language$/.test(e) ? le(t) : k(I, { text: t })
+		children: /(^|\.)language$/.test(e) ? te(t) : k(I, { text: t })
 	})] });
 }
 function $({ identifiers: e }) {
-	return k(u, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => k(Z, {
+	return k(j, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => k(Z, {
 		label: z(e),
 		children: k("span", {
 			class: "row",
@@ -459,32 +459,32 @@ function $({ identifiers: e }) {
 				dir: "auto",
 				title: n ? `${t} (${n})` : t,
 				children: t
-			}), k(rn, { verified: r })]
+			}), k(nn, { verified: r })]
 		})
 	}, `${e} ${n} ${t}`)) });
 }
-function rn({ verified: e }) {
+function nn({ verified: e }) {
 	let t = L(e ? "verified" : "unverified");
 	return k("span", {
 		class: "row",
 		role: "img",
 		"aria-label": t,
 		title: t,
-		children: e ? k(a, {
+		children: e ? k(r, {
 			size: "small",
 			class: "proved"
-		}) : k(C, {
+		}) : k(x, {
 			size: "small",
 			class: "soft"
 		})
 	});
 }
 // src/contacts/sections/History.tsx
-var an = 4;
-function on({ contact: e, session: t, selected: n, onOpen: r }) {
-	let i = h(!1), { busy: a, error: o, run: s } = P(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = rt(c, t);
+var rn = 4;
+function an({ contact: e, session: t, selected: n, onOpen: r }) {
+	let i = f(!1), { busy: a, error: o, run: s } = N(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = nt(c, t);
 	if (u.length === 0 && !l) return null;
-	let d = i.value ? u : u.slice(0, an);
+	let d = i.value ? u : u.slice(0, rn);
 	return k("section", {
 		class: "contact-section contact-history",
 		children: [
@@ -494,17 +494,17 @@ function on({ contact: e, session: t, selected: n, onOpen: r }) {
 			})] }),
 			k("ul", {
 				class: "past",
-				children: d.map((e) => k("li", { children: [e.record && k(sn, {
+				children: d.map((e) => k("li", { children: [e.record && k(on, {
 					entry: e,
 					record: e.record,
 					selected: n,
 					onOpen: r
-				}), e.item && k(ln, {
+				}), e.item && k(cn, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(d.length < u.length || l) && k(v, {
+			(d.length < u.length || l) && k(_, {
 				bare: !0,
 				small: !0,
 				disabled: a.value,
@@ -513,23 +513,23 @@ function on({ contact: e, session: t, selected: n, onOpen: r }) {
 				},
 				children: L("showMore")
 			}),
-			k(N, { text: o.value })
+			k(M, { text: o.value })
 		]
 	});
 }
-function sn({ entry: e, record: t, selected: n, onOpen: i }) {
-	let { session: a, service: o, disposition: s, last_agent: l, channel: u } = t, d = [
-		c(o),
-		s && r(s),
+function on({ entry: e, record: n, selected: r, onOpen: i }) {
+	let { session: a, service: o, disposition: c, last_agent: l, channel: u } = n, d = [
+		s(o),
+		c && t(c),
 		l && p(l)
 	].filter(Boolean).join(", ");
 	return k("button", {
 		type: "button",
-		"aria-current": n === a ? "true" : void 0,
+		"aria-current": r === a ? "true" : void 0,
 		title: d,
-		onClick: () => i(t),
+		onClick: () => i(n),
 		children: [
-			k(et, {
+			k(de, {
 				channel: u,
 				size: "small"
 			}),
@@ -537,7 +537,7 @@ function sn({ entry: e, record: t, selected: n, onOpen: i }) {
 				class: "cut",
 				children: [
 					H(e) && k("b", { children: [L("history.open"), " "] }),
-					k(tt, {
+					k(et, {
 						channel: u,
 						bare: !0
 					}),
@@ -545,14 +545,14 @@ function sn({ entry: e, record: t, selected: n, onOpen: i }) {
 					d
 				]
 			}),
-			k(un, { at: e.at })
+			k(ln, { at: e.at })
 		]
 	});
 }
-var cn = new Map([["call", ne], ["email", ae]]);
-function ln({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
-	let a = h(!1), o = cn.get(t) ?? se;
-	return k(u, { children: [k("button", {
+var sn = new Map([["call", w], ["email", ne]]);
+function cn({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
+	let a = f(!1), o = sn.get(t) ?? ie;
+	return k(j, { children: [k("button", {
 		type: "button",
 		"aria-expanded": a.value,
 		onClick: () => a.value = !a.value,
@@ -563,7 +563,7 @@ function ln({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
 				dir: "auto",
 				children: n
 			}),
-			k(un, { at: e })
+			k(ln, { at: e })
 		]
 	}), a.value && k("p", {
 		class: "contact-item",
@@ -575,14 +575,14 @@ function ln({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var un = ({ at: e }) => k("time", {
+var ln = ({ at: e }) => k("time", {
 	dateTime: e,
-	title: re(e),
-	children: x(e)
+	title: se(e),
+	children: P(e)
 });
 // src/contacts/sections/Links.tsx
-function dn({ session: t, revision: n }) {
-	let { data: r } = b(() => d("GET /v1/sessions/{session}/links", { path: { session: t } }), t, n);
+function un({ session: t, revision: n }) {
+	let { data: r } = y(() => l("GET /v1/sessions/{session}/links", { path: { session: t } }), t, n);
 	return r.value?.links.length ? k("div", {
 		class: "contact-links",
 		children: [r.value.links.map(({ name: t, title: n, url: r }) => k("a", {
@@ -596,20 +596,20 @@ function dn({ session: t, revision: n }) {
 			})]
 		}, t)), !r.value.verified && k("p", {
 			class: "row small-text",
-			children: [k(_, { size: "small" }), L("links.unverified")]
+			children: [k(g, { size: "small" }), L("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
-var er = 2;
-function tr({ contact: e, readOnly: t }) {
-	let n = h(!1), r = h(!1), { busy: i, error: a, run: o } = P(), s = e.notes.data.value?.notes;
+var dn = 2;
+function er({ contact: e, readOnly: t }) {
+	let n = f(!1), r = f(!1), { busy: i, error: a, run: o } = N(), s = e.notes.data.value?.notes;
 	if (!s || t && s.length === 0) return null;
-	let c = r.value ? s : s.slice(0, er);
+	let c = r.value ? s : s.slice(0, dn);
 	return k("section", {
 		class: "contact-section contact-notes",
 		children: [
-			k("h2", { children: [L("notes.title"), !t && !n.value && k(v, {
+			k("h2", { children: [L("notes.title"), !t && !n.value && k(_, {
 				bare: !0,
 				small: !0,
 				icon: O,
@@ -617,19 +617,19 @@ function tr({ contact: e, readOnly: t }) {
 				onClick: () => n.value = !0,
 				children: L("notes.add")
 			})] }),
-			n.value && k(rr, {
+			n.value && k(nr, {
 				busy: i.value,
 				onSave: async (t) => {
 					(!t || await o(() => e.addNote(t))) && (n.value = !1);
 				},
 				onCancel: () => n.value = !1
 			}),
-			k(N, { text: a.value }),
-			c.map((n) => k(nr, {
+			k(M, { text: a.value }),
+			c.map((n) => k(tr, {
 				note: n,
 				onDelete: n.deletable && !t ? () => void o(() => e.deleteNote(n.note_id)) : null
 			}, n.note_id)),
-			c.length < s.length && k(v, {
+			c.length < s.length && k(_, {
 				bare: !0,
 				small: !0,
 				onClick: () => r.value = !0,
@@ -638,11 +638,11 @@ function tr({ contact: e, readOnly: t }) {
 		]
 	});
 }
-function nr({ note: { text: e, author: t, at: n }, onDelete: r }) {
-	let i = h(!1), a = t.startsWith("agent:") ? p(t.slice(6)) : t.replace(/^key:/, "");
+function tr({ note: { text: e, author: t, at: n }, onDelete: r }) {
+	let i = f(!1), a = t.startsWith("agent:") ? p(t.slice(6)) : t.replace(/^key:/, "");
 	return k("div", {
 		class: "saved-note",
-		children: [k(de, {
+		children: [k(ue, {
 			text: e,
 			markdown: !0
 		}), k("div", {
@@ -652,13 +652,13 @@ function nr({ note: { text: e, author: t, at: n }, onDelete: r }) {
 				children: [
 					a,
 					", ",
-					x(n)
+					P(n)
 				]
-			}), r && k(v, {
+			}), r && k(_, {
 				small: !0,
 				...i.value ? {} : {
 					bare: !0,
-					icon: l,
+					icon: c,
 					iconLabel: L("notes.delete")
 				},
 				onClick: i.value ? r : () => i.value = !0,
@@ -668,9 +668,9 @@ function nr({ note: { text: e, author: t, at: n }, onDelete: r }) {
 		})]
 	});
 }
-function rr({ busy: e, onSave: t, onCancel: n }) {
-	let r = w(null);
-	return M(() => r.current?.focus(), []), k("form", {
+function nr({ busy: e, onSave: t, onCancel: n }) {
+	let r = o(null);
+	return u(() => r.current?.focus(), []), k("form", {
 		class: "new-note",
 		onSubmit: (e) => {
 			e.preventDefault(), t(r.current?.value.trim() ?? "");
@@ -683,22 +683,22 @@ function rr({ busy: e, onSave: t, onCancel: n }) {
 			"aria-label": L("notes.text")
 		}), k("div", {
 			class: "row",
-			children: [k(v, {
+			children: [k(_, {
 				type: "submit",
 				small: !0,
 				disabled: e,
 				children: L("save")
-			}), k(v, {
+			}), k(_, {
 				bare: !0,
 				small: !0,
 				onClick: n,
-				children: j("form.cancel")
+				children: ae("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
-function ir({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
+function rr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 	return t.length === 0 ? null : k("section", {
 		class: "contact-section",
 		children: [k("h2", { children: e }), k("ul", {
@@ -716,7 +716,7 @@ function ir({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 						class: "cut small-text soft",
 						children: B(e)
 					})]
-				}), r && k(v, {
+				}), r && k(_, {
 					small: !0,
 					disabled: i,
 					"aria-label": `${n}: ${R(e)}`,
@@ -728,9 +728,9 @@ function ir({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 	});
 }
 // src/contacts/ContactPanel.tsx
-function ar({ contact: e, conversation: t, status: n, actions: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
-	let c = h(null), { busy: l, error: d, run: f } = P(), { value: p } = e.profile.data, { value: _ } = e.profile.problem, y = p?.identifiers ?? [], b = p ? nt(p, t?.attributes) : t?.attributes ?? {}, x = p?.attributes.name ?? t?.name ?? (p ? R(p) : ""), S = Object.entries(b).filter(([e, t]) => (e !== "name" || t !== x) && !V(e, t, y)), C = !p && _?.code === "not_allowed" && _.details.field === "through", w = p !== null && !i, T = (e) => () => c.value = e;
-	return k(u, { children: [
+function ir({ contact: e, conversation: t, status: n, actions: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
+	let c = f(null), { busy: l, error: u, run: d } = N(), { value: p } = e.profile.data, { value: g } = e.profile.problem, v = p?.identifiers ?? [], y = p ? tt(p, t?.attributes) : t?.attributes ?? {}, b = p?.attributes.name ?? t?.name ?? (p ? R(p) : ""), x = Object.entries(y).filter(([e, t]) => (e !== "name" || t !== b) && !V(e, t, v)), S = !p && g?.code === "not_allowed" && g.details.field === "through", C = p !== null && !i, w = (e) => () => c.value = e;
+	return k(j, { children: [
 		k("section", {
 			class: "contact-section contact-profile",
 			"data-contact": p?.contact_id,
@@ -739,33 +739,33 @@ function ar({ contact: e, conversation: t, status: n, actions: r, readOnly: i = 
 					class: "row who",
 					children: [
 						k(m, {
-							name: x,
+							name: b,
 							class: "big"
 						}),
 						k("div", {
 							class: "grow",
 							children: [k("h2", {
 								dir: "auto",
-								children: x
+								children: b
 							}), n]
 						}),
-						w && k(ie, {
+						C && k(D, {
 							label: L("menu"),
 							icon: ee,
 							children: [
-								k(v, {
+								k(_, {
 									bare: !0,
-									onClick: T("edit"),
+									onClick: w("edit"),
 									children: L("edit.title")
 								}),
-								k(v, {
+								k(_, {
 									bare: !0,
-									onClick: T("find"),
+									onClick: w("find"),
 									children: L("merge.find")
 								}),
-								t && k(v, {
+								t && k(_, {
 									bare: !0,
-									onClick: T("link"),
+									onClick: w("link"),
 									children: L("link.title")
 								})
 							]
@@ -779,56 +779,56 @@ function ar({ contact: e, conversation: t, status: n, actions: r, readOnly: i = 
 				k("dl", {
 					class: "facts",
 					children: [
-						k($, { identifiers: y }),
-						S.map(([e, t]) => k(Q, {
+						k($, { identifiers: v }),
+						x.map(([e, t]) => k(Q, {
 							name: e,
 							value: t
 						}, e)),
 						s
 					]
 				}),
-				k(ue, {
+				k(le, {
 					label: L("tags.title"),
 					addLabel: L("tags.add"),
 					tags: p?.tags ?? [],
-					available: g(t?.unit),
-					onChange: w ? (t) => void f(() => e.changeTags(t)) : void 0
+					available: h(t?.unit),
+					onChange: C ? (t) => void d(() => e.changeTags(t)) : void 0
 				}),
-				t && k(dn, {
+				t && k(un, {
 					session: t.session,
 					revision: t.revision
 				}),
-				C && !i && k("p", {
+				S && !i && k("p", {
 					class: "small-text soft",
 					children: L("notRouted")
 				}),
-				k(N, { text: d.value || (_ && !i && !C ? D(_) : "") })
+				k(M, { text: u.value || (g && !i && !S ? T(g) : "") })
 			]
 		}),
-		k(ir, {
+		k(rr, {
 			title: L("duplicates.title"),
 			contacts: p?.duplicates ?? [],
 			action: L("merge.go"),
-			onSelect: w ? (e) => c.value = { merge: e } : null
+			onSelect: C ? (e) => c.value = { merge: e } : null
 		}),
-		k(ir, {
+		k(rr, {
 			title: L("members.title"),
 			contacts: p?.members ?? [],
 			action: L("members.split"),
 			disabled: l.value,
-			onSelect: w ? (t) => void f(() => e.split(t.contact_id)) : null
+			onSelect: C ? (t) => void d(() => e.split(t.contact_id)) : null
 		}),
-		k(on, {
+		k(an, {
 			contact: e,
 			session: t?.session,
 			selected: a,
 			onOpen: o
 		}),
-		k(tr, {
+		k(er, {
 			contact: e,
 			readOnly: i
 		}),
-		k(or, {
+		k(ar, {
 			contact: e,
 			conversation: t,
 			open: c.value,
@@ -836,15 +836,15 @@ function ar({ contact: e, conversation: t, status: n, actions: r, readOnly: i = 
 		})
 	] });
 }
-function or({ contact: e, conversation: t, open: n, onChange: r }) {
+function ar({ contact: e, conversation: t, open: n, onChange: r }) {
 	let { value: i } = e.profile.data, a = () => r(null);
 	if (!n || !i) return null;
-	if (n === "edit") return k(ot, {
+	if (n === "edit") return k(at, {
 		contact: e,
 		profile: i,
 		onClose: a
 	});
-	if (typeof n == "object") return k(dt, {
+	if (typeof n == "object") return k(ut, {
 		contact: e,
 		profile: i,
 		other: n.merge,
@@ -853,7 +853,7 @@ function or({ contact: e, conversation: t, open: n, onChange: r }) {
 	let o = async ({ contact_id: e }) => {
 		t && await Y(t.session, e), t?.onLinked?.(e), a();
 	}, s = n === "link";
-	return k(ut, {
+	return k(lt, {
 		title: L(s ? "link.title" : "merge.find"),
 		hint: s ? L("link.hint") : "",
 		action: L(s ? "link.go" : "merge.next"),
@@ -863,71 +863,71 @@ function or({ contact: e, conversation: t, open: n, onChange: r }) {
 	});
 }
 // src/contacts/dialogs/ContactDialog.tsx
-function sr({ summary: e, conversation: n, actions: r, onOpen: a, onClose: o }) {
-	let { busy: s, error: c, run: l } = P(), u = async (t) => {
-		await l(() => Y(t, e.contact_id)) && o();
+function or({ summary: e, conversation: t, actions: r, onOpen: i, onClose: a }) {
+	let { busy: o, error: s, run: c } = N(), l = async (t) => {
+		await c(() => Y(t, e.contact_id)) && a();
 	};
-	return k(i, {
+	return k(n, {
 		label: R(e),
 		class: "form-dialog contact-dialog",
-		onClose: o,
-		children: [T.value ? k(cr, {
+		onClose: a,
+		children: [S.value ? k(sr, {
 			id: e.contact_id,
 			actions: r,
-			onOpen: a
-		}) : k(lr, {
+			onOpen: i
+		}) : k(cr, {
 			summary: e,
 			actions: r
 		}), k("div", {
 			class: "contact-section",
-			children: [k(N, { text: c.value }), k("div", {
+			children: [k(M, { text: s.value }), k("div", {
 				class: "row actions",
-				children: [k(v, {
-					onClick: o,
-					children: j("form.close")
-				}), n && k(v, {
-					disabled: s.value,
-					onClick: () => void u(n.session),
+				children: [k(_, {
+					onClick: a,
+					children: ae("form.close")
+				}), t && k(_, {
+					disabled: o.value,
+					onClick: () => void l(t.session),
 					children: k("span", {
 						class: "cut",
-						children: L("link.named", { name: t(n.name) })
+						children: L("link.named", { name: A(t.name) })
 					})
 				})]
 			})]
 		})]
 	});
 }
-function cr({ id: e, actions: t, onOpen: n }) {
-	return k(ar, {
+function sr({ id: e, actions: t, onOpen: n }) {
+	return k(ir, {
 		contact: J(e),
 		actions: t,
 		onOpen: n
 	});
 }
-function lr({ summary: e, actions: n }) {
-	let r = R(e);
+function cr({ summary: e, actions: t }) {
+	let n = R(e);
 	return k("section", {
 		class: "contact-section",
 		children: [
 			k("div", {
 				class: "row who",
 				children: [k(m, {
-					name: r,
+					name: n,
 					class: "big"
 				}), k("div", {
 					class: "grow",
 					children: [k("h2", {
 						dir: "auto",
-						children: r
+						children: n
 					}), k("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(t).join(", ")
+						children: e.names.slice(1).map(A).join(", ")
 					})]
 				})]
 			}),
 			k("div", {
 				class: "contact-actions",
-				children: n
+				children: t
 			}),
 			k("dl", {
 				class: "facts",
@@ -940,4 +940,4 @@ function lr({ summary: e, actions: n }) {
 		]
 	});
 }
-export { X as a, Z as i, ar as n, J as o, Q as r, q as s, sr as t };
+export { X as a, Z as i, ir as n, J as o, Q as r, q as s, or as t };

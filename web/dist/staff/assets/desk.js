@@ -1,10 +1,10 @@
-import { $t as e, A as t, An as n, At as r, B as i, Bn as a, Bt as o, C as s, Cn as c, Ct as l, D as u, Dn as d, Dt as f, E as p, Et as m, F as h, Fn as g, H as _, Ht as v, I as y, In as b, It as x, J as S, Jn as C, Jt as w, Kt as T, L as E, Ln as D, Lt as O, M as k, Mn as ee, Mt as A, N as te, Nn as j, Nt as ne, O as re, On as ie, Ot as ae, P as M, Pn as oe, Qt as se, R as ce, Rn as N, Rt as le, S as ue, Sn as de, St as fe, T as pe, Tt as me, Un as P, Ut as he, V as ge, Vn as _e, Vt as et, W as tt, Wn as nt, X as rt, Yn as it, Zt as F, _ as at, _n as I, _t as ot, a as st, an as L, b as ct, bt as lt, c as ut, ct as dt, d as ft, dt as pt, f as mt, ft as ht, g as gt, gn as _t, h as en, hn as tn, ht as nn, j as R, jt as z, k as rn, kn as an, kt as on, l as sn, ln as cn, mn as ln, nn as un, nt as dn, o as fn, on as pn, p as mn, pn as hn, q as B, qn as V, qt as gn, s as _n, tn as er, tt as tr, ut as nr, vn as rr, vt as ir, wt as ar, x as or, y as sr, yn as H, yt as cr, zn as U, zt as W } from "./shared.js";
-import { _ as lr, a as ur, b as dr, d as fr, f as pr, g as mr, h as hr, l as gr, m as _r, n as ei, o as ti, p as ni, r as ri, s as ii, t as ai, u as oi, v as si, y as G } from "./channels.js";
+import { $t as e, A as t, At as n, B as r, Bn as i, Bt as a, C as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, H as g, Hn as _, Ht as v, I as y, In as b, It as x, J as S, Jn as C, Jt as w, Kn as T, Kt as E, L as ee, Ln as D, Lt as O, M as k, Mn as A, Mt as j, N as te, Nn as ne, Nt as re, O as ie, On as ae, Ot as oe, P as M, Pn as se, Qt as ce, R as le, Rn as N, Rt as ue, S as de, Sn as fe, St as pe, T as me, Tt as he, Un as ge, Ut as _e, V as et, Vt as tt, W as nt, X as rt, Zt as P, _ as it, _n as at, _t as ot, a as st, an as ct, b as lt, bt as ut, c as dt, cn as ft, ct as pt, d as mt, dt as ht, f as gt, fn as _t, ft as en, g as tn, gn as F, h as nn, hn as rn, ht as an, j as I, jn as on, jt as L, k as sn, kn as R, kt as cn, l as ln, mn as un, nn as dn, nt as fn, o as pn, p as mn, pn as hn, q as z, qn as B, qt as gn, s as _n, tn as er, tt as tr, ut as nr, vn as V, vt as rr, wt as ir, x as ar, xn as or, y as sr, yt as cr, zn as H, zt as U } from "./shared.js";
+import { _ as lr, a as ur, b as dr, d as fr, f as pr, g as mr, h as hr, l as gr, m as _r, n as ei, o as ti, p as ni, r as ri, s as ii, t as ai, u as oi, v as si, y as W } from "./channels.js";
 import { i as ci, n as li, o as ui, r as di, s as fi, t as pi } from "./contacts.js";
 import { n as mi, t as hi } from "./labels.js";
 import { C as gi, D as _i, E as ea, S as ta, T as na, _ as ra, a as ia, c as aa, g as oa, i as sa, m as ca, n as la, r as ua, s as da, t as fa, v as pa, w as ma, x as ha, y as ga } from "./talk.js";
 // src/desk/i18n.ts
-var K = an({
+var G = ae({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -251,7 +251,7 @@ var K = an({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => ie(() => import("./desk-de.js"), [], import.meta.url) }), q = (e) => e || K("customer.unknown"), J = {
+}, { de: () => l(() => import("./desk-de.js"), [], import.meta.url) }), K = (e) => e || G("customer.unknown"), q = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -276,12 +276,12 @@ var K = an({
 	"part",
 	"write",
 	"sendAndPark"
-], eo = new er("localStorage", "holdfast.desk."), to = U(eo.get("keys") ?? {}), Y = (e) => to.value[e] ?? J[e];
+], eo = new er("localStorage", "holdfast.desk."), to = N(eo.get("keys") ?? {}), J = (e) => to.value[e] ?? q[e];
 function no(e, t) {
-	let n = Object.keys(J);
-	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
+	let n = Object.keys(q);
+	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
 	let { [e]: r, ...i } = to.value;
-	return to.value = t && t !== J[e] ? {
+	return to.value = t && t !== q[e] ? {
 		...i,
 		[e]: t
 	} : i, eo.set("keys", to.value), !0;
@@ -309,131 +309,131 @@ function ao(e) {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(J).find((e) => Y(e) === t);
+	let r = Object.keys(q).find((e) => J(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
 function oo({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return K("why.preferred");
-	let i = he(r);
+	if (e === 0) return G("why.preferred");
+	let i = _e(r);
 	return [
-		t > 1 ? K("why.first", {
+		t > 1 ? G("why.first", {
 			count: t,
-			idle: H(n)
-		}) : K("why.only"),
-		i && K("why.skills", { skills: i }),
-		e > 1 && K("why.expanded", { tier: e })
+			idle: V(n)
+		}) : G("why.only"),
+		i && G("why.skills", { skills: i }),
+		e > 1 && G("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function X({ mode: e, from: t, nick: r }, i) {
-	return e ? K(`offer.${e}`, { name: t ? n(A(t)) : K("offer.colleague") }) : K(i, { name: i === "title.offer" ? q(r) : n(q(r)) });
+function Y({ mode: e, from: t, nick: n }, r) {
+	return e ? G(`offer.${e}`, { name: t ? R(j(t)) : G("offer.colleague") }) : G(r, { name: r === "title.offer" ? K(n) : R(K(n)) });
 }
-function so({ offer: e, rings: t, onAccept: r, onDecline: i }) {
-	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m, channel: h } = e, g = e.note || e.summary || e.first, _ = Date.parse(d), y = Math.max(0, Math.ceil((_ - R.value) / 1e3)), b = q(a), x = [o && v(o), W(s)].filter((e, t, n) => e && n.indexOf(e) === t), C = u.map(A).join(", "), w = z("span", {
+function so({ offer: e, rings: t, onAccept: n, onDecline: r }) {
+	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: l = [], deadline: u, heard: d, mode: f, reasons: p, channel: m } = e, h = e.note || e.summary || e.first, g = Date.parse(u), _ = Math.max(0, Math.ceil((g - I.value) / 1e3)), y = K(i), b = [a && v(a), U(o)].filter((e, t, n) => e && n.indexOf(e) === t), x = l.map(j).join(", "), C = L("span", {
 		class: "left",
-		children: [y, z("span", {
+		children: [_, L("span", {
 			class: "unseen",
-			children: [" ", K("offer.left")]
+			children: [" ", G("offer.left")]
 		})]
-	}), T = z("div", {
+	}), w = L("div", {
 		class: "tide",
-		style: { "--t": (_ - R.value) / Math.max(1, _ - f) }
+		style: { "--t": (g - I.value) / Math.max(1, g - d) }
 	});
-	return t ? z("li", {
-		class: `offer rings ${p || m ? "explained" : ""}`,
+	return t ? L("li", {
+		class: `offer rings ${f || p ? "explained" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			z("div", {
+			L("div", {
 				class: "row",
-				children: [z("div", {
+				children: [L("div", {
 					class: "grow",
-					children: [z("b", {
+					children: [L("b", {
 						dir: "auto",
-						children: b
-					}), z("p", {
+						children: y
+					}), L("p", {
 						class: "row small-text soft",
-						children: [h ? z(G, { channel: h }) : z(on, { size: "small" }), z("span", {
+						children: [m ? L(W, { channel: m }) : L(cn, { size: "small" }), L("span", {
 							class: "cut",
-							children: x.join(", ")
+							children: b.join(", ")
 						})]
 					})]
-				}), w]
+				}), C]
 			}),
-			p && z("b", { children: X(e, "title.offer") }),
-			g && z("p", {
+			f && L("b", { children: Y(e, "title.offer") }),
+			h && L("p", {
 				class: "first",
 				dir: "auto",
-				title: g,
-				children: g
+				title: h,
+				children: h
 			}),
-			l && z("p", {
+			c && L("p", {
 				class: "small-text",
-				children: K("offer.afterwards")
+				children: G("offer.afterwards")
 			}),
-			!l && !p && (c || C) && z("p", {
+			!c && !f && (s || x) && L("p", {
 				class: "small-text soft",
 				children: [
-					c && K("offer.waits", { time: H(k(c)) }),
+					s && G("offer.waits", { time: V(k(s)) }),
 					" ",
-					C && K("offer.before", { names: n(C) })
+					x && G("offer.before", { names: R(x) })
 				]
 			}),
-			m && !p && z("p", {
+			p && !f && L("p", {
 				class: "small-text soft why-me",
 				children: [
-					z("b", { children: K("why.title") }),
+					L("b", { children: G("why.title") }),
 					" ",
-					oo(m)
+					oo(p)
 				]
 			}),
-			z("div", {
+			L("div", {
 				class: "row",
-				children: [z(M, {
+				children: [L(M, {
 					primary: !0,
 					class: "grow",
-					onClick: r,
+					onClick: n,
 					children: [
-						K("offer.accept"),
+						G("offer.accept"),
 						" ",
-						z("kbd", { children: Y("accept") })
+						L("kbd", { children: J("accept") })
 					]
-				}), z(M, {
-					onClick: i,
-					children: K("offer.decline")
+				}), L(M, {
+					onClick: r,
+					children: G("offer.decline")
 				})]
 			}),
-			T
+			w
 		]
-	}) : z("li", {
+	}) : L("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			z("b", {
+			L("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [x.join(", "), g].filter(Boolean).join("\n"),
-				children: p ? `${K(`invite.${p}`)}: ${b}` : b
+				title: [b.join(", "), h].filter(Boolean).join("\n"),
+				children: f ? `${G(`invite.${f}`)}: ${y}` : y
 			}),
-			z(G, {
-				channel: h,
+			L(W, {
+				channel: m,
 				bare: !0
 			}),
-			w,
-			z(M, {
+			C,
+			L(M, {
 				small: !0,
-				"aria-label": K("offer.acceptWhom", { name: b }),
-				onClick: r,
-				children: K("offer.accept")
+				"aria-label": G("offer.acceptWhom", { name: y }),
+				onClick: n,
+				children: G("offer.accept")
 			}),
-			z(M, {
+			L(M, {
 				bare: !0,
 				small: !0,
-				iconLabel: K("offer.declineWhom", { name: b }),
+				iconLabel: G("offer.declineWhom", { name: y }),
 				icon: S,
-				onClick: i
+				onClick: r
 			}),
-			T
+			w
 		]
 	});
 }
@@ -497,7 +497,7 @@ var lo = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, uo = (e) => e.overdue !== null && Z(e);
+}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, uo = (e) => e.overdue !== null && X(e);
 function fo(e, t, n) {
 	switch (t.type) {
 		case "created": {
@@ -611,14 +611,14 @@ var po = (e, t) => e.phase === "done" ? e : {
 function ho(e, { of: t, ranges: n }) {
 	let r = e.notes.map((e) => e.seq === t ? {
 		...e,
-		text: gt(e.text, n)
+		text: tn(e.text, n)
 	} : e), { last: i } = e, a = i && (i.edit ?? i.seq) === t;
 	return {
 		...e,
 		notes: r,
 		last: a ? {
 			...i,
-			text: gt(i.text, n)
+			text: tn(i.text, n)
 		} : i
 	};
 }
@@ -725,7 +725,7 @@ function is(e, t) {
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return at(t) ? {
+	if (t.kind !== "nick") return it(t) ? {
 		...e,
 		closesAt: null
 	} : e;
@@ -752,38 +752,38 @@ function os(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var ss = U(document.hasFocus()), cs = () => {
+var ss = N(document.hasFocus()), cs = () => {
 	ss.value = document.hasFocus();
 };
 for (let e of ["focus", "blur"]) window.addEventListener(e, cs);
 document.addEventListener("visibilitychange", cs);
 // src/desk/alarm/bell.ts
-var ls = 3, us = 120, ds = [[659, 0], [880, .16]], fs = U(!1), Q = null;
+var ls = 3, us = 120, ds = [[659, 0], [880, .16]], fs = N(!1), Z = null;
 function ps() {
-	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
-	let { state: e } = Q;
-	Q.resume().then(() => {
+	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
+	let { state: e } = Z;
+	Z.resume().then(() => {
 		fs.value = !1;
 	}), fs.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
 function ms(e, t, n) {
-	if (!Q) return null;
-	let r = Q.createOscillator(), i = Q.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
+	if (!Z) return null;
+	let r = Z.createOscillator(), i = Z.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
 }
 function hs(e, t) {
 	ps();
-	let n = Q?.currentTime ?? 0, r = [];
+	let n = Z?.currentTime ?? 0, r = [];
 	for (let i = 0; i < Math.min(Math.max(e, 1), us); i += ls) for (let [e, a] of ds) r.push(ms(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
 function gs(e) {
-	ps(), ms(Q?.currentTime ?? 0, 587, e / 2);
+	ps(), ms(Z?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var _s = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${r}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, ec = {
+var _s = (e, t, r = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${n}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${r}</svg>`)}`, ec = {
 	calm: _s("#0b5f74", "#fff"),
 	unread: _s("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
 	rings: _s("#d23a2b", "#fff")
@@ -796,7 +796,7 @@ function tc(e, t) {
 // src/desk/alarm/tabs.ts
 var nc = class {
 	constructor(e) {
-		L(this, "isFirst", !navigator.locks), L(this, "id", cn()), L(this, "looked", new Set()), L(this, "channel", void 0), L(this, "ended", new AbortController());
+		this.isFirst = !navigator.locks, this.id = ft(), this.looked = new Set(), this.ended = new AbortController();
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -818,36 +818,36 @@ var nc = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, rc = 1e4, ic = new er("localStorage", "holdfast.desk."), ac = {
+}, rc = 1e4, ic = new er("localStorage", "holdfast.desk."), Q = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = U(ic.get("loudness") ?? "full");
-function oc() {
+}, $ = N(ic.get("loudness") ?? "full");
+function ac() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function sc(e) {
+function oc(e) {
 	let t = new nc(e.agent), n = new Map(), r = new AbortController();
 	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ps, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? hs(r, ac[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? cc(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? hs(r, Q[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? sc(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = N(() => {
+	}, a = D(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = D(() => [...e.conversations.value.values()].filter((t) => !ss.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = N(() => {
+	}), o = b(() => [...e.conversations.value.values()].filter((t) => !ss.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = D(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > rc && (c = Date.now(), gs(ac[$.peek()])), s = n;
-	}), u = D(() => [...e.conversations.value.values()].filter(({ facts: e }) => uo(e.value)).length), d = u.peek(), f = N(() => {
-		u.value > d && e.isSettled && t.isFirst && gs(ac[$.peek()]), d = u.value;
-	}), p = N(() => {
+		n > s && e.isSettled && t.isFirst && Date.now() - c > rc && (c = Date.now(), gs(Q[$.peek()])), s = n;
+	}), u = b(() => [...e.conversations.value.values()].filter(({ facts: e }) => uo(e.value)).length), d = u.peek(), f = D(() => {
+		u.value > d && e.isSettled && t.isFirst && gs(Q[$.peek()]), d = u.value;
+	}), p = D(() => {
 		let [t] = e.offers.value;
-		if (t) return tc("rings", X(t, "title.offer"));
+		if (t) return tc("rings", Y(t, "title.offer"));
 		let n = o.value;
-		tc(n ? "unread" : "calm", n ? K("title.unread", { count: n }) : K("title.calm"));
+		tc(n ? "unread" : "calm", n ? G("title.unread", { count: n }) : G("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -860,10 +860,10 @@ function sc(e) {
 		r.abort(), t.stop();
 	};
 }
-function cc(e) {
+function sc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = X(e, "notify.offer");
+	let i = Y(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -875,13 +875,13 @@ function cc(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var lc = [
+var cc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function uc(e) {
+function lc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -889,89 +889,89 @@ function uc(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? K(t[e]) : e;
+	return Object.hasOwn(t, e) ? G(t[e]) : e;
 }
-var dc = () => x.value?.reasons.length ? x.value.reasons : lc;
-function fc({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? K("own.ready") : K("own.notReady")}${!i && n?.reason && !r ? `: ${uc(n.reason)}` : ""}`;
-	return z("header", { children: [
-		z("span", {
+var uc = () => x.value?.reasons.length ? x.value.reasons : cc;
+function dc({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? G("own.ready") : G("own.notReady")}${!i && n?.reason && !r ? `: ${lc(n.reason)}` : ""}`;
+	return L("header", { children: [
+		L("span", {
 			class: "own",
-			children: [z(M, {
+			children: [L(M, {
 				id: "ready",
 				small: !0,
 				"aria-pressed": i,
-				title: K(i ? "own.rest" : "own.go"),
+				title: G(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					oc(), e.go(i ? "not_ready" : "ready");
+					ac(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [z("span", { class: `dot ${i && a ? "on" : ""}` }), z("span", {
+				children: [L("span", { class: `dot ${i && a ? "on" : ""}` }), L("span", {
 					class: "cut",
-					children: a || !n ? z("b", { children: o }) : K("own.unsure", { state: o })
+					children: a || !n ? L("b", { children: o }) : G("own.unsure", { state: o })
 				})]
-			}), z(mt, {
-				label: K("own.menu"),
+			}), L(gt, {
+				label: G("own.menu"),
 				icon: rt,
-				children: [z(M, {
+				children: [L(M, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: K("own.ready")
-				}), dc().map((t) => z(M, {
+					children: G("own.ready")
+				}), uc().map((t) => L(M, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						K("own.notReady"),
+						G("own.notReady"),
 						": ",
-						uc(t)
+						lc(t)
 					]
 				}, t))]
 			})]
 		}),
-		z("span", { class: "grow" }),
-		z(M, {
+		L("span", { class: "grow" }),
+		L(M, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: ir,
+			icon: rr,
 			onClick: t,
-			children: [z("span", {
+			children: [L("span", {
 				class: "unseen",
-				children: K("commands.title")
-			}), z("kbd", { children: Y("commands") })]
+				children: G("commands.title")
+			}), L("kbd", { children: J("commands") })]
 		})
 	] });
 }
-function pc({ desk: e }) {
+function fc({ desk: e }) {
 	let { state: t, reason: n } = e.own.value ?? {};
-	return t !== "not_ready" || n !== "no_answer" ? null : z("div", {
+	return t !== "not_ready" || n !== "no_answer" ? null : L("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [z("p", { children: K("own.noAnswer") }), z(M, {
+		children: [L("p", { children: G("own.noAnswer") }), L(M, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
-			children: K("own.go")
+			children: G("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var mc = "agent ", hc = "queue ", gc = "step ";
-function _c(e) {
+var pc = "agent ", mc = "queue ", hc = "step ";
+function gc(e) {
 	let { value: t } = x;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: hc + e,
-		label: W(e),
-		group: K("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== F.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
 		value: mc + e,
+		label: U(e),
+		group: G("transfer.queue")
+	})), r = t.agents.filter(({ agent: e }) => e !== P.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: pc + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(W).join(", ")].filter(Boolean).join(" · "),
-		group: K("transfer.colleague")
-	})), i = (et(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: gc + e,
+		hint: [t && t !== e && e, n.map(U).join(", ")].filter(Boolean).join(" · "),
+		group: G("transfer.colleague")
+	})), i = (tt(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: hc + e,
 		label: t,
-		group: K("transfer.step")
+		group: G("transfer.step")
 	}));
 	return [
 		...n,
@@ -979,150 +979,150 @@ function _c(e) {
 		...r
 	];
 }
-var el = "transfer";
-function tl({ one: e }) {
-	let t = j(""), r = j(""), i = e.draft("transfer"), a = j(!0), o = _c(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(gc)), c = (s) => {
-		let c = new FormData(s), l = String(c.get("target") ?? "").trim(), u = ia(o, l) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === l.toLowerCase());
-		if (o.length && !u) {
-			let e = o.map(({ label: e }) => n(e)).slice(0, 8);
-			r.value = K("transfer.unknown", {
-				name: n(l),
+var _c = "transfer";
+function el({ one: e }) {
+	let t = A(""), n = A(""), r = e.draft("transfer"), i = A(!0), a = gc(e.facts.value.service), o = a.some(({ value: e }) => e.startsWith(hc)), c = (o) => {
+		let s = new FormData(o), c = String(s.get("target") ?? "").trim(), l = ia(a, c) ?? a.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+		if (a.length && !l) {
+			let e = a.map(({ label: e }) => R(e)).slice(0, 8);
+			n.value = G("transfer.unknown", {
+				name: R(c),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let d = function(e, t) {
-			return e.startsWith(gc) ? {
+		let u = function(e, t) {
+			return e.startsWith(hc) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(mc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(u?.value ?? `${c.get("kind")} ${l}`, a.value);
-		e.forget("transfer"), i.value.trim() && e.model.thread.post({
+			} : e.startsWith(pc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(l?.value ?? `${s.get("kind")} ${c}`, i.value);
+		e.forget("transfer"), r.value.trim() && e.model.thread.post({
 			op: "note",
-			text: i.value.trim()
+			text: r.value.trim()
 		}), e.model.thread.post({
 			op: "transfer",
-			...d
-		}), i.value = "", t.value = "", r.value = "", s.closest("[popover]")?.hidePopover();
+			...u
+		}), r.value = "", t.value = "", n.value = "", o.closest("[popover]")?.hidePopover();
 	};
-	return z(mt, {
-		id: el,
-		label: K("transfer.go"),
-		icon: l,
+	return L(gt, {
+		id: _c,
+		label: G("transfer.go"),
+		icon: s,
 		worded: !0,
 		form: !0,
-		children: z("form", {
+		children: L("form", {
 			class: "transfer",
 			onSubmit: (e) => {
 				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				!x.value && z(h, {
-					label: K("transfer.kind"),
+				!x.value && L(m, {
+					label: G("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: K("transfer.queue")
+						label: G("transfer.queue")
 					}, {
 						value: "agent",
-						label: K("transfer.colleague")
+						label: G("transfer.colleague")
 					}]
 				}),
-				z(ua, {
+				L(ua, {
 					name: "target",
-					label: K(s ? "transfer.toOrStep" : x.value ? "transfer.to" : "transfer.name"),
-					choices: o,
+					label: G(o ? "transfer.toOrStep" : x.value ? "transfer.to" : "transfer.name"),
+					choices: a,
 					text: t.value,
 					onText: (e) => {
-						t.value = e, r.value = "";
+						t.value = e, n.value = "";
 					},
-					trouble: r.value
+					trouble: n.value
 				}),
-				ia(o, t.value)?.value.startsWith(gc) && z("label", {
+				ia(a, t.value)?.value.startsWith(hc) && L("label", {
 					class: "row",
-					children: [z("input", {
+					children: [L("input", {
 						type: "checkbox",
-						checked: a.value,
-						onChange: ({ currentTarget: e }) => a.value = e.checked
-					}), K("transfer.return")]
+						checked: i.value,
+						onChange: ({ currentTarget: e }) => i.value = e.checked
+					}), G("transfer.return")]
 				}),
-				z(h, {
-					label: K("transfer.note"),
+				L(m, {
+					label: G("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: i.value,
-					onInput: ({ currentTarget: e }) => i.value = e.value
+					value: r.value,
+					onInput: ({ currentTarget: e }) => r.value = e.value
 				}),
-				z(M, {
+				L(M, {
 					type: "submit",
 					primary: !0,
-					children: K("transfer.go")
+					children: G("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var nl = "finish";
-function rl({ one: e, hidden: t }) {
-	let { service: r, disposition: i } = e.facts.value, a = j(""), s = function(e) {
+var tl = "finish";
+function nl({ one: e, hidden: t }) {
+	let { service: n, disposition: r } = e.facts.value, i = A(""), o = function(e) {
 		return (x.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: o(e)
+			label: a(e)
 		}));
-	}(r), c = e.draft("result"), l = e.draft("finish"), u = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), f = (t) => {
-		let r = String(new FormData(t).get("disposition") ?? "").trim(), i = ia(s, r);
-		if (r && s.length && !i) {
-			let e = s.map(({ label: e }) => n(e)).slice(0, 8);
-			a.value = K("finish.unknown", {
-				name: n(r),
+	}(n), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ia(o, n);
+		if (n && o.length && !r) {
+			let e = o.map(({ label: e }) => R(e)).slice(0, 8);
+			i.value = G("finish.unknown", {
+				name: R(n),
 				names: e.join(", ")
 			});
 			return;
 		}
 		e.forget("conclude");
-		let o = i?.value ?? r, c = String(new FormData(t).get("note") ?? "").trim();
+		let a = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
 		e.model.thread.post({
 			op: "conclude",
-			...o ? { disposition: o } : {},
-			...c ? { note: c } : {}
+			...a ? { disposition: a } : {},
+			...s ? { note: s } : {}
 		});
 	};
-	return z("section", {
+	return L("section", {
 		hidden: t,
-		children: [z("h2", { children: K("finish.title") }), z("form", {
-			id: nl,
+		children: [L("h2", { children: G("finish.title") }), L("form", {
+			id: tl,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), f(e.currentTarget);
+				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				z(ua, {
+				L(ua, {
 					name: "disposition",
-					label: K("finish.result"),
-					choices: s,
-					text: c.value,
-					hint: i && o(i),
+					label: G("finish.result"),
+					choices: o,
+					text: s.value,
+					hint: r && a(r),
 					onText: (e) => {
-						c.value = e, a.value = "";
+						s.value = e, i.value = "";
 					},
-					trouble: a.value
+					trouble: i.value
 				}),
-				z(h, {
-					label: K("finish.note"),
+				L(m, {
+					label: G("finish.note"),
 					name: "note",
 					lines: 2,
-					value: l.value,
-					onInput: ({ currentTarget: e }) => l.value = e.value
+					value: c.value,
+					onInput: ({ currentTarget: e }) => c.value = e.value
 				}),
-				z(M, {
+				L(M, {
 					type: "submit",
-					icon: tt,
-					disabled: u,
+					icon: nt,
+					disabled: l,
 					children: [
-						u ? d("talk.sending") : K("finish.go"),
+						l ? f("talk.sending") : G("finish.go"),
 						" ",
-						z("kbd", { children: Y("finish") })
+						L("kbd", { children: J("finish") })
 					]
 				})
 			]
@@ -1130,10 +1130,10 @@ function rl({ one: e, hidden: t }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function il(e, { consult: t, mode: n, agent: r }) {
+function rl(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: K(`colleague.${e}Whom`, { name: A(r) }),
+		label: G(`colleague.${e}Whom`, { name: j(r) }),
 		run: t
 	});
 	return [
@@ -1152,237 +1152,237 @@ function il(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function al({ one: e, consult: t }) {
+function il({ one: e, consult: t }) {
 	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return z("div", {
+	return L("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": A(t.agent),
-		children: il(e, t).map(({ name: e, label: t, run: r }) => z(M, {
+		"aria-label": j(t.agent),
+		children: rl(e, t).map(({ name: e, label: t, run: r }) => L(M, {
 			small: !0,
 			title: t,
 			disabled: n,
 			onClick: r,
-			children: K(`colleague.${e}`)
+			children: G(`colleague.${e}`)
 		}, e))
 	});
 }
-function ol({ one: e, consult: { consult: t, mode: n, target: r } }) {
+function al({ one: e, consult: { consult: t, mode: n, target: r } }) {
 	let i = aa(r);
-	return z("li", { children: [
-		z(te, { icon: B }),
-		z("span", {
+	return L("li", { children: [
+		L(te, { icon: z }),
+		L("span", {
 			class: "grow cut",
 			children: i
 		}),
-		z("span", {
+		L("span", {
 			class: "small-text soft",
-			children: K(`people.invited.${n}`)
+			children: G(`people.invited.${n}`)
 		}),
-		Z(e.facts.value) && z(M, {
+		X(e.facts.value) && L(M, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("colleague.cancelWhom", { name: i }),
+			"aria-label": G("colleague.cancelWhom", { name: i }),
 			onClick: () => e.request({
 				op: "end_consult",
 				consult: t
 			}),
-			children: K("notes.later")
+			children: G("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var sl = 10;
-function cl(e) {
+var ol = 10;
+function sl(e) {
 	let t = x.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function ll({ desk: e }) {
-	let t = cl(e);
-	return z(C, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = K("pull.title", { queue: W(n) });
-		return z("section", {
+function cl({ desk: e }) {
+	let t = sl(e);
+	return L(B, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = G("pull.title", { queue: U(n) });
+		return L("section", {
 			"aria-label": i,
-			children: [z("h2", { children: [
-				z("b", { children: i }),
+			children: [L("h2", { children: [
+				L("b", { children: i }),
 				" ",
 				r.length,
 				" ",
-				r.length > 1 && z("span", { children: K("list.longest") })
-			] }), z("ul", { children: r.slice(0, sl).map((t) => z(ul, {
+				r.length > 1 && L("span", { children: G("list.longest") })
+			] }), L("ul", { children: r.slice(0, ol).map((t) => L(ll, {
 				desk: e,
 				row: t
 			}, t.session)) })]
 		}, n);
 	}) });
 }
-function ul({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
-	let o = q(n);
-	return z("li", {
+function ll({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
+	let o = K(n);
+	return L("li", {
 		class: "takeable",
-		children: [z("div", {
+		children: [L("div", {
 			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				z(B, {}),
-				z("span", {
+				L(z, {}),
+				L("span", {
 					class: "name",
 					children: [
-						z("b", {
+						L("b", {
 							class: "cut",
 							dir: "auto",
 							children: o
 						}),
-						z(G, {
+						L(W, {
 							channel: a,
 							bare: !0
 						}),
-						i && z("span", {
+						i && L("span", {
 							class: "overdue",
-							children: K("line.overdue")
+							children: G("line.overdue")
 						})
 					]
 				}),
-				z("span", {
+				L("span", {
 					class: "time",
-					children: H(k(r))
+					children: V(k(r))
 				})
 			]
-		}), z(M, {
+		}), L(M, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("pull.takeWhom", { name: o }),
+			"aria-label": G("pull.takeWhom", { name: o }),
 			disabled: e.pulling.value.has(t),
 			onClick: () => void e.pull(t),
-			children: K("pull.take")
+			children: G("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var dl = ({ state: e }) => e === "signed_out";
-function fl(e, { unit: t, here: n }, r) {
+var ul = ({ state: e }) => e === "signed_out";
+function dl(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !dl(e)).map(pl),
+		...a.filter((e) => !ul(e)).map(fl),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: W(e),
-				hint: K("transfer.queue"),
+				label: U(e),
+				hint: G("transfer.queue"),
 				target: { queue: e },
-				status: K("invite.available", { count: n }),
+				status: G("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(dl).map(pl)
+		...a.filter(ul).map(fl)
 	];
 }
-function pl(e) {
+function fl(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [he(r), i.map(W).join(", ")].filter(Boolean).join(" · "),
+		hint: [_e(r), i.map(U).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: ml(e),
-		disabled: dl(e)
+		status: pl(e),
+		disabled: ul(e)
 	};
 }
-function ml({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? K("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${K(e === "ready" ? "own.ready" : "own.notReady")} · ${K("invite.load", {
+function pl({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? G("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${G(e === "ready" ? "own.ready" : "own.notReady")} · ${G("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function hl(e) {
-	return e.code === "not_signed_in" ? K("invite.notSignedIn") : e.code === "at_capacity" ? K("invite.atCapacity") : s(e);
+function ml(e) {
+	return e.code === "not_signed_in" ? G("invite.notSignedIn") : e.code === "at_capacity" ? G("invite.atCapacity") : o(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var gl = ["consult", "conference"], _l = 50, eu = 3e3;
-function tu({ one: e, onClose: t }) {
-	let r = j(""), i = j(""), a = j("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = or(hl);
-	V(() => {
-		le();
-		let e = setInterval(le, eu);
+var hl = ["consult", "conference"], gl = 50, _l = 3e3;
+function eu({ one: e, onClose: t }) {
+	let n = A(""), r = A(""), i = A("consult"), a = e.draft("invite"), { busy: o, error: s, run: c } = ar(ml);
+	T(() => {
+		ue();
+		let e = setInterval(ue, _l);
 		return () => clearInterval(e);
 	}, []);
-	let u = e.facts.value, d = sa(fl(x.value, u, F.value?.agent ?? ""), r.value).slice(0, _l), f = d.filter(({ disabled: e }) => !e), m = f.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? f[0] : void 0), g = async ({ target: n }) => {
+	let l = e.facts.value, u = sa(dl(x.value, l, P.value?.agent ?? ""), n.value).slice(0, gl), f = u.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? f[0] : void 0), h = async ({ target: n }) => {
 		let r = {
-			id: cn(),
+			id: ft(),
 			...n,
-			mode: a.value,
-			...o.value.trim() ? { note: o.value.trim() } : {}
+			mode: i.value,
+			...a.value.trim() ? { note: a.value.trim() } : {}
 		};
-		await l(() => se("POST /v1/sessions/{session}/consults", {
+		await c(() => ce("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
-		})) && (o.value = "", t());
+		})) && (a.value = "", t());
 	};
-	return z(pe, {
-		title: K("invite.long"),
-		action: K("invite.go"),
-		disabled: !m || s.value,
-		error: c.value,
-		onSubmit: () => m && void g(m),
+	return L(me, {
+		title: G("invite.long"),
+		action: G("invite.go"),
+		disabled: !p || o.value,
+		error: s.value,
+		onSubmit: () => p && void h(p),
 		onClose: t,
 		children: [
-			z(h, {
-				label: K("invite.find"),
+			L(m, {
+				label: G("invite.find"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => r.value = e.value
+				onInput: ({ currentTarget: e }) => n.value = e.value
 			}),
-			z("fieldset", {
+			L("fieldset", {
 				class: "options",
-				children: [z("legend", {
+				children: [L("legend", {
 					class: "unseen",
-					children: K("invite.whom")
-				}), z("div", {
+					children: G("invite.whom")
+				}), L("div", {
 					class: "scrolls",
-					children: [d.map((e) => z(p, {
+					children: [u.map((e) => L(d, {
 						name: "invitee",
 						value: e.value,
-						checked: e === m,
+						checked: e === p,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
-						onSelect: () => i.value = e.value,
+						onSelect: () => r.value = e.value,
 						children: e.label
-					}, e.value)), d.length === 0 && z("p", {
+					}, e.value)), u.length === 0 && L("p", {
 						class: "soft",
-						children: ln("choose.none")
+						children: hn("choose.none")
 					})]
 				})]
 			}),
-			z("fieldset", {
+			L("fieldset", {
 				class: "options",
-				children: [z("legend", { children: K("invite.mode") }), gl.map((e) => z(p, {
+				children: [L("legend", { children: G("invite.mode") }), hl.map((e) => L(d, {
 					name: "mode",
 					value: e,
-					checked: a.value === e,
-					detail: K(`invite.${e}Hint`, { name: n(q(u.nick)) }),
-					onSelect: () => a.value = e,
-					children: K(`invite.${e}`)
+					checked: i.value === e,
+					detail: G(`invite.${e}Hint`, { name: R(K(l.nick)) }),
+					onSelect: () => i.value = e,
+					children: G(`invite.${e}`)
 				}, e))]
 			}),
-			z(h, {
-				label: K("invite.note"),
+			L(m, {
+				label: G("invite.note"),
 				lines: 2,
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				value: a.value,
+				onInput: ({ currentTarget: e }) => a.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/presets.ts
-var nu = 36e5, ru = 8, iu = 720 * nu;
-function au(e) {
-	let t = new Date(e + 2 * nu - 1).setMinutes(0, 0, 0), n = (t) => {
+var tu = 36e5, nu = 8, ru = 720 * tu;
+function iu(e) {
+	let t = new Date(e + 2 * tu - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(ru, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(nu, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -1390,100 +1390,100 @@ function au(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var ou = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var au = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function su({ one: e }) {
+function ou({ one: e }) {
 	let t = e.isPending("park");
-	return z("section", {
+	return L("section", {
 		class: "park",
-		"aria-label": K("park.go"),
-		children: [z("p", {
+		"aria-label": G("park.go"),
+		children: [L("p", {
 			class: "small-text soft",
-			children: K("park.hint")
-		}), z("div", {
+			children: G("park.hint")
+		}), L("div", {
 			class: "row",
-			children: [au(R.value).slice(0, 2).map((n, r) => z(M, {
+			children: [iu(I.value).slice(0, 2).map((n, r) => L(M, {
 				small: !0,
 				class: "grow",
 				disabled: t,
-				"aria-label": K("park.until", { due: I(n, R.value) }),
+				"aria-label": G("park.until", { due: F(n, I.value) }),
 				onClick: () => e.park({ due: new Date(n).toISOString() }),
-				children: I(n, R.value)
-			}, r)), z(M, {
+				children: F(n, I.value)
+			}, r)), L(M, {
 				small: !0,
-				icon: _,
-				iconLabel: K("park.options"),
+				icon: g,
+				iconLabel: G("park.options"),
 				onClick: () => e.dialog.value = "park"
 			})]
 		})]
 	});
 }
-function cu({ one: e, onClose: t }) {
-	let n = a(() => pn.now(), []), r = (et(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = j(ou(n + r)), o = e.draft("park"), s = gn.value.map(({ workbin: e }) => ({
+function su({ one: e, onClose: t }) {
+	let n = H(() => ct.now(), []), r = (tt(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = A(au(n + r)), a = e.draft("park"), o = gn.value.map(({ workbin: e }) => ({
 		value: e,
-		label: T(e)
+		label: E(e)
 	}));
-	return z(pe, {
-		title: K("park.long"),
-		action: K("park.go"),
+	return L(me, {
+		title: G("park.long"),
+		action: G("park.go"),
 		onSubmit: (n) => {
-			let [r, a] = [String(n.get("workbin") ?? ""), o.value.trim()];
+			let [r, o] = [String(n.get("workbin") ?? ""), a.value.trim()];
 			e.park({
 				due: new Date(i.value).toISOString(),
 				on_due: n.get("on_due"),
 				...r ? { workbin: r } : {},
-				...a ? { note: a } : {}
+				...o ? { note: o } : {}
 			}), t();
 		},
 		onClose: t,
 		children: [
-			z(h, {
-				label: K("park.due"),
+			L(m, {
+				label: G("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: ou(n + 6e4),
-				max: ou(n + iu),
+				min: au(n + 6e4),
+				max: au(n + ru),
 				value: i.value,
 				onInput: ({ currentTarget: e }) => i.value = e.value
 			}),
-			z("div", {
+			L("div", {
 				class: "row presets",
-				children: au(n).map((e, t) => z(M, {
+				children: iu(n).map((e, t) => L(M, {
 					small: !0,
-					onClick: () => i.value = ou(e),
-					children: I(e, n)
+					onClick: () => i.value = au(e),
+					children: F(e, n)
 				}, t))
 			}),
-			s.length > 0 && z(h, {
-				label: K("park.workbin"),
+			o.length > 0 && L(m, {
+				label: G("park.workbin"),
 				name: "workbin",
-				choices: s
+				choices: o
 			}),
-			z(h, {
-				label: K("park.onDue"),
+			L(m, {
+				label: G("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: K("park.route")
+					label: G("park.route")
 				}, {
 					value: "close",
-					label: K("park.close")
+					label: G("park.close")
 				}]
 			}),
-			z(h, {
-				label: K("park.note"),
+			L(m, {
+				label: G("park.note"),
 				lines: 2,
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				value: a.value,
+				onInput: ({ currentTarget: e }) => a.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/Thread.tsx
-var lu = 5;
-async function uu(e, t) {
+var cu = 5;
+async function lu(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < lu && (i === 0 || r); i += 1) {
+	for (let i = 0; i < cu && (i === 0 || r); i += 1) {
 		let i = await w("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
@@ -1496,82 +1496,82 @@ async function uu(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function du({ one: e, thread: t }) {
-	let { data: n } = ue(() => uu(t, e.session), e.session);
-	return n.value?.length ? z("nav", {
+function uu({ one: e, thread: t }) {
+	let { data: n } = de(() => lu(t, e.session), e.session);
+	return n.value?.length ? L("nav", {
 		class: "thread row",
-		"aria-label": K("thread.title"),
-		children: [z("span", {
+		"aria-label": G("thread.title"),
+		children: [L("span", {
 			class: "small-text soft",
-			children: K("thread.title")
-		}), n.value.map((t) => z(M, {
+			children: G("thread.title")
+		}), n.value.map((t) => L(M, {
 			bare: !0,
 			small: !0,
 			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 			onClick: () => e.past.value = t,
 			children: [
-				de(t.started),
+				or(t.started),
 				" ",
-				c(t.started)
+				fe(t.started)
 			]
 		}, t.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function fu({ desk: e, one: t, name: r, onFinish: i }) {
-	let { phase: a } = t.facts.value;
-	return a === "taking" ? z("p", {
+function du({ desk: e, one: t, name: n, onFinish: r }) {
+	let { phase: i } = t.facts.value;
+	return i === "taking" ? L("p", {
 		class: "done",
-		children: K("done.taking", { name: n(r) })
-	}) : a === "wrap-up" ? z("div", {
+		children: G("done.taking", { name: R(n) })
+	}) : i === "wrap-up" ? L("div", {
 		class: "done row",
-		children: [z("span", {
+		children: [L("span", {
 			class: "grow",
-			children: K("done.file")
-		}), z(M, {
+			children: G("done.file")
+		}), L(M, {
 			primary: !0,
 			class: "fold",
-			onClick: i,
-			children: K("finish.go")
+			onClick: r,
+			children: G("finish.go")
 		})]
-	}) : z(pu, {
+	}) : L(fu, {
 		desk: e,
 		one: t
 	});
 }
-function pu({ desk: e, one: { session: t, facts: r } }) {
-	let { disposition: i, parked: a, nick: s } = r.value, c = e.workbins.find(t)?.unread, l = i ? K("done.as", { result: n(o(i)) }) : K("done.done"), u = P(null);
-	V(() => {
-		document.activeElement === document.body && u.current?.querySelector("button")?.focus();
+function fu({ desk: e, one: { session: t, facts: n } }) {
+	let { disposition: r, parked: i, nick: o } = n.value, s = e.workbins.find(t)?.unread, c = r ? G("done.as", { result: R(a(r)) }) : G("done.done"), l = _(null);
+	T(() => {
+		document.activeElement === document.body && l.current?.querySelector("button")?.focus();
 	}, []);
-	let d = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return z("div", {
-		ref: u,
+	let u = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return L("div", {
+		ref: l,
 		class: "done row",
 		children: [
-			z("span", {
+			L("span", {
 				class: "grow",
-				children: a ? K("done.parked", { due: I(a.due) }) : c ? K("workbin.wrote", { name: n(q(s)) }) : l
+				children: i ? G("done.parked", { due: F(i.due) }) : s ? G("workbin.wrote", { name: R(K(o)) }) : c
 			}),
-			d && z(M, {
+			u && L(M, {
 				primary: !0,
-				onClick: () => e.choose(d.session),
-				children: K("done.next", { name: n(q(d.facts.value.nick)) })
+				onClick: () => e.choose(u.session),
+				children: G("done.next", { name: R(K(u.facts.value.nick)) })
 			}),
-			z(M, {
+			L(M, {
 				onClick: () => e.close(t),
-				children: K("done.close")
+				children: G("done.close")
 			}),
-			(a || c) && z(M, {
+			(i || s) && L(M, {
 				disabled: e.pulling.value.has(t),
 				onClick: () => void e.pull(t),
-				children: K("workbin.resume")
+				children: G("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var mu = (e, t) => {
+var pu = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
@@ -1579,95 +1579,95 @@ var mu = (e, t) => {
 		case "back":
 		case "stopped": return null;
 		case "joined": return e.party.role === "customer" ? null : da(e, t);
-		case "concluded": return e.agent === F.value?.agent ? null : da(e, t);
+		case "concluded": return e.agent === P.value?.agent ? null : da(e, t);
 		case "disposition": return da({
 			...e,
-			code: o(e.code)
+			code: a(e.code)
 		}, t);
 		default: return da(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function hu({ one: e, isServing: t }) {
-	return z(mt, {
-		label: K("more.title"),
+function mu({ one: e, isServing: t }) {
+	return L(gt, {
+		label: G("more.title"),
 		icon: nr,
-		children: [t && z(M, {
+		children: [t && L(M, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: K("more.close")
-		}), z(M, {
+			children: G("more.close")
+		}), L(M, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: K(t ? "more.leave" : "more.leaveCoaching")
+			children: G(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function gu({ one: e, past: t }) {
-	return z(C, { children: [z("p", {
+function hu({ one: e, past: t }) {
+	return L(B, { children: [L("p", {
 		class: "notice quiet",
-		children: [z("span", {
+		children: [L("span", {
 			class: "grow",
-			children: K("past.title", {
+			children: G("past.title", {
 				service: v(t.service),
-				day: _t(t.started)
+				day: rn(t.started)
 			})
-		}), z(M, {
+		}), L(M, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: K("past.back")
+			children: G("past.back")
 		})]
-	}), z(_u, {
+	}), L(gu, {
 		session: t.session,
 		through: e.session
 	}, t.session)] });
 }
-function _u({ session: e, through: t }) {
-	let n = j(null), r = j("");
-	return V(() => (fa(e, t).then((e) => n.value = e, (e) => r.value = e instanceof un ? s(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? z(ai, {
+function gu({ session: e, through: t }) {
+	let n = A(null), r = A("");
+	return T(() => (fa(e, t).then((e) => n.value = e, (e) => r.value = e instanceof dn ? o(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? L(ai, {
 		model: n.value,
-		describe: mu
-	}) : z("p", {
+		describe: pu
+	}) : L("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || K("past.loads")
+		children: r.value || G("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var ed = (e) => JSON.parse(e);
-function td({ name: e }) {
-	return z("p", {
+var _u = (e) => JSON.parse(e);
+function ed({ name: e }) {
+	return L("p", {
 		class: "row grow",
-		children: [z(dn, {}), z("span", {
+		children: [L(fn, {}), L("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function nd({ file: e }) {
-	return e.value ? z("div", {
+function td({ file: e }) {
+	return e.value ? L("div", {
 		class: "row attached",
-		children: [z(td, { name: ed(e.value)[1] }), z(M, {
+		children: [L(ed, { name: _u(e.value)[1] }), L(M, {
 			bare: !0,
 			small: !0,
-			iconLabel: K("responses.noFile"),
+			iconLabel: G("responses.noFile"),
 			icon: S,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var rd = {
+var nd = {
 	choices: 5,
 	letters: 24
 };
-function id(e, t) {
+function rd(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= rd.choices && n.every((e) => e.length <= rd.letters) ? "quick_replies" : "list",
+		type: n.length <= nd.choices && n.every((e) => e.length <= nd.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1675,17 +1675,17 @@ function id(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function ad({ shown: e, lines: t, isOpen: n }) {
-	let r = id(e.value, t.value);
-	return !r && !n.value ? null : z("div", {
+function id({ shown: e, lines: t, isOpen: n }) {
+	let r = rd(e.value, t.value);
+	return !r && !n.value ? null : L("div", {
 		class: "beside",
-		children: [e.value && r ? z(ga, { content: r }) : z("textarea", {
+		children: [e.value && r ? L(ga, { content: r }) : L("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": K("choices.lines"),
-			placeholder: K("choices.lines"),
+			"aria-label": G("choices.lines"),
+			placeholder: G("choices.lines"),
 			value: t.value,
 			ref: (e) => {
 				e && !t.peek() && e.focus();
@@ -1693,10 +1693,10 @@ function ad({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), z(M, {
+		}), L(M, {
 			bare: !0,
 			small: !0,
-			iconLabel: K("choices.drop"),
+			iconLabel: G("choices.drop"),
 			icon: S,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
@@ -1705,21 +1705,21 @@ function ad({ shown: e, lines: t, isOpen: n }) {
 	});
 }
 // src/desk/responses/Responses.tsx
-var od = "responses";
-function sd({ finder: e, customer: t, channel: n, onTake: r }) {
-	let i = P(null), a = e.found.value, o = e.at.value;
-	if (V(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
+var ad = "responses";
+function od({ finder: e, customer: t, channel: n, onTake: r }) {
+	let i = _(null), a = e.found.value, o = e.at.value;
+	if (T(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
 	let s = a[o];
-	return z("div", {
+	return L("div", {
 		class: "responses",
-		children: [z("div", {
-			id: od,
+		children: [L("div", {
+			id: ad,
 			ref: i,
 			role: "listbox",
-			"aria-label": K("responses.title"),
+			"aria-label": G("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => z("div", {
-				id: `${od}-${n}`,
+			children: [a.map((t, n) => L("div", {
+				id: `${ad}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
@@ -1727,76 +1727,76 @@ function sd({ finder: e, customer: t, channel: n, onTake: r }) {
 				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: r,
-				children: [z("b", {
+				children: [L("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), z("span", {
+				}), L("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && z("p", {
+			}, t.name)), !a.length && L("p", {
 				class: "soft",
-				children: K("responses.none")
+				children: G("responses.none")
 			})]
-		}), s && z(cd, {
+		}), s && L(sd, {
 			one: s,
 			customer: t,
 			channel: n
 		})]
 	});
 }
-function cd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+function sd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
 	let a = i?.capabilities && si(e, t, i.capabilities);
-	return z("div", {
+	return L("div", {
 		class: "preview",
 		children: [
-			z("p", {
+			L("p", {
 				class: "small-text soft",
-				children: K("responses.seen", { name: r })
+				children: G("responses.seen", { name: r })
 			}),
-			!a && z("div", {
+			!a && L("div", {
 				class: "message mine last",
-				children: z("div", {
+				children: L("div", {
 					class: "what",
 					children: [
-						z(ha, {
+						L(ha, {
 							text: t ? ea(e, t) : e,
 							markdown: !i
 						}),
-						t && z(ga, { content: t }),
-						n && z(td, { name: n })
+						t && L(ga, { content: t }),
+						n && L(ed, { name: n })
 					]
 				})
 			}),
-			i && z(mr, {
+			i && L(mr, {
 				channel: i,
 				text: e,
 				content: t,
 				hasFile: !!n
 			}),
-			z("p", {
+			L("p", {
 				class: "small-text soft how",
 				children: [
-					z("kbd", { children: "↑" }),
+					L("kbd", { children: "↑" }),
 					" ",
-					z("kbd", { children: "↓" }),
+					L("kbd", { children: "↓" }),
 					" ",
-					K("commands.choose"),
+					G("commands.choose"),
 					" ",
-					z("kbd", { children: "Enter" }),
+					L("kbd", { children: "Enter" }),
 					" ",
-					K("responses.take")
+					G("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.replace(/\/[^\n/]*$/, () => t), dd = class {
+var cd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ld = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ud = class {
 	constructor(e) {
-		L(this, "found", U(null)), L(this, "at", U(0)), L(this, "session", void 0), L(this, "typed", null), L(this, "answer", Promise.resolve()), this.session = e;
+		this.found = N(null), this.at = N(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1817,32 +1817,32 @@ var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function fd(e, { text: t, shown: n, file: r, isOn: i }) {
-	let o = a(() => new dd(e), [e]), s = i ? ld(t.value) : null;
-	return V(() => o.look(s), [o, s]), a(() => {
-		let e = !1, a = !1, s = async () => {
-			e = !0, o.look(ld(t.peek()));
-			let i = await o.take();
-			i && (t.value = ud(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && a && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, a = !1;
+function dd(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = H(() => new ud(e), [e]), o = i ? cd(t.value) : null;
+	return T(() => a.look(o), [a, o]), H(() => {
+		let e = !1, o = !1, s = async () => {
+			e = !0, a.look(cd(t.peek()));
+			let i = await a.take();
+			i && (t.value = ld(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
-			finder: o,
+			finder: a,
 			take: s,
 			onKey: (n) => {
-				let r = o.found.peek();
-				if (!i || ld(t.peek()) === null || r?.length === 0) return !1;
+				let r = a.found.peek();
+				if (!i || cd(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
-				if (c) o.move(c);
-				else if (na(n)) e ? a = !0 : s();
+				if (c) a.move(c);
+				else if (na(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
 		};
 	}, [
-		o,
+		a,
 		t,
 		n,
 		r,
@@ -1850,100 +1850,100 @@ function fd(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function pd({ desk: e, one: t, name: r, channel: i }) {
-	let { audience: a } = t.facts.value, o = a !== "all", s = o ? "staff" : t.to.value, c = s === "staff", l = n(r), u = j(!1), f = t.draft(s), [p, m, h] = [
+function fd({ desk: e, one: t, name: n, channel: r }) {
+	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = R(n), l = A(!1), u = t.draft(o), [d, p, m] = [
 		t.draft("content"),
 		t.draft("choices"),
 		t.draft("file")
-	], { finder: g, take: _, onKey: v } = fd(t.session, {
-		text: f,
-		shown: p,
-		file: h,
-		isOn: !c
-	}), y = g.found.value, b = t.draft("quote"), x = ti(i), w = c ? null : x, T = i?.templates.length && !c ? () => t.dialog.value = "template" : void 0, E = c ? void 0 : id(p.value, m.value), D = t.canPark && !c && !w, O = P(!1), k = () => {
-		O.current = !0, document.querySelector("#write")?.form?.requestSubmit(), O.current = !1;
+	], { finder: h, take: g, onKey: v } = dd(t.session, {
+		text: u,
+		shown: d,
+		file: m,
+		isOn: !s
+	}), y = h.found.value, b = t.draft("quote"), x = ti(r), C = s ? null : x, w = r?.templates.length && !s ? () => t.dialog.value = "template" : void 0, T = s ? void 0 : rd(d.value, p.value), E = t.canPark && !s && !C, ee = _(!1), D = () => {
+		ee.current = !0, document.querySelector("#write")?.form?.requestSubmit(), ee.current = !1;
 	};
-	return nt(() => {
-		o && (t.to.value = t.draft("staff").value ? "staff" : "all");
-	}, [o, f.value]), z("div", {
+	return ge(() => {
+		a && (t.to.value = t.draft("staff").value ? "staff" : "all");
+	}, [a, u.value]), L("div", {
 		class: "writes",
 		children: [
-			w && z(_r, {
-				obstacle: w,
-				onTemplate: T
+			C && L(_r, {
+				obstacle: C,
+				onTemplate: w
 			}),
-			y && z(sd, {
-				finder: g,
-				customer: l,
-				channel: i,
-				onTake: () => void _()
+			y && L(od, {
+				finder: h,
+				customer: c,
+				channel: r,
+				onTake: () => void g()
 			}),
-			z(ma, {
+			L(ma, {
 				id: "write",
-				class: c ? "whispers" : "",
-				draft: f,
-				onKey: (e) => v(e) ? !0 : w && na(e) ? (e.preventDefault(), !0) : !D || e.isComposing || ao(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), k(), !0),
+				class: s ? "whispers" : "",
+				draft: u,
+				onKey: (e) => v(e) ? !0 : C && na(e) ? (e.preventDefault(), !0) : !E || e.isComposing || ao(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), D(), !0),
 				list: y?.length ? {
-					id: od,
-					row: `${od}-${g.at.value}`
+					id: ad,
+					row: `${ad}-${h.at.value}`
 				} : void 0,
-				disabled: w === "optedOut",
+				disabled: C === "optedOut",
 				focus: e.wantsToWrite,
-				hint: c ? K("write.whisperHint", { name: l }) : d("write.hint"),
+				hint: s ? G("write.whisperHint", { name: c }) : f("write.hint"),
 				onSend: (e) => {
 					t.fresh.value = void 0;
-					let n = b.value && !c ? { reply_to: Number(b.value) } : {}, r = t.model.send(function(e, t) {
+					let n = b.value && !s ? { reply_to: Number(b.value) } : {}, r = t.model.send(function(e, t) {
 						return !t || !["quick_replies", "list"].includes(t.type) || ea(e, t) !== e ? e : `${e}
 ${_i(t.items.map(({ title: e = "" }) => e))}`;
-					}(e, E), {
-						audience: s,
+					}(e, T), {
+						audience: o,
 						...n,
-						...E ? { content: E } : {}
+						...T ? { content: T } : {}
 					});
-					c || (h.value && t.model.files?.addFromResponse(...ed(h.value)), O.current && t.parkAfter(r), b.value = "", h.value = "", p.value = "", m.value = "", u.value = !1);
+					s || (m.value && t.model.files?.addFromResponse(..._u(m.value)), ee.current && t.parkAfter(r), b.value = "", m.value = "", d.value = "", p.value = "", l.value = !1);
 				},
 				onTyping: (n) => {
-					c || e.socket.send({
+					s || e.socket.send({
 						op: "typing",
 						session: t.session,
 						on: n
 					});
 				},
-				before: z(C, { children: [z("div", {
+				before: L(B, { children: [L("div", {
 					class: "row",
 					children: [
-						z("fieldset", {
+						L("fieldset", {
 							class: "switch",
 							children: [
-								z("legend", {
+								L("legend", {
 									class: "unseen",
-									children: K("write.to")
+									children: G("write.to")
 								}),
-								!o && z(md, {
+								!a && L(pd, {
 									one: t,
 									to: "all",
-									label: K("write.toCustomer", { name: l })
+									label: G("write.toCustomer", { name: c })
 								}),
-								z(md, {
+								L(pd, {
 									one: t,
 									to: "staff",
-									label: K("write.toColleagues"),
-									isOnly: o
+									label: G("write.toColleagues"),
+									isOnly: a
 								})
 							]
 						}),
-						z("span", { class: "grow" }),
-						c && z("span", {
+						L("span", { class: "grow" }),
+						s && L("span", {
 							class: "small-text soft cut",
-							children: K("write.unseen", { name: l })
+							children: G("write.unseen", { name: c })
 						})
 					]
-				}), b.value && !c && z("div", {
+				}), b.value && !s && L("div", {
 					class: "row quoting",
-					children: [z(ri, {
+					children: [L(ri, {
 						model: t.model,
 						seq: Number(b.value)
-					}), z(M, {
+					}), L(M, {
 						bare: !0,
 						small: !0,
 						icon: S,
@@ -1951,87 +1951,87 @@ ${_i(t.items.map(({ title: e = "" }) => e))}`;
 						onClick: () => b.value = ""
 					})]
 				})] }),
-				after: z(C, { children: [
-					!c && z(ad, {
-						shown: p,
-						lines: m,
-						isOpen: u
+				after: L(B, { children: [
+					!s && L(id, {
+						shown: d,
+						lines: p,
+						isOpen: l
 					}),
-					!c && z(nd, { file: h }),
-					i && !c && !w && z(C, { children: [z(mr, {
-						channel: i,
-						text: f.value,
-						content: E,
-						hasFile: h.value !== ""
-					}), z(hr, {
-						channel: i,
-						text: f.value,
-						content: E
+					!s && L(td, { file: m }),
+					r && !s && !C && L(B, { children: [L(mr, {
+						channel: r,
+						text: u.value,
+						content: T,
+						hasFile: m.value !== ""
+					}), L(hr, {
+						channel: r,
+						text: u.value,
+						content: T
 					})] }),
-					z("div", {
+					L("div", {
 						class: "row",
 						children: [
-							!w && z(pa, {
+							!C && L(pa, {
 								model: t.model,
-								audience: s,
+								audience: o,
 								low: !0
 							}),
-							!c && w !== "optedOut" && z(C, { children: [z(M, {
+							!s && C !== "optedOut" && L(B, { children: [L(M, {
 								bare: !0,
 								small: !0,
-								icon: lt,
+								icon: ut,
 								onClick: () => {
-									y || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									y || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: K("responses.open")
-							}), z(M, {
+								children: G("responses.open")
+							}), L(M, {
 								bare: !0,
 								small: !0,
-								iconLabel: K("choices.open"),
-								icon: dt,
-								"aria-pressed": u.value,
-								onClick: () => u.value = !u.value
+								iconLabel: G("choices.open"),
+								icon: pt,
+								"aria-pressed": l.value,
+								onClick: () => l.value = !l.value
 							})] }),
-							T && !w && z(M, {
+							w && !C && L(M, {
 								bare: !0,
 								small: !0,
-								icon: dn,
+								icon: fn,
 								iconLabel: lr("template.title"),
-								onClick: T
+								onClick: w
 							}),
-							z("span", {
+							L("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !o && !D && !w && K(c ? "write.back" : "write.how", { key: Y("whisper") })
+								children: !a && !E && !C && G(s ? "write.back" : "write.how", { key: J("whisper") })
 							}),
-							D && z(M, {
+							E && L(M, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: Y("sendAndPark"),
-								onClick: k,
-								children: z("span", {
+								title: J("sendAndPark"),
+								onClick: D,
+								children: L("span", {
 									class: "cut",
-									children: K("park.send")
+									children: G("park.send")
 								})
 							}),
-							z(M, {
+							L(M, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: w !== null,
+								disabled: C !== null,
 								children: [
-									c ? K("write.whisper") : d("write.send"),
+									s ? G("write.whisper") : f("write.send"),
 									" ",
-									z(cr, { mirror: !0 })
+									L(cr, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			i && t.dialog.value === "template" && z(ni, {
-				templates: i.templates,
+			r && t.dialog.value === "template" && L(ni, {
+				templates: r.templates,
 				onSend: (e) => t.model.thread.post({
 					op: "send",
 					...e
@@ -2041,24 +2041,24 @@ ${_i(t.items.map(({ title: e = "" }) => e))}`;
 		]
 	});
 }
-function md({ one: e, to: t, label: n, isOnly: r }) {
-	return z("label", { children: [
-		z("input", {
+function pd({ one: e, to: t, label: n, isOnly: r }) {
+	return L("label", { children: [
+		L("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && z(tr, { size: "small" }),
-		z("span", {
+		t === "staff" && L(tr, { size: "small" }),
+		L("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var hd = {
+var md = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2069,236 +2069,236 @@ var hd = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, gd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? hl(e) : s(e);
-function _d(e) {
-	let t = hd[e.frame.op];
-	return ei(e) ?? (t ? K(t) : e.frame.op);
+}, hd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ml(e) : o(e);
+function gd(e) {
+	let t = md[e.frame.op];
+	return ei(e) ?? (t ? G(t) : e.frame.op);
 }
-var ef = "conversation-tags";
-function tf({ desk: e, one: t, onList: n, onPerson: r }) {
+var _d = "conversation-tags";
+function ef({ desk: e, one: t, onList: n, onPerson: r }) {
 	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d } = t.facts.value, f = ii(i), p = c === "open" && d === "all", m = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, h = q(a), g = Z(t.facts.value), _ = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && v(o), s && W(s)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return z("section", {
+	}, h = K(a), g = X(t.facts.value), _ = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && v(o), s && U(s)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return L("section", {
 		class: "sheet",
-		"aria-label": K("sheet.title", { name: h }),
+		"aria-label": G("sheet.title", { name: h }),
 		children: [
-			z("header", { children: [
-				n && z(M, {
+			L("header", { children: [
+				n && L(M, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": K("sheet.back", { count: b }),
+					"aria-label": G("sheet.back", { count: b }),
 					onClick: n,
 					children: [
-						z(ot, { class: "back-arrow" }),
+						L(ot, { class: "back-arrow" }),
 						" ",
 						b || ""
 					]
 				}),
-				z("h2", {
+				L("h2", {
 					class: "cut",
 					dir: "auto",
 					children: h
 				}),
-				z(G, { channel: t.facts.value.channel }),
-				z("span", {
+				L(W, { channel: t.facts.value.channel }),
+				L("span", {
 					class: "soft cut grow",
 					children: x.join(", ")
 				}),
-				g && O() && z(M, {
+				g && O() && L(M, {
 					bare: !0,
 					small: !0,
 					icon: y,
-					title: K("invite.long"),
+					title: G("invite.long"),
 					onClick: () => t.dialog.value = "invite",
-					children: z("span", {
+					children: L("span", {
 						class: "word extra",
-						children: K("invite.go")
+						children: G("invite.go")
 					})
 				}),
-				g && z(tl, { one: t }),
-				t.canPark && z(M, {
+				g && L(el, { one: t }),
+				t.canPark && L(M, {
 					bare: !0,
 					small: !0,
-					icon: ar,
-					title: K("park.long"),
+					icon: ir,
+					title: G("park.long"),
 					onClick: () => t.dialog.value = "park",
-					children: z("span", {
+					children: L("span", {
 						class: "word extra",
-						children: K("park.go")
+						children: G("park.go")
 					})
 				}),
-				c === "open" && l && z(M, {
+				c === "open" && l && L(M, {
 					small: !0,
 					onClick: () => t.leave(),
-					children: K(`colleague.leave.${l}`)
+					children: G(`colleague.leave.${l}`)
 				}),
-				c === "open" && !l && z(hu, {
+				c === "open" && !l && L(mu, {
 					one: t,
 					isServing: g
 				}),
-				z(M, {
+				L(M, {
 					small: !0,
 					class: "fold",
-					icon: me,
+					icon: he,
 					onClick: r,
-					children: K("person.title")
+					children: G("person.title")
 				})
 			] }),
-			z(nf, { one: t }),
-			u && z(du, {
+			L(tf, { one: t }),
+			u && L(uu, {
 				one: t,
 				thread: u
 			}),
-			t.past.value ? z(gu, {
+			t.past.value ? L(hu, {
 				one: t,
 				past: t.past.value
-			}) : z(ai, {
+			}) : L(ai, {
 				model: i,
-				describe: mu,
+				describe: pu,
 				canWrite: p,
 				onQuote: p && f?.capabilities?.quotes ? m : void 0,
 				unread: t.fresh.value,
 				children: [
-					z(ca, { model: i }),
-					z(oa, {
+					L(ca, { model: i }),
+					L(oa, {
 						model: i,
-						explain: gd,
-						describeWrite: _d,
+						explain: hd,
+						describeWrite: gd,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => z(af, {
+						actions: (e) => L(rf, {
 							one: t,
 							entry: e
 						})
 					}),
-					z(ra, { model: i })
+					L(ra, { model: i })
 				]
 			}),
-			z(of, { one: t }),
-			c === "open" ? z(pd, {
+			L(af, { one: t }),
+			c === "open" ? L(fd, {
 				desk: e,
 				one: t,
 				name: h,
 				channel: f
-			}) : z(fu, {
+			}) : L(du, {
 				desk: e,
 				one: t,
 				name: h,
 				onFinish: r
 			}),
-			g && t.dialog.value === "invite" && z(tu, {
+			g && t.dialog.value === "invite" && L(eu, {
 				one: t,
 				onClose: _
 			}),
-			g && t.dialog.value === "park" && z(cu, {
+			g && t.dialog.value === "park" && L(su, {
 				one: t,
 				onClose: _
 			})
 		]
 	});
 }
-function nf({ one: e }) {
+function tf({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return z(la, {
-		id: ef,
-		label: K("tags.title"),
-		addLabel: K("tags.add"),
+	return L(la, {
+		id: _d,
+		label: G("tags.title"),
+		addLabel: G("tags.add"),
 		tags: t,
-		available: ne(n),
+		available: re(n),
 		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var rf = [
+var nf = [
 	410,
 	413,
 	422
 ];
-function af({ one: e, entry: t }) {
+function rf({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !rf.includes(a?.status ?? 0) ? z(M, {
+	return i.op === "send" ? n === "refused" && !nf.includes(a?.status ?? 0) ? L(M, {
 		small: !0,
 		onClick: () => e.model.resend(t),
-		children: K("pending.again")
-	}) : n !== "sending" || r ? null : z(M, {
+		children: G("pending.again")
+	}) : n !== "sending" || r ? null : L(M, {
 		bare: !0,
 		small: !0,
 		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: K("pending.back")
+		children: G("pending.back")
 	}) : null;
 }
-function of({ one: e }) {
-	let { closesAt: t, phase: r, here: i, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - R.value) / 1e3) : 0;
-	return rn.value ? r === "open" ? uo(e.facts.value) ? z("p", {
+function af({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - I.value) / 1e3) : 0;
+	return sn.value ? n === "open" ? uo(e.facts.value) ? L("p", {
 		class: "notice overdue",
-		children: [z(ae, {}), K("sheet.overdue", { name: n(q(o)) })]
-	}) : t ? z("p", {
+		children: [L(oe, {}), G("sheet.overdue", { name: R(K(a)) })]
+	}) : t ? L("p", {
 		class: "notice",
-		children: K("sheet.closes", { time: H(s) })
-	}) : i.get(a)?.away ? z("p", {
+		children: G("sheet.closes", { time: V(o) })
+	}) : r.get(i)?.away ? L("p", {
 		class: "notice quiet",
-		children: [z(tr, {}), K("sheet.away", { name: n(q(o)) })]
-	}) : null : null : z("p", {
+		children: [L(tr, {}), G("sheet.away", { name: R(K(a)) })]
+	}) : null : null : L("p", {
 		class: "notice",
 		role: "status",
-		children: [z(pt, {}), z("span", { children: [
-			z("b", { children: K("lost.since", { time: tn(re.value) }) }),
+		children: [L(ht, {}), L("span", { children: [
+			L("b", { children: G("lost.since", { time: un(ie.value) }) }),
 			" ",
-			K("lost.writeOn")
+			G("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function sf(e) {
-	let { value: t } = e.facts, n = Z(t) && O(), r = (t.phase === "open" || t.phase === "wrap-up") && ne(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function of(e) {
+	let { value: t } = e.facts, n = X(t) && O(), r = (t.phase === "open" || t.phase === "wrap-up") && re(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: K("invite.long"),
+			label: G("invite.long"),
 			icon: y,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: K("park.long"),
-			icon: ar,
+			label: G("park.long"),
+			icon: ir,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: K("tags.add"),
-			icon: fe,
+			label: G("tags.add"),
+			icon: pe,
 			key: "tag",
 			run: () => mn("conversation-tags")
 		},
-		...i.flatMap((t) => il(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => rl(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: ht
+			icon: en
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function cf(e) {
+function sf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: K(t, { name: q(i) }),
+		label: G(t, { name: K(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", ar)), ...cl(e).map(n("pull.takeWhom", B))];
+	return [...t.map(n("workbin.resumeWhom", ir)), ...sl(e).map(n("pull.takeWhom", z))];
 }
 // src/desk/commands/commands.ts
-var lf = () => document.getElementById("write")?.focus();
-function uf(e, t) {
+var cf = () => document.getElementById("write")?.focus();
+function lf(e, t) {
 	return [
+		...uf(e, t),
 		...df(e, t),
-		...ff(e, t),
-		...pf(e),
+		...ff(e),
 		...function(e) {
 			let t = {
 				name: "",
@@ -2307,130 +2307,130 @@ function uf(e, t) {
 			return !O() || fr(x.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
 				label: lr("new.title"),
-				icon: ge,
+				icon: et,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...cf(e)
+		...sf(e)
 	];
 }
-function df(e, t) {
+function uf(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: r } = n.facts.value, i = Z(n.facts.value);
+	let { phase: r } = n.facts.value, i = X(n.facts.value);
 	return [
 		i && {
 			group: "here",
-			label: K("transfer.long"),
-			icon: l,
+			label: G("transfer.long"),
+			icon: s,
 			key: "transfer",
 			run: () => mn("transfer")
 		},
 		i && {
 			group: "here",
-			label: K("write.toColleagues"),
+			label: G("write.toColleagues"),
 			icon: tr,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), lf();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), cf();
 			}(e)
 		},
 		(i || r === "wrap-up") && {
 			group: "here",
-			label: K("finish.long"),
-			icon: tt,
+			label: G("finish.long"),
+			icon: nt,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${nl} [name="disposition"]`), n = document.getElementById(nl)?.contains(document.activeElement);
-				n ? document.querySelector(`#${nl}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${tl} [name="disposition"]`), n = document.getElementById(tl)?.contains(document.activeElement);
+				n ? document.querySelector(`#${tl}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...sf(n),
+		...of(n),
 		i && {
 			group: "here",
-			label: K("more.close"),
+			label: G("more.close"),
 			icon: S,
 			run: () => n.model.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
-			label: K(i ? "more.leave" : "more.leaveCoaching"),
-			icon: E,
+			label: G(i ? "more.leave" : "more.leaveCoaching"),
+			icon: ee,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: K("person.long"),
-			icon: me,
+			label: G("person.long"),
+			icon: he,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: K("done.close"),
+			label: G("done.close"),
 			icon: S,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function ff(t, n) {
-	let [r] = t.offers.value, i = q(r?.nick);
+function df(t, n) {
+	let [r] = t.offers.value, i = K(r?.nick);
 	return [
 		r !== void 0 && {
 			group: "self",
-			label: K("offer.acceptWhom", { name: i }),
-			icon: tt,
+			label: G("offer.acceptWhom", { name: i }),
+			icon: nt,
 			key: "accept",
 			run: () => t.accept(r)
 		},
 		r !== void 0 && {
 			group: "self",
-			label: K("offer.declineWhom", { name: i }),
+			label: G("offer.declineWhom", { name: i }),
 			icon: S,
 			key: "decline",
 			run: () => t.decline(r)
 		},
 		{
 			group: "self",
-			label: K("own.toggle"),
-			icon: B,
+			label: G("own.toggle"),
+			icon: z,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(t)
 		},
-		...dc().map((e) => ({
+		...uc().map((e) => ({
 			group: "self",
-			label: `${K("own.notReady")}: ${uc(e)}`,
-			icon: B,
+			label: `${G("own.notReady")}: ${lc(e)}`,
+			icon: z,
 			run: () => void t.go("not_ready", e)
 		})),
-		...Object.keys(ac).filter((e) => e !== $.value).map((e) => ({
+		...Object.keys(Q).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
-			label: K(`sound.${e}`),
-			icon: ce,
+			label: G(`sound.${e}`),
+			icon: le,
 			run: () => function(e) {
-				$.value = e, ic.set("loudness", e), gs(ac[e]);
+				$.value = e, ic.set("loudness", e), gs(Q[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: K("keys.title"),
-			icon: dt,
+			label: G("keys.title"),
+			icon: pt,
 			key: "keys",
 			run: n.showKeys
 		},
 		{
 			group: "self",
-			label: K("own.signOut"),
+			label: G("own.signOut"),
 			icon: cr,
 			run: () => void e()
 		}
 	].filter((e) => e !== !1);
 }
-function pf(e) {
+function ff(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2438,44 +2438,44 @@ function pf(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${q(n)}${i}`,
-			icon: on,
+			label: `${K(n)}${i}`,
+			icon: cn,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: K("keys.next"),
+			label: G("keys.next"),
 			icon: rt,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: K("keys.previous"),
-			icon: m,
+			label: G("keys.previous"),
+			icon: p,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function mf({ name: e, nth: t }, n, r) {
+function pf({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: lf,
-		part: hf
+		write: cf,
+		part: mf
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = uf(n, r).find(({ key: t }) => t === e);
+	let a = lf(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function hf() {
+function mf() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2485,7 +2485,7 @@ function hf() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var gf = {
+var hf = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2505,11 +2505,11 @@ var gf = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function _f(e) {
-	return e === "park" || e === "sendAndPark" ? x.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? ne().length > 0 : e !== "invite" || O();
+function gf(e) {
+	return e === "park" || e === "sendAndPark" ? x.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? re().length > 0 : e !== "invite" || O();
 }
-function ep({ onClose: e }) {
-	let t = j(null), n = j(""), r = (e, r) => {
+function _f({ onClose: e }) {
+	let t = A(null), n = A(""), r = (e, r) => {
 		if (t.value !== r || [
 			"Control",
 			"Alt",
@@ -2519,83 +2519,83 @@ function ep({ onClose: e }) {
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
 		let i = e.key === "Escape" ? null : io(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && no(r, i) ? "" : K(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		n.value = a && no(r, i) ? "" : G(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return z(u, {
-		label: K("keys.title"),
+	return L(c, {
+		label: G("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			z("h2", { children: K("keys.title") }),
-			z("dl", { children: Object.keys(J).filter(_f).map((e) => z("div", { children: [z("dt", { children: K(gf[e]) }), z("dd", { children: _a.includes(e) ? z("kbd", { children: Y(e) }) : z("button", {
+			L("h2", { children: G("keys.title") }),
+			L("dl", { children: Object.keys(q).filter(gf).map((e) => L("div", { children: [L("dt", { children: G(hf[e]) }), L("dd", { children: _a.includes(e) ? L("kbd", { children: J(e) }) : L("button", {
 				type: "button",
-				"aria-label": K("keys.change", {
-					command: K(gf[e]),
-					key: Y(e)
+				"aria-label": G("keys.change", {
+					command: G(hf[e]),
+					key: J(e)
 				}),
 				onClick: () => t.value = e,
 				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: z("kbd", { children: t.value === e ? K("keys.press") : Y(e) })
+				children: L("kbd", { children: t.value === e ? G("keys.press") : J(e) })
 			}) })] }, e)) }),
-			z("p", {
+			L("p", {
 				class: "trouble",
 				role: "alert",
 				children: n.value
 			}),
-			z("div", {
+			L("div", {
 				class: "row",
-				children: [z("span", {
+				children: [L("span", {
 					class: "grow small-text soft",
-					children: K("keys.how")
-				}), z(M, {
+					children: G("keys.how")
+				}), L(M, {
 					onClick: e,
-					children: K("keys.close")
+					children: G("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var tp = [
+var ep = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], np = {
+], tp = {
 	all: 8,
 	found: 12
 };
-function rp(e, t) {
-	let n = ft(t).split(/\s+/).filter(Boolean);
+function np(e, t) {
+	let n = mt(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = ft(e).split(/[^\p{L}\p{N}]+/u);
+		let t = mt(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function ip({ all: e, customer: t, onContact: n, onClose: r }) {
-	let i = j(""), a = j(0), o = P(null), { contacts: s } = fi(O() ? i.value : ""), c = s.map((e) => ({
+function rp({ all: e, customer: t, onContact: n, onClose: r }) {
+	let i = A(""), a = A(0), o = _(null), { contacts: s } = fi(O() ? i.value : ""), l = s.map((e) => ({
 		group: "contacts",
 		label: mi(e),
 		detail: hi(e),
-		icon: ht,
+		icon: en,
 		run: () => n(e)
-	})), l = [...rp(e, i.value), ...c], d = K(O() ? "commands.findContacts" : "commands.find"), f = tp.map((e) => ({
+	})), u = [...np(e, i.value), ...l], d = G(O() ? "commands.findContacts" : "commands.find"), f = ep.map((e) => ({
 		group: e,
-		rows: l.filter((t) => t.group === e).slice(0, i.value ? np.found : np.all)
+		rows: u.filter((t) => t.group === e).slice(0, i.value ? tp.found : tp.all)
 	})).filter(({ rows: e }) => e.length), p = f.flatMap((e) => e.rows), m = (e) => {
 		e && (r(), setTimeout(e.run));
 	};
-	return V(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), z(u, {
-		label: K("commands.title"),
+	return T(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), L(c, {
+		label: G("commands.title"),
 		class: "palette",
 		onClose: r,
 		children: [
-			z("div", {
+			L("div", {
 				class: "ask",
 				children: [
-					z(ir, {}),
-					z("input", {
+					L(rr, {}),
+					L("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
@@ -2617,25 +2617,25 @@ function ip({ all: e, customer: t, onContact: n, onClose: r }) {
 							e.preventDefault();
 						}
 					}),
-					z("kbd", { children: "Esc" })
+					L("kbd", { children: "Esc" })
 				]
 			}),
-			z("div", {
+			L("div", {
 				id: "commands",
 				ref: o,
 				role: "listbox",
-				"aria-label": K("commands.title"),
+				"aria-label": G("commands.title"),
 				class: "found",
-				children: [f.map(({ group: e, rows: n }) => z("div", {
+				children: [f.map(({ group: e, rows: n }) => L("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [z("p", {
+					children: [L("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? K("commands.here", { name: t }) : K(`commands.${e}`)
+						children: e === "here" ? G("commands.here", { name: t }) : G(`commands.${e}`)
 					}), n.map((e) => {
 						let t = p.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
-						return z("div", {
+						return L("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
@@ -2644,110 +2644,110 @@ function ip({ all: e, customer: t, onContact: n, onClose: r }) {
 							onPointerMove: () => a.value = t,
 							onClick: () => m(e),
 							children: [
-								z(n, {}),
-								z("span", {
+								L(n, {}),
+								L("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										i,
 										" ",
-										o && z("span", {
+										o && L("span", {
 											class: "soft small-text",
 											children: o
 										})
 									]
 								}),
-								r && z("kbd", { children: Y(r) })
+								r && L("kbd", { children: J(r) })
 							]
 						}, t);
 					})]
-				}, e)), p.length === 0 && z("p", {
+				}, e)), p.length === 0 && L("p", {
 					class: "group",
-					children: K("commands.none")
+					children: G("commands.none")
 				})]
 			}),
-			z("p", {
+			L("p", {
 				class: "how",
-				children: [z("span", { children: [
-					z("kbd", { children: "↑" }),
+				children: [L("span", { children: [
+					L("kbd", { children: "↑" }),
 					" ",
-					z("kbd", { children: "↓" }),
+					L("kbd", { children: "↓" }),
 					" ",
-					K("commands.choose")
-				] }), z("span", { children: [
-					z("kbd", { children: "Enter" }),
+					G("commands.choose")
+				] }), L("span", { children: [
+					L("kbd", { children: "Enter" }),
 					" ",
-					K("commands.do")
+					G("commands.do")
 				] })]
 			})
 		]
 	});
 }
 // src/desk/sheet/NewMessage.tsx
-function ap({ desk: e }) {
+function ip({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? z(oi, {
+	return t ? L(oi, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function op({ desk: e }) {
-	return e.trouble.value ? z("p", {
+function ap({ desk: e }) {
+	return e.trouble.value ? L("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, z(M, {
+		children: [e.trouble.value, L(M, {
 			bare: !0,
 			small: !0,
 			icon: S,
-			iconLabel: K("trouble.close"),
+			iconLabel: G("trouble.close"),
 			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function sp({ one: e }) {
-	let { nick: t, contact: n, data: r } = e.facts.value, i = q(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return z("section", {
+function op({ one: e }) {
+	let { nick: t, contact: n, data: r } = e.facts.value, i = K(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return L("section", {
 		class: "contact-section",
-		children: [z("div", {
+		children: [L("div", {
 			class: "row who",
-			children: [z(te, {
+			children: [L(te, {
 				name: i,
 				class: "big"
-			}), z("div", {
+			}), L("div", {
 				class: "grow",
-				children: [z("h2", {
+				children: [L("h2", {
 					dir: "auto",
 					children: i
-				}), z(cp, { facts: e.facts.value })]
+				}), L(sp, { facts: e.facts.value })]
 			})]
-		}), z("dl", {
+		}), L("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => z(di, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => L(di, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function cp({ facts: { identity: e, link: t } }) {
-	let r = e !== "" || t?.verified;
-	return z("p", {
+function sp({ facts: { identity: e, link: t } }) {
+	let n = e !== "" || t?.verified;
+	return L("p", {
 		class: "small-text soft row",
-		children: [r ? z(f, {
+		children: [n ? L(u, {
 			size: "small",
 			class: "proved"
-		}) : z(me, { size: "small" }), z("span", {
+		}) : L(he, { size: "small" }), L("span", {
 			class: "cut",
-			children: e ? K("person.proved", { identity: n(e) }) : K(r ? "person.verified" : "person.said")
+			children: e ? G("person.proved", { identity: R(e) }) : G(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function lp({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = ui(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = ue(async () => h ? ur(d) : null, `${d} ${h}`), _ = g.value?.address, v = _ ? [{
+function cp({ desk: e, one: t }) {
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = ui(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = de(async () => h ? ur(d) : null, `${d} ${h}`), _ = g.value?.address, v = _ ? [{
 		kind: "channel",
 		scope: c,
 		value: _,
@@ -2757,11 +2757,11 @@ function lp({ desk: e, one: t }) {
 		identifiers: m?.identifiers ?? v,
 		channel: c
 	};
-	return z(li, {
+	return L(li, {
 		contact: f,
 		conversation: {
 			session: d,
-			name: q(r),
+			name: K(r),
 			unit: i,
 			attributes: a,
 			revision: JSON.stringify([
@@ -2770,13 +2770,13 @@ function lp({ desk: e, one: t }) {
 				o
 			])
 		},
-		status: z(cp, { facts: t.facts.value }),
-		actions: z(C, { children: [z(gr, {
+		status: L(sp, { facts: t.facts.value }),
+		actions: L(B, { children: [L(gr, {
 			recipient: y,
 			onOpen: (t) => e.newMessage.value = t
-		}), !l && z(pr, {
+		}), !l && L(pr, {
 			session: d,
-			name: q(r),
+			name: K(r),
 			isOnChannel: c !== "",
 			revision: u
 		})] }),
@@ -2784,111 +2784,111 @@ function lp({ desk: e, one: t }) {
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
 		children: [
-			_ && z(di, {
+			_ && L(di, {
 				name: "channel",
 				value: _
 			}),
-			Object.entries(o).map(([e, t]) => z(di, {
+			Object.entries(o).map(([e, t]) => L(di, {
 				name: e,
 				value: t
 			}, e)),
-			p && z(ci, {
-				label: K("person.previous"),
+			p && L(ci, {
+				label: G("person.previous"),
 				children: [
-					A(p.agent),
+					j(p.agent),
 					", ",
-					de(p.at)
+					or(p.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var up = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function dp(e, t) {
+var lp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function up(e, t) {
 	let { records: n } = await w("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && up(t, n));
+	return n.filter((n) => n.session !== e && lp(t, n));
 }
 // src/desk/side/Earlier.tsx
-var fp = 5;
-function pp({ one: e }) {
-	let t = j([]), n = j(!1), { session: r } = e;
-	if (oe(() => {
+var dp = 5;
+function fp({ one: e }) {
+	let t = A([]), n = A(!1), { session: r } = e;
+	if (ne(() => {
 		let { contact: n, identity: i } = e.facts.value;
-		!x.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || dp(r, {
+		!x.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || up(r, {
 			contact: n,
 			identity: i
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, fp);
-	return z("section", { children: [
-		z("h2", { children: [
-			K("earlier.title"),
+	let i = n.value ? t.value : t.value.slice(0, dp);
+	return L("section", { children: [
+		L("h2", { children: [
+			G("earlier.title"),
 			" ",
-			z("span", {
+			L("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		z("ul", {
+		L("ul", {
 			class: "past",
-			children: i.map((t) => z("li", { children: z("button", {
+			children: i.map((t) => L("li", { children: L("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					z(on, { size: "small" }),
-					z("span", {
+					L(cn, { size: "small" }),
+					L("span", {
 						class: "cut",
-						children: [v(t.service), t.disposition && o(t.disposition)].filter(Boolean).join(", ")
+						children: [v(t.service), t.disposition && a(t.disposition)].filter(Boolean).join(", ")
 					}),
-					z("time", {
+					L("time", {
 						dateTime: t.started,
-						children: _t(t.started)
+						children: rn(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && z(M, {
+		i.length < t.value.length && L(M, {
 			bare: !0,
 			small: !0,
 			onClick: () => n.value = !0,
-			children: K("earlier.all", { count: t.value.length })
+			children: G("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var mp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? K("people.you") : n.party(e)?.nick || (t ? A(t) : "");
-function hp({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = j(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : z("section", { children: [
-		z("h2", { children: [K("notes.title"), a && !r.value && z(M, {
+var pp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? G("people.you") : n.party(e)?.nick || (t ? j(t) : "");
+function mp({ one: e }) {
+	let { notes: t, phase: n } = e.facts.value, r = A(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : L("section", { children: [
+		L("h2", { children: [G("notes.title"), a && !r.value && L(M, {
 			bare: !0,
 			small: !0,
-			icon: nn,
+			icon: an,
 			onClick: () => r.value = !0,
-			children: K("notes.add")
+			children: G("notes.add")
 		})] }),
-		t.map((t) => z("div", {
+		t.map((t) => L("div", {
 			class: "saved-note",
-			children: [z(ha, {
+			children: [L(ha, {
 				text: t.text,
 				markdown: !0
-			}), z("span", {
+			}), L("span", {
 				class: "small-text soft",
 				children: [
-					mp(t, e),
+					pp(t, e),
 					" ",
-					c(t.at)
+					fe(t.at)
 				]
 			})]
 		}, t.seq)),
-		r.value && z("form", {
+		r.value && L("form", {
 			class: "new-note",
 			onSubmit: (t) => {
 				t.preventDefault(), i.value.trim() && e.model.thread.post({
@@ -2896,268 +2896,268 @@ function hp({ one: e }) {
 					text: i.value.trim()
 				}), i.value = "", r.value = !1;
 			},
-			children: [z("textarea", {
+			children: [L("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": K("notes.text"),
+				"aria-label": G("notes.text"),
 				value: i.value,
 				ref: (e) => e?.focus(),
 				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), z("div", {
+			}), L("div", {
 				class: "row",
-				children: [z(M, {
+				children: [L(M, {
 					type: "submit",
 					small: !0,
-					children: K("notes.save")
-				}), z(M, {
+					children: G("notes.save")
+				}), L(M, {
 					bare: !0,
 					small: !0,
 					onClick: () => r.value = !1,
-					children: K("notes.later")
+					children: G("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function gp({ one: e }) {
-	let { here: t, me: n, consults: r } = e.facts.value, a = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return a.length === 0 ? null : z("section", { children: [z("h2", { children: K("people.title") }), z("ul", {
+function hp({ one: e }) {
+	let { here: t, me: n, consults: i } = e.facts.value, a = [...t.values()].filter(({ role: e }) => e !== "flow");
+	return a.length === 0 ? null : L("section", { children: [L("h2", { children: G("people.title") }), L("ul", {
 		class: "people",
-		children: [a.map((t) => z("li", {
-			class: _p(t) ? "unseen-by-customer" : "",
+		children: [a.map((t) => L("li", {
+			class: gp(t) ? "unseen-by-customer" : "",
 			children: [
-				z(te, {
+				L(te, {
 					name: t.nick ?? "",
 					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: i } : {}
+					...t.role === "bot" ? { icon: r } : {}
 				}),
-				z("span", {
+				L("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? K("people.you") : q(t.nick)
+					children: t.party === n ? G("people.you") : K(t.nick)
 				}),
-				z("span", {
+				L("span", {
 					class: "small-text soft",
-					children: em(t, e)
+					children: _p(t, e)
 				}),
-				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => z(al, {
+				X(e.facts.value) && i.filter(({ agent: e }) => e === t.agent).map((t) => L(il, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => z(ol, {
+		}, t.party)), i.filter(({ agent: e }) => !e).map((t) => L(al, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var _p = ({ audience: e = "all" }) => e !== "all";
-function em(e, t) {
-	if (e.away) return K("people.away");
-	if (t.model.typists.value.has(e.party)) return K("people.writes");
+var gp = ({ audience: e = "all" }) => e !== "all";
+function _p(e, t) {
+	if (e.away) return G("people.away");
+	if (t.model.typists.value.has(e.party)) return G("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? K(`people.${n.mode}`) : e.audience === "supervisors" ? K("people.watches") : _p(e) ? K("people.coaches") : e.role === "customer" ? K("people.customer") : e.party === t.facts.value.me ? K("people.youAnswer") : K(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? G(`people.${n.mode}`) : e.audience === "supervisors" ? G("people.watches") : gp(e) ? G("people.coaches") : e.role === "customer" ? G("people.customer") : e.party === t.facts.value.me ? G("people.youAnswer") : G(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function tm({ desk: e, one: t, isOpen: n, onClose: r }) {
+function em({ desk: e, one: t, isOpen: n, onClose: r }) {
 	let { phase: i, audience: a, invitedAs: o } = t.facts.value;
-	return z("aside", {
+	return L("aside", {
 		class: `side ${n ? "open" : ""}`,
-		"aria-label": K("person.title"),
+		"aria-label": G("person.title"),
 		children: [
-			z(M, {
+			L(M, {
 				bare: !0,
 				small: !0,
 				class: "fold",
 				icon: S,
-				iconLabel: K("person.close"),
+				iconLabel: G("person.close"),
 				onClick: r
 			}),
-			O() && i !== "taking" ? z(lp, {
+			O() && i !== "taking" ? L(cp, {
 				desk: e,
 				one: t
-			}) : z(C, { children: [z(sp, { one: t }), !O() && z(pp, { one: t }, t.session)] }),
-			z(hp, { one: t }),
-			z(gp, { one: t }),
-			a === "all" && !o && z(rl, {
+			}) : L(B, { children: [L(op, { one: t }), !O() && L(fp, { one: t }, t.session)] }),
+			L(mp, { one: t }),
+			L(hp, { one: t }),
+			a === "all" && !o && L(nl, {
 				one: t,
 				hidden: i === "done" || i === "taking"
 			}),
-			t.canPark && z(su, { one: t })
+			t.canPark && L(ou, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var nm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, rm = U(nm());
-addEventListener("hashchange", () => rm.value = nm());
-function im({ desk: e, session: n }) {
-	V(() => t(() => e.socket.lastReceivedAt), [e]);
-	let r = j(!1), { value: i } = e.current, a = e.offers.value.find((e) => e.session === n);
-	return z("div", {
+var tm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, nm = N(tm());
+addEventListener("hashchange", () => nm.value = tm());
+function rm({ desk: e, session: n }) {
+	T(() => t(() => e.socket.lastReceivedAt), [e]);
+	let r = A(!1), { value: i } = e.current, a = e.offers.value.find((e) => e.session === n);
+	return L("div", {
 		class: "staff desk embedded",
 		children: [
-			z("main", { children: [i && !a ? z("div", {
+			L("main", { children: [i && !a ? L("div", {
 				class: "panel",
 				"data-phase": i.facts.value.phase,
 				"data-session": n,
-				children: [z(tf, {
+				children: [L(ef, {
 					desk: e,
 					one: i,
 					onPerson: () => r.value = !r.value
-				}), z(tm, {
+				}), L(em, {
 					desk: e,
 					one: i,
 					isOpen: r.value,
 					onClose: () => r.value = !1
 				})]
-			}) : z("section", {
+			}) : L("section", {
 				class: "sheet wide",
-				"aria-label": K("empty.title"),
-				children: z("div", {
+				"aria-label": G("empty.title"),
+				children: L("div", {
 					class: "empty",
-					children: a ? z("ul", {
-						"aria-label": K("offer.title"),
-						children: z(so, {
+					children: a ? L("ul", {
+						"aria-label": G("offer.title"),
+						children: L(so, {
 							offer: a,
 							rings: !0,
 							onAccept: () => e.accept(a),
 							onDecline: () => e.decline(a)
 						})
-					}) : z("p", {
+					}) : L("p", {
 						role: "status",
-						children: K("embedded.notYours")
+						children: G("embedded.notYours")
 					})
 				})
-			}), z(op, { desk: e })] }),
-			z(ap, { desk: e }),
-			z("footer", {
-				class: `status ${rn.value ? "" : "lost"}`,
+			}), L(ap, { desk: e })] }),
+			L(ip, { desk: e }),
+			L("footer", {
+				class: `status ${sn.value ? "" : "lost"}`,
 				children: [
-					z("h1", {
+					L("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					z("span", { class: "grow" }),
-					z(_n, { state: e.socket.state.value })
+					L("span", { class: "grow" }),
+					L(_n, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/parking/WorkbinLists.tsx
-function am({ desk: e }) {
+function im({ desk: e }) {
 	let t = gn.value.filter(({ personal: e, own: t }) => e && !t);
-	return z(C, { children: [e.workbins.listings.value.map((t) => z(om, {
+	return L(B, { children: [e.workbins.listings.value.map((t) => L(am, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && z("select", {
+	}, t.workbin)), t.length > 0 && L("select", {
 		class: "field colleague-workbin",
-		"aria-label": K("workbin.colleague"),
+		"aria-label": G("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [z("option", {
+		children: [L("option", {
 			value: "",
-			children: K("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => z("option", {
+			children: G("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => L("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function om({ desk: e, listing: t }) {
+function am({ desk: e, listing: t }) {
 	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
 	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
-	let a = T(n);
-	return z("section", {
+	let a = E(n);
+	return L("section", {
 		class: "workbin",
 		"aria-label": a,
 		children: [
-			z("h2", { children: [
-				z("b", { children: a }),
+			L("h2", { children: [
+				L("b", { children: a }),
 				" ",
 				i.length,
 				r && "+",
 				" ",
-				z("span", { children: K("workbin.order") })
+				L("span", { children: G("workbin.order") })
 			] }),
-			z("ul", { children: i.map((t) => z(sm, {
+			L("ul", { children: i.map((t) => L(om, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			r && z(M, {
+			r && L(M, {
 				bare: !0,
 				small: !0,
 				class: "more",
 				onClick: () => e.workbins.showMore(n),
-				children: K("workbin.more")
+				children: G("workbin.more")
 			})
 		]
 	});
 }
-function sm({ desk: e, entry: t }) {
-	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = q(r), c = e.preview.value?.session === n;
-	return z("li", {
+function om({ desk: e, entry: t }) {
+	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = K(r), c = e.preview.value?.session === n;
+	return L("li", {
 		class: "takeable",
-		children: [z("button", {
+		children: [L("button", {
 			type: "button",
 			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
 			"aria-current": c ? "true" : void 0,
 			onClick: () => e.showPreview(t),
 			children: [
-				z(ar, {}),
-				z("span", {
+				L(ir, {}),
+				L("span", {
 					class: "name",
 					children: [
-						z("b", {
+						L("b", {
 							class: "cut",
 							dir: "auto",
 							children: s
 						}),
-						a && z("span", {
+						a && L("span", {
 							class: "count",
-							children: K("workbin.unread")
+							children: G("workbin.unread")
 						}),
-						z(G, {
+						L(W, {
 							channel: o.channel,
 							bare: !0
 						})
 					]
 				}),
-				z("span", {
+				L("span", {
 					class: "time",
-					children: I(i, R.value)
+					children: F(i, I.value)
 				})
 			]
-		}), z(M, {
+		}), L(M, {
 			bare: !0,
 			small: !0,
-			"aria-label": K("workbin.resumeWhom", { name: s }),
+			"aria-label": G("workbin.resumeWhom", { name: s }),
 			disabled: e.pulling.value.has(n),
 			onClick: () => void e.pull(n),
-			children: K("workbin.resume")
+			children: G("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var cm = [
+var sm = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function lm({ phase: e, since: t }) {
+function cm({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var um = {
-	waiting: (e, t) => dm(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => dm(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => dm(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => dm(t.doneAt, e.doneAt)
-}, dm = (e, t) => e < t ? -1 : +(e > t);
-function fm(e) {
-	let t = (t) => e.filter(({ facts: e }) => lm(e) === t).sort((e, n) => um[t](e.facts, n.facts)).map(({ session: e }) => e);
+var lm = {
+	waiting: (e, t) => um(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => um(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => um(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => um(t.doneAt, e.doneAt)
+}, um = (e, t) => e < t ? -1 : +(e > t);
+function dm(e) {
+	let t = (t) => e.filter(({ facts: e }) => cm(e) === t).sort((e, n) => lm[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -3165,15 +3165,15 @@ function fm(e) {
 		finished: t("finished")
 	};
 }
-function pm(e) {
+function fm(e) {
 	let t;
-	return D(() => {
+	return b(() => {
 		let n = e();
-		return t = t && cm.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && sm.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function mm(e, t) {
-	let n = new Set(cm.flatMap((e) => t[e])), r = new Set(cm.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+function pm(e, t) {
+	let n = new Set(sm.flatMap((e) => t[e])), r = new Set(sm.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3182,150 +3182,150 @@ function mm(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var hm = 300;
-function gm({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: o, since: s, phase: c, customer: l, invitedAs: u, channel: d } = e.facts.value, { value: f } = e.unread, p = q(i), m = e.model.typists.value.has(l), h = o?.by === e.facts.value.customer, g = a(() => !o || h ? o?.text ?? "" : ta(o.text), [o, h]), _ = t || c === "done" ? "" : e.unsent, v = _ || (m ? K("line.writes") : c === "taking" ? K("line.taking") : g), y = z("span", {
-		class: `last cut ${m ? "writes" : ""}`,
+var mm = 300;
+function hm({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { nick: i, last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, f = K(i), p = e.model.typists.value.has(c), m = a?.by === e.facts.value.customer, h = H(() => !a || m ? a?.text ?? "" : ta(a.text), [a, m]), g = t || s === "done" ? "" : e.unsent, _ = g || (p ? G("line.writes") : s === "taking" ? G("line.taking") : h), v = L("span", {
+		class: `last cut ${p ? "writes" : ""}`,
 		dir: "auto",
-		children: [_ && z("b", {
+		children: [g && L("b", {
 			class: "draft",
-			children: [K("line.draft"), " "]
-		}), v]
-	}), b = s && !n ? k(s) : 0, x = uo(e.facts.value);
-	return z("li", { children: z("button", {
+			children: [G("line.draft"), " "]
+		}), _]
+	}), y = o && !n ? k(o) : 0, b = uo(e.facts.value);
+	return L("li", { children: L("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${x || b >= hm ? "hot" : b >= hm * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${b || y >= mm ? "hot" : y >= mm * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": x ? 1 : b / hm },
+		style: { "--t": b ? 1 : y / mm },
 		onClick: () => r(e.session),
 		children: [
-			z(dr, { channel: d }),
-			z("span", {
+			L(dr, { channel: u }),
+			L("span", {
 				class: "name",
 				children: [
-					z("b", {
+					L("b", {
 						class: "cut",
 						dir: "auto",
-						children: p
+						children: f
 					}),
-					f > 0 && z("span", {
+					d > 0 && L("span", {
 						class: "count",
-						children: [f, z("span", {
+						children: [d, L("span", {
 							class: "unseen",
-							children: [" ", K("line.unread", { count: f })]
+							children: [" ", G("line.unread", { count: d })]
 						})]
 					}),
-					z(G, {
-						channel: d,
+					L(W, {
+						channel: u,
 						bare: !0
 					}),
-					x && z("span", {
+					b && L("span", {
 						class: "overdue",
-						children: K("line.overdue")
+						children: G("line.overdue")
 					}),
-					u && z("span", {
-						class: `invited ${u}`,
-						children: K(`invite.${u}`)
+					l && L("span", {
+						class: `invited ${l}`,
+						children: G(`invite.${l}`)
 					}),
-					n && y
+					n && v
 				]
 			}),
-			z("span", {
+			L("span", {
 				class: "time",
-				children: s && !n ? H(b) : o && z(_m, { at: o.at })
+				children: o && !n ? V(y) : a && L(gm, { at: a.at })
 			}),
-			!n && y
+			!n && v
 		]
 	}) });
 }
-function _m({ at: e }) {
+function gm({ at: e }) {
 	let t = Math.floor(k(e) / 60);
-	return t < 1 ? z(C, { children: K("line.now") }) : t < 60 ? z(C, { children: K("line.minutes", { minutes: t }) }) : z(C, { children: rr(e, R.value) === 0 ? c(e) : _t(e, R.value) });
+	return t < 1 ? L(B, { children: G("line.now") }) : t < 60 ? L(B, { children: G("line.minutes", { minutes: t }) }) : L(B, { children: at(e, I.value) === 0 ? fe(e) : rn(e, I.value) });
 }
 // src/desk/list/Lines.tsx
-var eh = 8e3, th = {
+var _m = 8e3, eh = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function nh({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = ah(e), { value: o } = e.offers;
-	return z("aside", {
+function th({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = ih(e), { value: o } = e.offers;
+	return L("aside", {
 		class: "lines",
-		"aria-label": K("list.title"),
+		"aria-label": G("list.title"),
 		children: [
-			z("h1", {
+			L("h1", {
 				class: "unseen",
-				children: K("list.title")
+				children: G("list.title")
 			}),
-			z(fc, {
+			L(dc, {
 				desk: e,
 				onCommands: t
 			}),
-			z("p", {
+			L("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && X(o[0], "notify.offer")
+				children: o[0] && Y(o[0], "notify.offer")
 			}),
-			z(rh, { desk: e }),
-			z(pc, { desk: e }),
-			z("ul", {
+			L(nh, { desk: e }),
+			L(fc, { desk: e }),
+			L("ul", {
 				class: "offers",
-				"aria-label": K("offer.title"),
-				children: o.map((t, n) => z(so, {
+				"aria-label": G("offer.title"),
+				children: o.map((t, n) => L(so, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			z("div", {
+			L("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
 				children: [
-					cm.map((t) => (t === "waiting" || r[t].length > 0) && z(ih, {
+					sm.map((t) => (t === "waiting" || r[t].length > 0) && L(rh, {
 						part: t,
 						order: r,
 						desk: e,
 						onOpen: n
 					}, t)),
-					z(ll, { desk: e }),
-					z(am, { desk: e })
+					L(cl, { desk: e }),
+					L(im, { desk: e })
 				]
 			})
 		]
 	});
 }
-function rh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(uo).map(({ nick: e }) => K("sheet.overdue", { name: n(q(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => K("workbin.wrote", { name: n(q(e)) }))];
-	return z("p", {
+function nh({ desk: e }) {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(uo).map(({ nick: e }) => G("sheet.overdue", { name: R(K(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => G("workbin.wrote", { name: R(K(e)) }))];
+	return L("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function ih({ part: e, order: t, desk: n, onOpen: r }) {
+function rh({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return z("section", {
+	return L("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [z("h2", { children: [
-			z("b", {
+		children: [L("h2", { children: [
+			L("b", {
 				id: i,
-				children: K(`list.${e}`)
+				children: G(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && z("span", { children: K(th[e]) })
-		] }), z("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && L("span", { children: G(eh[e]) })
+		] }), L("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? z(gm, {
+			return i ? L(hm, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -3334,91 +3334,91 @@ function ih({ part: e, order: t, desk: n, onOpen: r }) {
 		}) })]
 	});
 }
-function ah(e) {
-	let t = j(!1), n = P(e.order.peek()), r = P(void 0), { value: i } = e.order;
-	n.current = t.value ? mm(n.current, i) : i;
+function ih(e) {
+	let t = A(!1), n = _(e.order.peek()), r = _(void 0), { value: i } = e.order;
+	n.current = t.value ? pm(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return V(() => a, []), {
+	return T(() => a, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, eh), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, _m), t.value = !0;
 		},
 		onRest: a
 	};
 }
 // src/desk/list/Status.tsx
-var oh = 2, sh = ({ frame: e }) => e.op === "send" || e.op === "note";
-function ch({ desk: e }) {
-	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${n(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(sh).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, oh);
-	return z(C, { children: [
-		t && z("span", { children: [
-			z("b", { children: r }),
+var ah = 2, oh = ({ frame: e }) => e.op === "send" || e.op === "note";
+function sh({ desk: e }) {
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${R(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(oh).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ah);
+	return L(B, { children: [
+		t && L("span", { children: [
+			L("b", { children: n }),
 			" ",
-			K(r === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			G(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		i && z("span", {
+		r && L("span", {
 			class: "cut",
-			children: K("status.external", { names: i })
+			children: G("status.external", { names: r })
 		}),
-		o.map(({ queue: e, waiting: t, longest_since: n }) => z("span", { children: [
-			W(e),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => L("span", { children: [
+			U(e),
 			":",
 			" ",
-			t ? K("status.line", {
+			t ? G("status.line", {
 				count: t,
-				time: n ? H(k(n)) : ""
-			}) : K("status.nobody")
+				time: n ? V(k(n)) : ""
+			}) : G("status.nobody")
 		] }, e)),
-		!rn.value && z(C, { children: [a > 0 && z("span", { children: K("status.unsent", { count: a }) }), z("button", {
+		!sn.value && L(B, { children: [i > 0 && L("span", { children: G("status.unsent", { count: i }) }), L("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: K("status.try")
+			children: G("status.try")
 		})] }),
-		fs.value && $.value !== "off" && z("span", {
+		fs.value && $.value !== "off" && L("span", {
 			class: "mute",
-			children: K("status.mute")
+			children: G("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
-function lh({ desk: e, entry: t }) {
-	let r = e.workbins.find(t.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? t, u = q(a), d = c ? K("workbin.wrote", { name: n(u) }) : K("done.parked", { due: I(s) });
-	return z("section", {
+function ch({ desk: e, entry: t }) {
+	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = K(i), u = s ? G("workbin.wrote", { name: R(l) }) : G("done.parked", { due: F(o) });
+	return L("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": K("sheet.title", { name: u }),
+		"aria-label": G("sheet.title", { name: l }),
 		children: [
-			z("header", { children: [
-				z("h2", {
+			L("header", { children: [
+				L("h2", {
 					class: "cut",
 					dir: "auto",
-					children: u
+					children: l
 				}),
-				z(G, { channel: l.channel }),
-				z("span", {
+				L(W, { channel: c.channel }),
+				L("span", {
 					class: "soft cut grow",
-					children: v(o)
+					children: v(a)
 				})
 			] }),
-			z(_u, { session: i }, l.last_activity),
-			z("div", {
+			L(gu, { session: r }, c.last_activity),
+			L("div", {
 				class: "done row",
 				children: [
-					z("span", {
+					L("span", {
 						class: "grow",
-						children: r ? d : K("workbin.gone")
+						children: n ? u : G("workbin.gone")
 					}),
-					r && z(M, {
+					n && L(M, {
 						primary: !0,
-						disabled: e.pulling.value.has(i),
-						onClick: () => void e.pull(i),
-						children: K("workbin.resume")
+						disabled: e.pulling.value.has(r),
+						onClick: () => void e.pull(r),
+						children: G("workbin.resume")
 					}),
-					z(M, {
+					L(M, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: K("done.close")
+						children: G("done.close")
 					})
 				]
 			})
@@ -3426,73 +3426,73 @@ function lh({ desk: e, entry: t }) {
 	});
 }
 // src/desk/sheet/Empty.tsx
-function uh({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? cl(e)[0], [r] = e.offers.value;
-	return r ? z("section", {
+function lh({ desk: e }) {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? sl(e)[0], [r] = e.offers.value;
+	return r ? L("section", {
 		class: "sheet wide",
-		"aria-label": K("empty.title"),
-		children: z("div", {
+		"aria-label": G("empty.title"),
+		children: L("div", {
 			class: "empty",
 			children: [
-				z(dh, {}),
-				z("h2", { children: X(r, "title.offer") }),
-				z("p", { children: K("empty.offer", { key: Y("accept") }) })
+				L(uh, {}),
+				L("h2", { children: Y(r, "title.offer") }),
+				L("p", { children: G("empty.offer", { key: J("accept") }) })
 			]
 		})
-	}) : z("section", {
+	}) : L("section", {
 		class: "sheet wide",
-		"aria-label": K("empty.title"),
-		children: z("div", {
+		"aria-label": G("empty.title"),
+		children: L("div", {
 			class: "empty",
 			children: [
-				z(dh, {}),
-				z("h2", { children: K(n ? "empty.some" : "empty.nobody") }),
-				z("p", { children: K(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && z(M, {
+				L(uh, {}),
+				L("h2", { children: G(n ? "empty.some" : "empty.nobody") }),
+				L("p", { children: G(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && L(M, {
 					primary: !0,
 					onClick: () => {
-						oc(), e.go("ready");
+						ac(), e.go("ready");
 					},
-					children: K("own.go")
+					children: G("own.go")
 				})
 			]
 		})
 	});
 }
-var dh = () => z("svg", {
+var uh = () => L("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		z("path", {
+		L("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		z("path", {
+		L("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		z("path", {
+		L("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		z("path", {
+		L("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		z("path", {
+		L("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
-}), fh = 10, ph = 3e4, mh = [200, 2e3], hh = class {
+}), dh = 10, fh = 3e4, ph = [200, 2e3], mh = class {
 	constructor() {
-		L(this, "resource", new sr(() => this.read())), L(this, "listings", D(() => this.resource.data.value ?? [])), L(this, "unread", D(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), L(this, "colleague", U("")), L(this, "pages", new Map()), L(this, "timers", []), L(this, "poll", void 0);
+		this.resource = new sr(() => this.read()), this.listings = b(() => this.resource.data.value ?? []), this.unread = b(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = N(""), this.pages = new Map(), this.timers = [];
 	}
 	start() {
-		this.poll = setInterval(() => document.hidden || void this.resource.load(), ph);
+		this.poll = setInterval(() => document.hidden || void this.resource.load(), fh);
 	}
 	stop() {
 		clearInterval(this.poll);
@@ -3501,7 +3501,7 @@ var dh = () => z("svg", {
 	}
 	refresh() {
 		for (let e of this.timers) clearTimeout(e);
-		this.timers = mh.map((e) => setTimeout(() => void this.resource.load(), e));
+		this.timers = ph.map((e) => setTimeout(() => void this.resource.load(), e));
 	}
 	find(e) {
 		return this.listings.value.flatMap(({ entries: e }) => e).find((t) => t.session === e);
@@ -3525,7 +3525,7 @@ var dh = () => z("svg", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
-					limit: fh
+					limit: dh
 				}
 			});
 			if (n.push(...e.entries), !(r = e.cursor ?? "")) break;
@@ -3538,27 +3538,27 @@ var dh = () => z("svg", {
 	}
 };
 // src/desk/state/board.ts
-async function gh(e) {
-	await le() && e.send({
+async function hh(e) {
+	await ue() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
-var _h = class {
+var gh = class {
 	constructor(e, t, n) {
-		L(this, "session", void 0), L(this, "model", void 0), L(this, "facts", void 0), L(this, "unread", void 0), L(this, "to", U("all")), L(this, "fresh", U(void 0)), L(this, "past", U(null)), L(this, "dialog", U(null)), L(this, "store", void 0), L(this, "seen", U(0)), L(this, "next", lo), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+		this.to = N("all"), this.fresh = N(void 0), this.past = N(null), this.dialog = N(null), this.seen = N(0), this.next = lo, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
 			serverStarts: n,
 			onEvent: (e) => {
 				this.next = fo(this.next, e, t.agent);
 			}
-		}), this.facts = D(() => this.model.events.value.length ? this.next : lo), N(() => {
+		}), this.facts = b(() => this.model.events.value.length ? this.next : lo), D(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = D(() => this.news().length);
+		}), this.unread = b(() => this.news().length);
 	}
 	draft(e) {
 		return gi(this.store, `session.${this.session}.draft.${e}`);
@@ -3584,7 +3584,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	}
 	get canPark() {
 		let { value: e } = this.facts;
-		return Z(e) && et(e.service)?.async === !0;
+		return X(e) && tt(e.service)?.async === !0;
 	}
 	park(e = {}) {
 		this.request({
@@ -3594,7 +3594,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = N(() => {
+		let t = this.lastShown, n = D(() => {
 			this.model.outbox.value;
 			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
 			!a && (i || r.length > 0) || queueMicrotask(() => {
@@ -3623,21 +3623,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || en(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || nn(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
-}, eg = 2e3, tg = class {
+}, _h = 2e3, eg = class {
 	constructor() {
-		L(this, "all", U([])), L(this, "told", new Set());
+		this.all = N([]), this.told = new Set();
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? pn.now()
+			heard: t?.heard ?? ct.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - pn.now() + eg);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ct.now() + _h);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3645,42 +3645,42 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, eg);
+		}, _h);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, ng = 6048e5, rg = 3e4;
-function ig(e, t) {
+}, tg = 6048e5, ng = 3e4;
+function rg(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > ng && e.remove(t);
+			n[i] ??= r, r - n[i] > tg && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, rg);
+	}, ng);
 }
 // src/desk/state/desk.ts
-var ag = 10, og = 3e3, sg = 300, cg = class {
+var ig = 10, ag = 3e3, og = 300, sg = class {
 	constructor(e, t = null) {
-		L(this, "agent", void 0), L(this, "socket", void 0), L(this, "store", void 0), L(this, "conversations", U(new Map())), L(this, "own", U(null)), L(this, "wanted", U(null)), L(this, "board", U(null)), L(this, "trouble", U("")), L(this, "tab", void 0), L(this, "chosen", U(null)), L(this, "current", D(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), L(this, "order", void 0), L(this, "offered", new tg()), L(this, "offers", this.offered.all), L(this, "workbins", new hh()), L(this, "preview", U(null)), L(this, "newMessage", U(null)), L(this, "pulling", U(new Set())), L(this, "since", Date.now()), L(this, "reading", void 0), L(this, "ends", []), L(this, "only", void 0), L(this, "wantsToWrite", !1), this.only = t, this.agent = e.agent, this.store = new er("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new er("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new st(e, {
+		this.conversations = N(new Map()), this.own = N(null), this.wanted = N(null), this.board = N(null), this.trouble = N(""), this.chosen = N(null), this.current = b(() => this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new eg(), this.offers = this.offered.all, this.workbins = new mh(), this.preview = N(null), this.newMessage = N(null), this.pulling = N(new Set()), this.since = Date.now(), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new er("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new er("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new st(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.order = pm(() => fm([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = fm(() => dm([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(N(() => this.tab.set("chosen", this.chosen.value)), N(() => this.keepFinished(this.order.value.finished)), N(() => this.read()), N(() => {
-			ss.value && g(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(D(() => this.tab.set("chosen", this.chosen.value)), D(() => this.keepFinished(this.order.value.finished)), D(() => this.read()), D(() => {
+			ss.value && se(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && le()))), ig(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && ue()))), rg(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3688,20 +3688,20 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		this.workbins.stop(), this.socket.stop();
 	}
 	time() {
-		return pn.now();
+		return ct.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > og;
+		return Date.now() - this.since > ag;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		b(() => {
+		h(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n);
 	}
 	showPreview(e) {
-		b(() => {
+		h(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3713,12 +3713,12 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await se("POST /v1/sessions/{session}/pull", {
+				await ce("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: cn() }
+					body: { id: ft() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = ct(e);
+				this.trouble.value = lt(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3728,7 +3728,7 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = cm.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = sm.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3750,22 +3750,22 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: cn(),
+			id: ft(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await se("POST /v1/agents/me/state", { body: n });
+			await ce("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof un && (this.trouble.value = s(e.details));
+			e instanceof dn && (this.trouble.value = o(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), b(() => {
+		t.delete(e), h(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3775,26 +3775,26 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && ss.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), sg));
+		e && ss.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), og));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new _h(e, this, t);
+		let r = new gh(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = N(() => {
+		let n = D(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = s(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = o(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	onConnect() {
-		this.since = Date.now(), this.offered.proveAgain(), gh(this.socket).then(() => this.workbins.refresh());
+		this.since = Date.now(), this.offered.proveAgain(), hh(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), og);
+		setTimeout(() => this.settle(e), ag);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -3814,64 +3814,64 @@ var ag = 10, og = 3e3, sg = 300, cg = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, ag));
-		for (let t of e.slice(ag)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, ig));
+		for (let t of e.slice(ig)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function lg({ desk: e }) {
-	let t = j(null), n = j(!1), r = j(null), i = j(!1), o = j(!0), { value: s } = e.current, { value: c } = e.preview, l = a(() => ({
-		showCommands: () => t.value = t.value ? null : uf(e, l),
+function cg({ desk: e }) {
+	let t = A(null), n = A(!1), r = A(null), a = A(!1), o = A(!0), { value: s } = e.current, { value: c } = e.preview, l = H(() => ({
+		showCommands: () => t.value = t.value ? null : lf(e, l),
 		showKeys: () => n.value = !0,
-		showPerson: (e) => i.value = e ?? !i.value
-	}), [e]), u = _e((t) => {
+		showPerson: (e) => a.value = e ?? !a.value
+	}), [e]), u = i((t) => {
 		e.choose(t), o.value = !1;
 	}, [e]);
-	return V(() => {
+	return T(() => {
 		let t = (t) => {
 			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ao(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), mf(r, e, l) && t.preventDefault());
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), pf(r, e, l) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), V(() => {
-		i.value = !1, o.value = s === null && c === null;
-	}, [s, c]), z(ut, {
+	}, [e]), T(() => {
+		a.value = !1, o.value = s === null && c === null;
+	}, [s, c]), L(dt, {
 		page: "",
 		socket: e.socket,
-		status: z(ch, { desk: e }),
+		status: L(sh, { desk: e }),
 		onKeys: l.showKeys,
 		class: "desk",
 		children: [
-			z("main", {
+			L("main", {
 				class: o.value ? "shows-list" : "",
 				children: [
-					z(nh, {
+					L(th, {
 						desk: e,
 						onCommands: l.showCommands,
 						onOpen: u
 					}),
-					s ? z("div", {
+					s ? L("div", {
 						class: "panel",
 						"data-phase": s.facts.value.phase,
 						"data-session": s.session,
-						children: [z(tf, {
+						children: [L(ef, {
 							desk: e,
 							one: s,
 							onList: () => o.value = !0,
 							onPerson: () => l.showPerson()
-						}), z(tm, {
+						}), L(em, {
 							desk: e,
 							one: s,
-							isOpen: i.value,
-							onClose: () => i.value = !1
+							isOpen: a.value,
+							onClose: () => a.value = !1
 						})]
-					}, s.session) : c ? z(lh, {
+					}, s.session) : c ? L(ch, {
 						desk: e,
 						entry: c
-					}, c.session) : z(uh, { desk: e }),
-					z(op, { desk: e })
+					}, c.session) : L(lh, { desk: e }),
+					L(ap, { desk: e })
 				]
 			}),
-			t.value && z(ip, {
+			t.value && L(rp, {
 				all: t.value,
 				customer: s?.facts.value.nick ?? "",
 				onContact: (e) => {
@@ -3879,13 +3879,13 @@ function lg({ desk: e }) {
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && z(pi, {
+			r.value && L(pi, {
 				summary: r.value,
 				conversation: s && e.isActive(s.session) ? {
 					session: s.session,
-					name: q(s.facts.value.nick)
+					name: K(s.facts.value.nick)
 				} : void 0,
-				actions: z(gr, {
+				actions: L(gr, {
 					recipient: {
 						name: r.value.names[0] ?? "",
 						identifiers: r.value.identifiers
@@ -3894,31 +3894,31 @@ function lg({ desk: e }) {
 						r.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${sn("history")}?session=${e}`),
+				onOpen: ({ session: e }) => window.open(`${ln("history")}?session=${e}`),
 				onClose: () => r.value = null
 			}),
-			z(ap, { desk: e }),
-			n.value && z(ep, { onClose: () => n.value = !1 })
+			L(ip, { desk: e }),
+			n.value && L(_f, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var ug = document.getElementById("page");
-await ee(navigator.languages, hn), ug && it(z(
+var lg = document.getElementById("page");
+await on(navigator.languages, _t), lg && C(L(
 	// src/desk/Page.tsx
 	function() {
-		let e = F.value?.agent, { value: t } = rm, n = a(() => F.value ? new cg(F.value, t) : null, [e, t]);
-		return V(() => {
+		let e = P.value?.agent, { value: t } = nm, n = H(() => P.value ? new sg(P.value, t) : null, [e, t]);
+		return T(() => {
 			if (!n) return;
 			n.start();
-			let e = t ? void 0 : sc(n);
+			let e = t ? void 0 : oc(n);
 			return () => {
 				e?.(), n.stop();
 			};
-		}, [n]), n ? t ? z(im, {
+		}, [n]), n ? t ? L(rm, {
 			desk: n,
 			session: t
-		}, t) : z(lg, { desk: n }, e) : z(fn, {});
+		}, t) : L(cg, { desk: n }, e) : L(pn, {});
 	},
 	{}
-), ug);
+), lg);

@@ -1,10 +1,10 @@
-import { An as e, Bn as t, Bt as n, Cn as r, F as i, Ft as a, Gt as o, Ht as s, It as c, J as l, Jn as u, Jt as d, Lt as f, Mn as p, Mt as m, Nn as h, Nt as g, On as ee, P as _, Pn as te, Rt as ne, S as re, Un as ie, X as ae, Xt as v, Yn as oe, Z as se, Zt as ce, _n as le, _t as ue, a as de, an as y, bn as et, c as tt, cn as nt, dn as rt, en as it, f as b, ft as x, gn as S, h as C, hn as at, ht as ot, i as w, in as st, jn as T, jt as E, kn as ct, nn as D, o as lt, ot as ut, pn as dt, qn as O, r as k, tn as en, un as tn, vn as nn, vt as rn, yn as A, zn as j, zt as M } from "./shared.js";
-import { c as N, f as an, i as on, t as sn, y as cn } from "./channels.js";
-import { a as ln, s as un, t as P } from "./contacts.js";
-import { n as dn, r as er, t as tr } from "./labels.js";
-import { a as nr, b as rr, r as ir, t as ar } from "./talk.js";
+import { An as e, Bt as t, Dn as n, F as r, Ft as i, Gt as a, Hn as o, Ht as s, It as c, J as l, Jn as u, Jt as d, Kn as f, Lt as p, Mn as m, Mt as h, Nn as ee, Nt as te, On as ne, P as g, Rn as _, Rt as re, S as ie, Sn as v, X as ae, Xt as y, Z as oe, Zt as b, _n as se, _t as ce, a as le, c as ue, en as de, f as x, fn as et, ft as S, gn as tt, h as nt, hn as C, ht as rt, i as w, in as it, jn as at, jt as T, kn as E, ln as ot, mn as st, nn as D, o as ct, ot as lt, qn as O, r as k, sn as ut, tn as dt, un as en, vn as A, vt as tn, yn as nn, zn as rn, zt as j } from "./shared.js";
+import { c as M, f as an, i as on, t as sn, y as cn } from "./channels.js";
+import { a as ln, s as un, t as N } from "./contacts.js";
+import { n as dn, r as P, t as er } from "./labels.js";
+import { a as tr, b as nr, r as rr, t as ir } from "./talk.js";
 // src/history/contribution.ts
-function or(e, t, n) {
+function ar(e, t, n) {
 	if (e.startsWith("longest_")) return t.numerator >= n.numerator ? t : n;
 	let r = t.numerator + n.numerator, i = (t.denominator ?? 0) + (n.denominator ?? 0);
 	return t.denominator === void 0 && n.denominator === void 0 ? { numerator: r } : {
@@ -12,29 +12,29 @@ function or(e, t, n) {
 		denominator: i
 	};
 }
-function sr({ numerator: e, denominator: t = 1 }, n) {
-	let r = e / t;
-	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
-	if (n === "milliseconds") return A(Math.round(r / 1e3));
-	let i = n === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(T.value, {
-		style: i,
+function or({ numerator: t, denominator: n = 1 }, r) {
+	let i = t / n;
+	if (!r || !Number.isFinite(i) || r === "count" && i === 1) return "";
+	if (r === "milliseconds") return A(Math.round(i / 1e3));
+	let a = r === "ratio" ? "percent" : "decimal";
+	return new Intl.NumberFormat(e.value, {
+		style: a,
 		maximumFractionDigits: 1
-	}).format(r);
+	}).format(i);
 }
-function cr(e, t) {
+function F(t, n) {
 	try {
-		return new Intl.DateTimeFormat(T.value, {
+		return new Intl.DateTimeFormat(e.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
-			timeZone: t
-		}).format(new Date(e));
+			timeZone: n
+		}).format(new Date(t));
 	} catch {
-		return e;
+		return t;
 	}
 }
 // src/history/i18n.ts
-var F = ct({
+var I = ne({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -166,7 +166,7 @@ var F = ct({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => ee(() => import("./history-de.js"), [], import.meta.url) }), I = "system.sample", L = j(!1), lr = (e) => e.some((e) => e.type === "created" && I in e.data || e.type === "data" && I in e.set), ur = [
+}, { de: () => n(() => import("./history-de.js"), [], import.meta.url) }), L = "system.sample", sr = _(!1), cr = (e) => e.some((e) => e.type === "created" && L in e.data || e.type === "data" && L in e.set), lr = [
 	"agent",
 	"queue",
 	"service",
@@ -179,7 +179,7 @@ var F = ct({
 		"from",
 		"to",
 		"contact",
-		...ur,
+		...lr,
 		"state",
 		"disposition"
 	],
@@ -199,70 +199,70 @@ var F = ct({
 		"service_level",
 		"unit",
 		"bot",
-		...ur
+		...lr
 	]
-}, dr = [
+}, ur = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ei = (e) => z(e) === "figure" && e.zone || "", B = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
-function V(e) {
-	let t = (t) => t === "tag" ? B(e) : [e[t] ?? ""].filter(Boolean);
+], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", B = (e) => z(e) === "figure" && e.zone || "", V = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+function H(e) {
+	let t = (t) => t === "tag" ? V(e) : [e[t] ?? ""].filter(Boolean);
 	return R[z(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var ti = [
+var dr = [
 	"open",
 	"offline",
 	"closed"
-], H = /^\d{4}-\d{2}-\d{2}$/, ni = (e) => H.test(e);
-function ri(e, t = 0) {
-	if (!H.test(e)) return null;
+], U = /^\d{4}-\d{2}-\d{2}$/, ei = (e) => U.test(e);
+function ti(e, t = 0) {
+	if (!U.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ii(e) {
+function ni(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function ai(e) {
+function ri(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ii(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
-}
-function U(e, t) {
-	let n = ri(t, +(e === "to"));
-	return n ? ai(n) : "";
+	return `${ni(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
 function W(e, t) {
-	if (H.test(t)) return t;
-	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ii(e === "to" ? new Date(n.getTime() - 1) : n);
+	let n = ti(t, +(e === "to"));
+	return n ? ri(n) : "";
 }
-function oi(e) {
+function G(e, t) {
+	if (U.test(t)) return t;
+	let n = new Date(t);
+	return Number.isNaN(n.getTime()) ? "" : ni(e === "to" ? new Date(n.getTime() - 1) : n);
+}
+function ii(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function si(e) {
+function ai(e) {
 	let t = new URLSearchParams(), n = z(e) !== "figure";
 	for (let r of R[z(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = oi(i);
+				let [e, n] = ii(i);
 				t.set(`contact.${e}`, n);
-			} else n && H.test(i) && (r === "from" || r === "to") ? t.set(r, U(r, i)) : t.set(r, i);
+			} else n && U.test(i) && (r === "from" || r === "to") ? t.set(r, W(r, i)) : t.set(r, i);
 		}
 	}
 	return t;
 }
-function G({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(H.test(t) && t === e);
+function K({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(U.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var ci = 1e3, K = () => c.value && !f() ? "contact" : "q";
-function li() {
-	let e = ie(null), t = K(), n = w.value[t] ?? "", r = t === "contact" ? "find" : z(w.value) === "items" ? "items" : "text";
-	O(() => {
+var oi = 1e3, q = () => c.value && !p() ? "contact" : "q";
+function si() {
+	let e = o(null), t = q(), n = w.value[t] ?? "", r = t === "contact" ? "find" : z(w.value) === "items" ? "items" : "text";
+	f(() => {
 		e.current && e.current.value !== n && (e.current.value = n);
 	}, [n]);
 	let i = () => k({
@@ -270,142 +270,142 @@ function li() {
 		session: "",
 		item: ""
 	}, { step: !0 });
-	return E("form", {
+	return T("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
 			e.preventDefault(), i();
 		},
 		children: [
-			E(rn, {}),
-			E("input", {
+			T(tn, {}),
+			T("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: ci,
-				"aria-label": F(`${r}.label`),
-				placeholder: F(`${r}.hint`),
+				maxLength: oi,
+				"aria-label": I(`${r}.label`),
+				placeholder: I(`${r}.hint`),
 				onInput: ({ currentTarget: e }) => {
 					!e.value && n && i();
 				}
 			}),
-			E(_, {
+			T(g, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: F("find.go")
+				children: I("find.go")
 			}),
-			t === "q" && E(ui, {})
+			t === "q" && T(ci, {})
 		]
 	});
 }
-function ui() {
-	return E(b, {
-		label: F("help.title"),
-		icon: ut,
+function ci() {
+	return T(x, {
+		label: I("help.title"),
+		icon: lt,
 		form: !0,
 		class: "bare",
-		children: E("div", {
+		children: T("div", {
 			class: "search-help",
-			children: [E("dl", { children: [
+			children: [T("dl", { children: [
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => E("div", { children: [E("dt", { children: E("code", { children: F(`help.${e}Example`) }) }), E("dd", { children: F(`help.${e}`) })] }, e)) }), E("p", {
+			].map((e) => T("div", { children: [T("dt", { children: T("code", { children: I(`help.${e}Example`) }) }), T("dd", { children: I(`help.${e}`) })] }, e)) }), T("p", {
 				class: "soft",
-				children: F("help.more")
+				children: I("help.more")
 			})]
 		})
 	});
 }
 // src/history/finder/Chips.tsx
-var di = (e, t) => {
-	let n = W(e, t);
-	if (!n) return t;
-	let r = new Date(`${n}T12:00:00`), i = {
+var li = (t, n) => {
+	let r = G(t, n);
+	if (!r) return n;
+	let i = new Date(`${r}T12:00:00`), a = {
 		day: "numeric",
 		month: "short",
-		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
+		...i.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(T.value, i).format(r);
-}, ea = (e) => e === "web" ? F("filter.web") : a(e);
-function ta(e, t, r = "") {
+	return new Intl.DateTimeFormat(e.value, a).format(i);
+}, ui = (e) => e === "web" ? I("filter.web") : i(e);
+function di(e, n, r = "") {
 	switch (e) {
 		case "from":
-		case "to": return F(`filter.${e}Is`, { day: r && !ni(t) ? cr(t, r) : di(e, t) });
+		case "to": return I(`filter.${e}Is`, { day: r && !ei(n) ? F(n, r) : li(e, n) });
 		case "agent":
-		case "bot": return m(t);
-		case "queue": return M(t);
-		case "service": return s(t);
-		case "unit": return rt(t);
-		case "channel": return ea(t);
-		case "tag": return o(t);
+		case "bot": return h(n);
+		case "queue": return j(n);
+		case "service": return s(n);
+		case "unit": return en(n);
+		case "channel": return ui(n);
+		case "tag": return a(n);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? F(`state.${t}`) : t;
+		].includes(n) ? I(`state.${n}`) : n;
 		case "missed_deadline": {
-			let e = dr.find((e) => e === t);
-			return e ? F(`missed.${e}`) : t;
+			let e = ur.find((e) => e === n);
+			return e ? I(`missed.${e}`) : n;
 		}
-		case "disposition": return n(t);
-		case "time": return t === "business" ? F("figure.business") : "";
+		case "disposition": return t(n);
+		case "time": return n === "business" ? I("figure.business") : "";
 		case "metric":
 		case "part":
 		case "of":
 		case "service_level": return "";
 		case "q":
 		case "contact":
-		case "zone": return t;
+		case "zone": return n;
 	}
 }
-function na() {
-	let t = V(w.value).filter(([e]) => e !== K());
-	return E(u, { children: t.map(([t, n]) => {
-		let r = ta(t, n), i = F("filter.away", { filter: `${F(`filter.${t}`)} ${e(r)}` });
-		return E("button", {
+function ea() {
+	let e = H(w.value).filter(([e]) => e !== q());
+	return T(O, { children: e.map(([e, t]) => {
+		let n = di(e, t), r = I("filter.away", { filter: `${I(`filter.${e}`)} ${E(n)}` });
+		return T("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": i,
-			title: i,
+			"aria-label": r,
+			title: r,
 			onClick: () => k(function(e, t, n) {
-				let r = t === "tag" ? B(e).filter((e) => e !== n) : [];
+				let r = t === "tag" ? V(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(w.value, t, n), { step: !0 }),
-			children: [E("span", {
+			}(w.value, e, t), { step: !0 }),
+			children: [T("span", {
 				dir: "auto",
-				children: r
-			}), E(l, { size: "small" })]
-		}, `${t} ${n}`);
+				children: n
+			}), T(l, { size: "small" })]
+		}, `${e} ${t}`);
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function ra({ text: e }) {
-	let { contacts: t } = un(e), n = h(null), r = () => n.value = null;
-	return E(u, { children: [t.length > 0 && E("ul", {
+function ta({ text: e }) {
+	let { contacts: t } = un(e), n = m(null), r = () => n.value = null;
+	return T(O, { children: [t.length > 0 && T("ul", {
 		class: "contact-hits",
-		"aria-label": F("contacts.title"),
-		children: t.map((e) => E("li", { children: E("button", {
+		"aria-label": I("contacts.title"),
+		children: t.map((e) => T("li", { children: T("button", {
 			type: "button",
 			class: "button bare",
 			onClick: () => n.value = e,
 			children: [
-				E(x, {}),
-				E("b", {
+				T(S, {}),
+				T("b", {
 					class: "cut",
 					dir: "auto",
 					children: dn(e)
 				}),
-				E("span", {
+				T("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: tr(e)
+					children: er(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), n.value && E(P, {
+	}), n.value && T(N, {
 		summary: n.value,
 		onOpen: ({ session: e }) => {
 			r(), k({ session: e }, { step: !0 });
@@ -414,30 +414,30 @@ function ra({ text: e }) {
 	})] });
 }
 // src/history/finder/Figure.tsx
-function ia() {
+function na() {
 	let e = w.value;
-	return E(u, { children: [E("header", {
+	return T(O, { children: [T("header", {
 		class: "figure-heading",
-		children: [E("div", {
+		children: [T("div", {
 			class: "grow",
-			children: [E("p", {
+			children: [T("p", {
 				class: "small-text soft",
-				children: F("figure.title")
-			}), E("h2", {
+				children: I("figure.title")
+			}), T("h2", {
 				dir: "auto",
-				children: e.label ?? rt(e.metric ?? "")
+				children: e.label ?? en(e.metric ?? "")
 			})]
-		}), E(_, {
+		}), T(g, {
 			small: !0,
 			onClick: () => k(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
-			children: F("figure.leave")
+			children: I("figure.leave")
 		})]
-	}), E("ul", {
+	}), T("ul", {
 		class: "chips",
-		"aria-label": F("figure.filters"),
-		children: V(e).map(([t, n]) => {
-			let r = ta(t, n, e.zone);
-			return r && E("li", {
+		"aria-label": I("figure.filters"),
+		children: H(e).map(([t, n]) => {
+			let r = di(t, n, e.zone);
+			return r && T("li", {
 				class: "chip",
 				dir: "auto",
 				children: r
@@ -446,7 +446,7 @@ function ia() {
 	})] });
 }
 // src/history/finder/Filters.tsx
-var aa = [
+var ra = [
 	"contact",
 	"queue",
 	"service",
@@ -454,132 +454,132 @@ var aa = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], oa = 8;
-function sa() {
-	return E(b, {
-		label: F("filter.add"),
-		icon: ot,
+], ia = 8;
+function aa() {
+	return T(x, {
+		label: I("filter.add"),
+		icon: rt,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: E(ca, { held: w.value }, JSON.stringify(w.value))
+		children: T(oa, { held: w.value }, JSON.stringify(w.value))
 	});
 }
-function ca({ held: t }) {
-	let n = h(t.agent ? m(t.agent) : ""), r = h(""), a = (c.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function oa({ held: e }) {
+	let t = m(e.agent ? h(e.agent) : ""), n = m(""), i = (c.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), o = z(t) === "items", s = (n) => {
-		let i = new FormData(n), s = (e) => String(i.get(e) ?? "").trim(), c = s("agent"), l = nr(a, c);
-		if (c && a.length && !l) {
-			r.value = F("filter.unknown", { name: e(c) });
+	})), a = z(e) === "items", o = (t) => {
+		let r = new FormData(t), o = (e) => String(r.get(e) ?? "").trim(), s = o("agent"), c = tr(i, s);
+		if (s && i.length && !c) {
+			n.value = I("filter.unknown", { name: E(s) });
 			return;
 		}
-		n.closest("[popover]")?.hidePopover();
-		let u = aa.filter((e) => i.has(e)).map((e) => [e, s(e)]);
+		t.closest("[popover]")?.hidePopover();
+		let l = ra.filter((e) => r.has(e)).map((e) => [e, o(e)]);
 		k({
-			...Object.fromEntries(u),
-			from: U("from", s("from")),
-			to: U("to", s("to")),
-			...o ? {} : { agent: l?.value ?? c },
-			tag: [...B(t), s("tag")].filter(Boolean).join(","),
+			...Object.fromEntries(l),
+			from: W("from", o("from")),
+			to: W("to", o("to")),
+			...a ? {} : { agent: c?.value ?? s },
+			tag: [...V(e), o("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
-	return E("form", {
-		"aria-label": F("filter.title"),
+	return T("form", {
+		"aria-label": I("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), s(e.currentTarget);
+			e.preventDefault(), o(e.currentTarget);
 		},
 		children: [
-			E("div", {
+			T("div", {
 				class: "two",
-				children: [E(i, {
-					label: F("filter.from"),
+				children: [T(r, {
+					label: I("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: W("from", t.from ?? "")
-				}), E(i, {
-					label: F("filter.to"),
+					defaultValue: G("from", e.from ?? "")
+				}), T(r, {
+					label: I("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: W("to", t.to ?? "")
+					defaultValue: G("to", e.to ?? "")
 				})]
 			}),
-			!o && K() === "q" && E(i, {
-				label: F("filter.contact"),
-				hint: F("find.hint"),
+			!a && q() === "q" && T(r, {
+				label: I("filter.contact"),
+				hint: I("find.hint"),
 				name: "contact",
-				defaultValue: t.contact ?? ""
+				defaultValue: e.contact ?? ""
 			}),
-			!o && v.value && E(ua, {
-				agents: a,
-				text: n,
-				trouble: r
+			!a && y.value && T(ca, {
+				agents: i,
+				text: t,
+				trouble: n
 			}),
-			!o && E(la, { held: t }),
-			E(_, {
+			!a && T(sa, { held: e }),
+			T(g, {
 				type: "submit",
 				primary: !0,
-				children: F("filter.go")
+				children: I("filter.go")
 			})
 		]
 	});
 }
-function la({ held: e }) {
-	let t = c.value, r = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], a = B(e), l = a.length < oa ? g().filter((e) => !a.includes(e)) : [], d = F("filter.any");
-	return E("div", {
+function sa({ held: e }) {
+	let n = c.value, r = [...new Set(n?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(n?.channels ?? []).map(({ channel: e }) => e)], o = V(e), l = o.length < ia ? te().filter((e) => !o.includes(e)) : [], u = I("filter.any");
+	return T("div", {
 		class: "two",
 		children: [
-			E(q, {
+			T(J, {
 				name: "queue",
 				held: e,
-				any: d,
-				all: t?.queues.map(({ queue: e }) => [e, M(e)])
+				any: u,
+				all: n?.queues.map(({ queue: e }) => [e, j(e)])
 			}),
-			E(q, {
+			T(J, {
 				name: "service",
 				held: e,
-				any: d,
-				all: t?.services.map(({ service: e }) => [e, s(e)])
+				any: u,
+				all: n?.services.map(({ service: e }) => [e, s(e)])
 			}),
-			E(q, {
+			T(J, {
 				name: "state",
 				held: e,
-				any: d,
-				all: ti.map((e) => [e, F(`state.${e}`)])
+				any: u,
+				all: dr.map((e) => [e, I(`state.${e}`)])
 			}),
-			E(q, {
+			T(J, {
 				name: "disposition",
 				held: e,
-				any: d,
-				all: r.length ? r.map((e) => [e, n(e)]) : void 0
+				any: u,
+				all: r.length ? r.map((e) => [e, t(e)]) : void 0
 			}),
-			f() && E(u, { children: [E(q, {
+			p() && T(O, { children: [T(J, {
 				name: "channel",
 				held: e,
-				any: d,
-				all: i.map((e) => [e, ea(e)])
-			}), E(q, {
+				any: u,
+				all: i.map((e) => [e, ui(e)])
+			}), T(J, {
 				name: "missed_deadline",
 				held: e,
-				any: d,
-				all: dr.map((e) => [e, F(`deadline.${e}`)])
+				any: u,
+				all: ur.map((e) => [e, I(`deadline.${e}`)])
 			})] }),
-			l.length > 0 && E(q, {
+			l.length > 0 && T(J, {
 				name: "tag",
 				held: {},
-				any: d,
-				all: l.map((e) => [e, o(e)])
+				any: u,
+				all: l.map((e) => [e, a(e)])
 			})
 		]
 	});
 }
-function ua({ agents: e, text: t, trouble: n }) {
-	return E(ir, {
+function ca({ agents: e, text: t, trouble: n }) {
+	return T(rr, {
 		name: "agent",
-		label: F("filter.agent"),
+		label: I("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -588,21 +588,21 @@ function ua({ agents: e, text: t, trouble: n }) {
 		trouble: n.value
 	});
 }
-function q({ name: e, held: t, any: n, all: r }) {
-	let a = t[e] ?? "", o = F(`filter.${e}`);
-	if (!r) return E(i, {
+function J({ name: e, held: t, any: n, all: i }) {
+	let a = t[e] ?? "", o = I(`filter.${e}`);
+	if (!i) return T(r, {
 		label: o,
 		name: e,
 		defaultValue: a
 	});
-	let s = r.map(([e = "", t = e]) => ({
+	let s = i.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
 	return a && !s.some((e) => e.value === a) && s.push({
 		value: a,
 		label: a
-	}), E(i, {
+	}), T(r, {
 		label: o,
 		name: e,
 		choices: s,
@@ -611,156 +611,156 @@ function q({ name: e, held: t, any: n, all: r }) {
 	}, s.length);
 }
 // src/history/opening.ts
-var da = 20, eo = 5, to = 3, no = 200;
-function ro(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = on(e).events.find((e) => C(e) && t.some(({ party: t }) => t === e.by)), r = ((n && C(n)) ?? "").slice(0, no);
+var la = 20, ua = 5, da = 3, eo = 200;
+function to(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = on(e).events.find((e) => nt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && nt(n)) ?? "").slice(0, eo);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
-		isSample: lr(e)
+		isSample: cr(e)
 	};
 }
-async function io(e, t) {
+async function no(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < eo && t(); r += 1) {
+	for (let r = 0, i = 0; r < ua && t(); r += 1) {
 		let t = await d("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: da,
+				limit: la,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || ro(n).text) break;
+		if (n.push(...t.events), !t.more || to(n).text) break;
 		i = t.next;
 	}
-	return ro(n);
+	return to(n);
 }
-var J = [];
+var Y = [];
 // src/history/finder/ResultLink.tsx
-function ao({ parameter: e, id: t, title: n, at: i, children: a }) {
-	let o = w.value[e], s = nn(i, Date.now()) < 2, c = ei(w.value);
-	return E("li", { children: E("a", {
+function ro({ parameter: e, id: t, title: n, at: r, children: i }) {
+	let a = w.value[e], o = se(r, Date.now()) < 2, s = B(w.value);
+	return T("li", { children: T("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
 			...w.value,
 			[e]: t
 		})}`,
-		"aria-current": o === t ? "true" : void 0,
+		"aria-current": a === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), k({ [e]: t }, { step: !o }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), k({ [e]: t }, { step: !a }));
 		},
 		children: [
-			E("b", {
+			T("b", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			E("time", {
-				dateTime: i,
-				title: c || et(i),
-				children: c ? cr(i, c) : s ? `${S(i)}, ${r(i)}` : S(i)
+			T("time", {
+				dateTime: r,
+				title: s || nn(r),
+				children: s ? F(r, s) : o ? `${C(r)}, ${v(r)}` : C(r)
 			}),
-			a
+			i
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function Y({ snippets: e }) {
-	return E(u, { children: e.map(({ parts: e }, t) => E("span", {
+function io({ snippets: e }) {
+	return T(O, { children: e.map(({ parts: e }, t) => T("span", {
 		class: "snippet",
 		dir: "auto",
-		children: e.map(({ text: e, match: t }, n) => t ? E("mark", { children: e }, n) : e)
+		children: e.map(({ text: e, match: t }, n) => t ? T("mark", { children: e }, n) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var oo = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", so = [
+var ao = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", oo = [
 	"new",
 	"open",
 	"offline"
 ];
-function co({ head: e, contribution: t }) {
-	let { session: r, service: i, queue: a, agents: o, disposition: c, started: l, messages: u, state: d } = e, f = h(null);
-	O(() => {
+function so({ head: e, contribution: n }) {
+	let { session: r, service: i, queue: a, agents: o, disposition: c, started: l, messages: u, state: d } = e, p = m(null);
+	f(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < to ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => st(() => io(e, t))).catch(() => null);
-			return J.push(n), n;
+			let n = (Y.length < da ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => it(() => no(e, t))).catch(() => null);
+			return Y.push(n), n;
 		}(r, () => e).then((t) => {
-			e && t && (f.value = t, t.isSample && (L.value = !0));
+			e && t && (p.value = t, t.isSample && (sr.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
 		r,
 		u,
-		N.value
+		M.value
 	]);
-	let p = a ? M(a) : s(i), g = c && n(c) || (so.includes(d) ? F(`state.${d}`) : ""), ee = oo(e, f.value?.nick) || F("finds.customer");
-	return E(ao, {
+	let ee = a ? j(a) : s(i), te = c && t(c) || (oo.includes(d) ? I(`state.${d}`) : ""), ne = ao(e, p.value?.nick) || I("finds.customer");
+	return T(ro, {
 		parameter: "session",
 		id: r,
-		title: ee,
+		title: ne,
 		at: l,
 		children: [
-			e.snippets?.length ? E(Y, { snippets: e.snippets }) : E("span", {
+			e.snippets?.length ? T(io, { snippets: e.snippets }) : T("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: f.value?.text
+				children: p.value?.text
 			}),
-			E("span", {
+			T("span", {
 				class: "cut",
 				children: [
-					E(cn, { channel: e.channel }),
+					T(cn, { channel: e.channel }),
 					" ",
-					[p, o.map(m).join(", ")].filter(Boolean).join(", ")
+					[ee, o.map(h).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			E("span", {
+			T("span", {
 				class: "end",
 				dir: "auto",
-				children: t ? E("b", { children: t }) : g || F("finds.messages", { count: u })
+				children: n ? T("b", { children: n }) : te || I("finds.messages", { count: u })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function lo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return E(ao, {
+function co({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
+	return T(ro, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? E(Y, { snippets: r }) : E("span", {
+			r.length > 0 ? T(io, { snippets: r }) : T("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
 			}),
-			E("span", {
+			T("span", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			E("span", {
+			T("span", {
 				class: "end",
-				children: er(e.kind)
+				children: P(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var uo = 500, es = 1e6, X = j(null);
+var lo = 500, uo = 1e6, X = _(null);
 async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${ce.peek()?.token ?? ""}` }, r = await fetch(new URL(e, nt), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${b.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ut), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
 		if (r && r.status < 500 && r.status !== 429) throw new D(r.status, await r.json().catch(() => null));
 		if (t === 8) throw new D(r?.status ?? 0);
-		await tn(250 * 2 ** t);
+		await ot(250 * 2 ** t);
 	}
 }
-var ts = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof D && !t.retryable ? Z(e) : Promise.reject(t));
+var es = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof D && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -768,25 +768,25 @@ function Q(e, t, n) {
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var ns = (e) => e.slice(e.indexOf("\n") + 1), rs = (e) => e.split("\n").length - 1;
-async function is(e, t) {
+var ts = (e) => e.slice(e.indexOf("\n") + 1), ns = (e) => e.split("\n").length - 1;
+async function rs(e, t) {
 	X.value = { rows: 0 };
-	let n = si(e);
-	n.set("limit", String(uo)), n.set("format", t);
+	let n = ai(e);
+	n.set("limit", String(lo)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? ts : Z)(`v1/records?${n}`), o;
+			let a = await (i && t === "csv" ? es : Z)(`v1/records?${n}`), o;
 			if (X.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : ns(t)), o = rs(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : ts(t)), o = ns(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (X.value = { rows: X.value.rows + o }, X.value.rows >= es) break;
+			if (X.value = { rows: X.value.rows + o }, X.value.rows >= uo) break;
 		}
 		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
 			"[\n",
@@ -797,50 +797,50 @@ async function is(e, t) {
 		X.value = null;
 	}
 }
-async function as(e, t) {
+async function is(e, t) {
 	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
 	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function os() {
-	let e = h(!1), t = (t) => {
-		e.value = !1, is(w.value, t).catch(() => e.value = !0);
+function as() {
+	let e = m(!1), t = (t) => {
+		e.value = !1, rs(w.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? E("span", {
+	return X.value ? T("span", {
 		class: "row",
 		role: "status",
-		children: [F("save.goes", { count: X.value.rows }), E(_, {
+		children: [I("save.goes", { count: X.value.rows }), T(g, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
-			children: F("save.stop")
+			children: I("save.stop")
 		})]
-	}) : E(u, { children: [e.value && E("span", {
+	}) : T(O, { children: [e.value && T("span", {
 		role: "alert",
-		children: F("save.failed")
-	}), E(b, {
-		label: F("save.title"),
-		icon: se,
+		children: I("save.failed")
+	}), T(x, {
+		label: I("save.title"),
+		icon: oe,
 		worded: !0,
-		children: [E(_, {
+		children: [T(g, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: F("save.csv")
-		}), E(_, {
+			children: I("save.csv")
+		}), T(g, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: F("save.json")
+			children: I("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
-function ss() {
-	return E("fieldset", {
+function os() {
+	return T("fieldset", {
 		class: "switch views",
-		children: [E("legend", {
+		children: [T("legend", {
 			class: "unseen",
-			children: F("view.title")
-		}), ["conversations", "items"].map((e) => E("label", { children: [E("input", {
+			children: I("view.title")
+		}), ["conversations", "items"].map((e) => T("label", { children: [T("input", {
 			type: "radio",
 			name: "view",
 			checked: z(w.value) === e,
@@ -849,149 +849,149 @@ function ss() {
 				session: "",
 				item: ""
 			}, { step: !0 })
-		}), F(`view.${e}`)] }, e))]
+		}), I(`view.${e}`)] }, e))]
 	});
 }
 // src/history/finder/Finder.tsx
-function cs({ finds: e }) {
-	let t = !G(w.value), n = t ? e.results.value : [], r = z(w.value), i = function(e) {
-		let t = re(async () => e ? d("GET /v1/statistics/metrics", {}) : null, e).data.value;
+function ss({ finds: e }) {
+	let t = !K(w.value), n = t ? e.results.value : [], r = z(w.value), i = function(e) {
+		let t = ie(async () => e ? d("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
 	}(w.value.metric ?? "");
-	return E("section", {
+	return T("section", {
 		class: "finder",
-		"aria-label": F("finds.title"),
+		"aria-label": I("finds.title"),
 		children: [
-			E(r === "figure" ? ia : ls, {}),
-			E("div", {
+			T(r === "figure" ? na : cs, {}),
+			T("div", {
 				class: "count-line",
 				children: [
-					E("span", {
+					T("span", {
 						role: "status",
-						children: t && us(e)
+						children: t && ls(e)
 					}),
-					L.value && E("span", {
+					sr.value && T("span", {
 						class: "chip sample",
-						children: F("sample")
+						children: I("sample")
 					}),
-					n.length > 0 && r === "conversations" && E(os, {})
+					n.length > 0 && r === "conversations" && T(as, {})
 				]
 			}),
-			E("div", {
+			T("div", {
 				role: "status",
-				children: [e.completeFrom.value && E("p", {
+				children: [e.completeFrom.value && T("p", {
 					class: "notice",
-					children: F("finds.incomplete", { time: le(e.completeFrom.value) })
-				}), e.unlisted.value > 0 && E("p", {
+					children: I("finds.incomplete", { time: tt(e.completeFrom.value) })
+				}), e.unlisted.value > 0 && T("p", {
 					class: "notice",
-					children: F("figure.unlisted", { count: e.unlisted.value })
+					children: I("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
-			E("div", {
+			T("div", {
 				class: "roll-list",
 				children: [
-					E(ds, { finds: e }),
-					E("ul", { children: n.map((e) => "head" in e ? E(co, {
+					T(us, { finds: e }),
+					T("ul", { children: n.map((e) => "head" in e ? T(so, {
 						head: e.head,
-						contribution: e.share && sr(e.share, i)
-					}, e.id) : E(lo, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && E(ec, { finds: e })
+						contribution: e.share && or(e.share, i)
+					}, e.id) : T(co, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && T(ds, { finds: e })
 				]
 			})
 		]
 	});
 }
-function ls() {
+function cs() {
 	let { q: e, contact: t } = w.value, n = z(w.value) === "items";
-	return E(u, { children: [
-		E(li, {}),
-		(n || f() && v.value) && E(ss, {}),
-		f() && !n && E(ra, { text: t ?? e ?? "" }),
-		E("div", {
+	return T(O, { children: [
+		T(si, {}),
+		(n || p() && y.value) && T(os, {}),
+		p() && !n && T(ta, { text: t ?? e ?? "" }),
+		T("div", {
 			class: "chips",
-			children: [E(na, {}), E(sa, {})]
+			children: [T(ea, {}), T(aa, {})]
 		})
 	] });
 }
-function us({ state: e, results: t, total: n, isSlow: r }) {
+function ls({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
-	if (e.value === "asks") return F(r.value ? "finds.slow" : "finds.asks");
+	if (e.value === "asks") return I(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? F("finds.some", { count: i }) : F(z(w.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? I("finds.some", { count: i }) : I(z(w.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
-function ds({ finds: t }) {
-	let n = z(w.value), r = V(w.value).length > 0, i = r && n !== "figure" && E(_, {
-		onClick: () => k(Object.fromEntries(R[n].map((e) => [e, ""])), { step: !0 }),
-		children: F("filter.allAway")
+function us({ finds: e }) {
+	let t = z(w.value), n = H(w.value).length > 0, r = n && t !== "figure" && T(g, {
+		onClick: () => k(Object.fromEntries(R[t].map((e) => [e, ""])), { step: !0 }),
+		children: I("filter.allAway")
 	});
-	if (G(w.value)) return E($, {
-		title: F("finds.backwards"),
-		how: F("finds.backwardsHow"),
-		more: i
+	if (K(w.value)) return T($, {
+		title: I("finds.backwards"),
+		how: I("finds.backwardsHow"),
+		more: r
 	});
-	if (t.state.value === "refused") {
-		let { detail: n = "", title: r = "", code: a, field: o } = t.refusal.value ?? {};
-		if (a === "search_unavailable") {
-			let e = E(_, {
-				onClick: () => void t.reload(),
-				children: F("sheet.again")
+	if (e.state.value === "refused") {
+		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
+		if (i === "search_unavailable") {
+			let t = T(g, {
+				onClick: () => void e.reload(),
+				children: I("sheet.again")
 			});
-			return E($, {
-				title: F("finds.unavailable"),
-				how: F("finds.unavailableHow"),
-				more: e
+			return T($, {
+				title: I("finds.unavailable"),
+				how: I("finds.unavailableHow"),
+				more: t
 			});
 		}
-		let s = F("finds.refusedHow", { detail: e((n || r).replace(/\.$/, "")) }), c = a === "malformed_query" && o === "q" ? F("finds.badText") : s;
-		return E($, {
-			title: F("finds.refused"),
-			how: c,
-			more: i
+		let o = I("finds.refusedHow", { detail: E((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? I("finds.badText") : o;
+		return T($, {
+			title: I("finds.refused"),
+			how: s,
+			more: r
 		});
 	}
-	if (t.state.value !== "all" || t.results.value.length > 0) return null;
-	let a = r ? "none" : "empty", o = n === "items" ? "items" : "finds", s = n === "figure" ? "figure.noneHow" : w.value.q ? "text.noneHow" : `${o}.${a}How`;
-	return E($, {
-		title: F(`${o}.${a}`),
-		how: F(s),
-		more: i
+	if (e.state.value !== "all" || e.results.value.length > 0) return null;
+	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : w.value.q ? "text.noneHow" : `${a}.${i}How`;
+	return T($, {
+		title: I(`${a}.${i}`),
+		how: I(o),
+		more: r
 	});
 }
 function $({ title: e, how: t, more: n }) {
-	return E("div", {
+	return T("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			E("p", { children: E("b", { children: e }) }),
-			E("p", { children: t }),
+			T("p", { children: T("b", { children: e }) }),
+			T("p", { children: t }),
 			n
 		]
 	});
 }
-function ec({ finds: e }) {
-	let t = ie(null);
-	return O(() => {
+function ds({ finds: e }) {
+	let t = o(null);
+	return f(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
 		return n.observe(t.current), () => n.disconnect();
-	}, []), E("div", {
+	}, []), T("div", {
 		ref: t,
 		class: "more",
-		children: E(_, {
+		children: T(g, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: F("finds.more")
+			children: I("finds.more")
 		})
 	});
 }
 // src/history/results.ts
-var tc = 50, nc = 20;
-async function rc(e, t, n) {
+var ec = 50, tc = 20;
+async function nc(e, t, n) {
 	let r = {
-		limit: t.has("q") ? nc : tc,
+		limit: t.has("q") ? tc : ec,
 		...n ? { cursor: n } : {}
 	}, i = {
 		...Object.fromEntries(t),
@@ -1036,23 +1036,23 @@ async function rc(e, t, n) {
 		}
 	}
 }
-function ic(e, t, n) {
+function rc(e, t, n) {
 	let r = new Map(e.map((e) => [e.id, e]));
 	for (let e of t) {
 		let t = r.get(e.id);
 		t ? "head" in t && t.share && "head" in e && e.share && r.set(e.id, {
 			...t,
-			share: or(n, t.share, e.share)
+			share: ar(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
-	return n ? [...r.values()].sort((e, t) => ac(t) - ac(e)) : [...r.values()];
+	return n ? [...r.values()].sort((e, t) => ic(t) - ic(e)) : [...r.values()];
 }
-var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = class {
+var ic = (e) => Date.parse("head" in e ? e.head.started : e.found.at), ac = class {
 	constructor() {
-		y(this, "results", j([])), y(this, "state", j("asks")), y(this, "refusal", j(null)), y(this, "total", j(null)), y(this, "completeFrom", j("")), y(this, "unlisted", j(0)), y(this, "isSlow", j(!1)), y(this, "view", "conversations"), y(this, "asked", ""), y(this, "cursor", null), y(this, "turn", 0);
+		this.results = _([]), this.state = _("asks"), this.refusal = _(null), this.total = _(null), this.completeFrom = _(""), this.unlisted = _(0), this.isSlow = _(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
 	}
 	async search(e) {
-		let [t, n] = [z(e), si(e).toString()];
+		let [t, n] = [z(e), ai(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1066,52 +1066,52 @@ var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = clas
 		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await st(() => rc(n, r, t), (t) => {
+			let i = await it(() => nc(n, r, t), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
-			this.results.value = ic(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+			this.results.value = rc(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
 			if (!(t instanceof D) || e !== this.turn) return;
-			t.status === 401 && it(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			t.status === 401 && de(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, sc = "search-match", cc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, lc = /[\p{L}\p{M}]/u, uc = /\p{N}/u, dc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
-function el(e = "", t = "") {
+}, oc = "search-match", sc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, cc = /[\p{L}\p{M}]/u, lc = /\p{N}/u, uc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
+function dc(e = "", t = "") {
 	let n = (n) => n.test(e) && n.test(t);
-	return !cc.test(e + t) && (n(lc) || n(uc));
+	return !sc.test(e + t) && (n(cc) || n(lc));
 }
-function tl(e, t) {
+function el(e, t) {
 	let n = [];
 	for (let r = t ? e.indexOf(t) : -1; r >= 0; r = e.indexOf(t, r + t.length)) {
 		let i = r + t.length;
-		!el(e[r - 1], e[r]) && !el(e[i - 1], e[i]) && n.push([r, i]);
+		!dc(e[r - 1], e[r]) && !dc(e[i - 1], e[i]) && n.push([r, i]);
 	}
 	return n;
 }
-function nl(e, t) {
+function tl(e, t) {
 	let n = [], r = document.createTreeWalker(e, NodeFilter.SHOW_TEXT);
 	for (let e = r.nextNode(); e; e = r.nextNode()) {
 		if (e.parentElement?.closest(".at, .author")) continue;
 		let r = e.nodeValue ?? "";
-		for (let [i, a] of [...new Set(t)].flatMap((e) => tl(r, e))) {
+		for (let [i, a] of [...new Set(t)].flatMap((e) => el(r, e))) {
 			let t = new Range();
 			t.setStart(e, i), t.setEnd(e, a), n.push(t);
 		}
 	}
 	return n;
 }
-function rl(e, t) {
-	O(() => {
+function nl(e, t) {
+	f(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
 			let r = new Highlight();
-			for (let i of n.querySelectorAll(e)) for (let e of nl(i, t)) r.add(e);
-			CSS.highlights.set(sc, r);
+			for (let i of n.querySelectorAll(e)) for (let e of tl(i, t)) r.add(e);
+			CSS.highlights.set(oc, r);
 		};
 		r();
 		let i = new MutationObserver(r);
@@ -1119,97 +1119,97 @@ function rl(e, t) {
 			childList: !0,
 			subtree: !0
 		}), () => {
-			i.disconnect(), CSS.highlights.delete(sc);
+			i.disconnect(), CSS.highlights.delete(oc);
 		};
 	}, [e, t.join("\n")]);
 }
 // src/history/sheet/ItemSheet.tsx
-function il({ found: e }) {
-	return E("section", {
+function rl({ found: e }) {
+	return T("section", {
 		class: "sheet",
-		"aria-label": F("items.sheet"),
-		children: e ? E(al, { found: e }, e.item.item_id) : E("div", {
+		"aria-label": I("items.sheet"),
+		children: e ? T(il, { found: e }, e.item.item_id) : T("div", {
 			class: "empty",
 			role: "status",
-			children: E("p", { children: F("items.choose") })
+			children: T("p", { children: I("items.choose") })
 		})
 	});
 }
-function al({ found: { item: e, at: t, contact_id: n, contact_name: i, snippets: a } }) {
-	let o = h(!1), s = () => o.value = !1;
-	return rl(".item-text", a.flatMap(dc)), E(u, { children: [
-		E("header", { children: [
-			E(_, {
+function il({ found: { item: e, at: t, contact_id: n, contact_name: r, snippets: i } }) {
+	let a = m(!1), o = () => a.value = !1;
+	return nl(".item-text", i.flatMap(uc)), T(O, { children: [
+		T("header", { children: [
+			T(g, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: F("sheet.back"),
+				iconLabel: I("sheet.back"),
 				onClick: () => k({ item: "" }),
-				children: E(ue, { class: "back-arrow" })
+				children: T(ce, { class: "back-arrow" })
 			}),
-			E("h2", {
+			T("h2", {
 				class: "cut",
 				dir: "auto",
-				children: i || F("finds.customer")
+				children: r || I("finds.customer")
 			}),
-			E("span", {
+			T("span", {
 				class: "soft cut grow",
 				children: [
-					er(e.kind),
-					S(t),
-					r(t)
+					P(e.kind),
+					C(t),
+					v(t)
 				].join(", ")
 			}),
-			E(_, {
+			T(g, {
 				bare: !0,
-				icon: x,
-				onClick: () => o.value = !0,
-				children: F("contacts.open")
+				icon: S,
+				onClick: () => a.value = !0,
+				children: I("contacts.open")
 			})
 		] }),
-		E("article", {
+		T("article", {
 			class: "item-text",
 			tabIndex: 0,
-			children: [E("h3", {
+			children: [T("h3", {
 				dir: "auto",
 				children: e.title
-			}), E("p", {
+			}), T("p", {
 				dir: "auto",
-				children: E(rr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: T(nr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		o.value && E(P, {
+		a.value && T(N, {
 			summary: {
 				contact_id: n,
-				names: i ? [i] : [],
+				names: r ? [r] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				s(), k({
+				o(), k({
 					tab: "",
 					item: "",
 					session: e
 				}, { step: !0 });
 			},
-			onClose: s
+			onClose: o
 		})
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function ol({ head: e, name: t }) {
-	let n = h(!1), r = () => n.value = !1;
-	return E(u, { children: [E(_, {
+function al({ head: e, name: t }) {
+	let n = m(!1), r = () => n.value = !1;
+	return T(O, { children: [T(g, {
 		bare: !0,
-		icon: x,
+		icon: S,
 		onClick: () => n.value = !0,
-		children: F("contacts.open")
-	}), n.value && E(P, {
+		children: I("contacts.open")
+	}), n.value && T(N, {
 		summary: {
 			contact_id: e.contact_id,
 			names: [t],
 			identifiers: []
 		},
-		actions: E(an, {
+		actions: T(an, {
 			session: e.session,
 			name: t,
 			isOnChannel: !!e.channel
@@ -1221,59 +1221,59 @@ function ol({ head: e, name: t }) {
 	})] });
 }
 // src/history/sheet/Matches.tsx
-var sl = [
+var ol = [
 	"message",
 	"note",
 	"notice"
 ];
-function cl(e, t) {
-	let { session: n } = e, { seqs: r = [], words: i = [] } = re(async () => t ? d("GET /v1/records/{session}/matches", {
+function sl(e, t) {
+	let { session: n } = e, { seqs: r = [], words: i = [] } = ie(async () => t ? d("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => sl.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = h(0), c = o[s.value];
-	rl([
+	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => ol.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = m(0), c = o[s.value];
+	nl([
 		"header h2",
 		".figures dd",
 		...o.map((e) => `[data-seq="${e}"]`)
-	].join(), i), O(() => {
+	].join(), i), f(() => {
 		s.value = 0;
-	}, [t]), O(() => {
+	}, [t]), f(() => {
 		let e = document.querySelector(`.sheet [data-seq="${c}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
 	}, [c]);
-	let l = (e) => s.value = (s.value + e + o.length) % o.length, [u = 1e400] = o, f = 2 * e.events.value.filter((e) => e.seq >= u).length;
+	let l = (e) => s.value = (s.value + e + o.length) % o.length, [u = 1e400] = o, p = 2 * e.events.value.filter((e) => e.seq >= u).length;
 	return {
 		count: o.length,
 		index: s.value,
-		rows: f,
+		rows: p,
 		move: l
 	};
 }
-function ll({ steps: { count: e, index: t, move: n } }) {
-	return e === 0 ? null : E("div", {
+function cl({ steps: { count: e, index: t, move: n } }) {
+	return e === 0 ? null : T("div", {
 		class: "match-steps",
 		children: [
-			E("span", {
+			T("span", {
 				role: "status",
-				children: F("match.position", {
+				children: I("match.position", {
 					index: t + 1,
 					count: e
 				})
 			}),
-			E(_, {
+			T(g, {
 				bare: !0,
 				small: !0,
 				class: "previous",
 				icon: ae,
-				iconLabel: F("match.previous"),
+				iconLabel: I("match.previous"),
 				disabled: e < 2,
 				onClick: () => n(-1)
 			}),
-			E(_, {
+			T(g, {
 				bare: !0,
 				small: !0,
 				icon: ae,
-				iconLabel: F("match.next"),
+				iconLabel: I("match.next"),
 				disabled: e < 2,
 				onClick: () => n(1)
 			})
@@ -1281,8 +1281,8 @@ function ll({ steps: { count: e, index: t, move: n } }) {
 	});
 }
 // src/history/sheet/sum.ts
-var ul = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function dl(e) {
+var ll = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function ul(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -1302,14 +1302,14 @@ function dl(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = ul(n, r || o)), r && (t.talked = ul(r, o)), t;
+	return n && (t.waited = ll(n, r || o)), r && (t.talked = ll(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function eu({ session: e }) {
-	let t = h(null), n = h(null), r = h(0);
-	O(() => {
+function dl({ session: e }) {
+	let t = m(null), n = m(null), r = m(0);
+	f(() => {
 		let r = e !== "";
-		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([d("GET /v1/records/{session}", { path: { session: e } }), ar(e)]).then(([e, n]) => {
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([d("GET /v1/records/{session}", { path: { session: e } }), ir(e)]).then(([e, n]) => {
 			r && (t.value = {
 				head: e,
 				model: n,
@@ -1323,162 +1323,162 @@ function eu({ session: e }) {
 		};
 	}, [e, r.value]);
 	let i = () => r.value += 1, { value: a } = t;
-	return E("section", {
+	return T("section", {
 		class: "sheet",
-		"aria-label": F("sheet.title"),
-		children: a ? E(tu, {
+		"aria-label": I("sheet.title"),
+		children: a ? T(eu, {
 			read: a,
 			onAgain: i
-		}, a.at) : E("div", {
+		}, a.at) : T("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && E(_, {
+				e && T(g, {
 					bare: !0,
 					class: "back",
 					onClick: () => k({ session: "" }),
-					children: F("sheet.back")
+					children: I("sheet.back")
 				}),
-				E("p", { children: F(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && E(_, {
+				T("p", { children: I(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && T(g, {
 					onClick: i,
-					children: F("sheet.again")
+					children: I("sheet.again")
 				})
 			]
 		})
 	});
 }
-function tu({ read: { head: e, model: t, at: n }, onAgain: i }) {
-	let { session: a, started: o, queue: c, service: l, state: d } = e, p = dl(t.events.value), m = oo(e, p.nick) || F("finds.customer"), h = cl(t, w.value.q ?? ""), g = c ? M(c) : s(l);
-	return E(u, { children: [
-		E("header", { children: [
-			E(_, {
+function eu({ read: { head: e, model: t, at: n }, onAgain: r }) {
+	let { session: i, started: a, queue: o, service: c, state: l } = e, u = ul(t.events.value), d = ao(e, u.nick) || I("finds.customer"), f = sl(t, w.value.q ?? ""), m = o ? j(o) : s(c);
+	return T(O, { children: [
+		T("header", { children: [
+			T(g, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: F("sheet.back"),
+				iconLabel: I("sheet.back"),
 				onClick: () => k({ session: "" }),
-				children: E(ue, { class: "back-arrow" })
+				children: T(ce, { class: "back-arrow" })
 			}),
-			E("h2", {
+			T("h2", {
 				class: "cut",
 				dir: "auto",
-				children: m
+				children: d
 			}),
-			E(cn, { channel: e.channel }),
-			E("span", {
+			T(cn, { channel: e.channel }),
+			T("span", {
 				class: "soft cut grow",
 				children: [
-					g,
-					S(o),
-					r(o)
+					m,
+					C(a),
+					v(a)
 				].join(", ")
 			}),
-			lr(t.events.value) && E("span", {
+			cr(t.events.value) && T("span", {
 				class: "chip sample",
-				children: F("sample")
+				children: I("sample")
 			}),
-			f() && v.value && E(ol, {
+			p() && y.value && T(al, {
 				head: e,
-				name: m
+				name: d
 			}),
-			E(ln, { of: { session: a } }),
-			E(b, {
-				label: F("save.title"),
-				icon: se,
+			T(ln, { of: { session: i } }),
+			T(x, {
+				label: I("save.title"),
+				icon: oe,
 				worded: !0,
-				children: ["json", "xml"].map((e) => E(_, {
+				children: ["json", "xml"].map((e) => T(g, {
 					bare: !0,
-					onClick: () => void as(a, e).catch(i),
-					children: F("save.one", { kind: e.toUpperCase() })
+					onClick: () => void is(i, e).catch(r),
+					children: I("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		E(nu, {
+		T(tu, {
 			head: e,
-			all: p
+			all: u
 		}),
-		d !== "closed" && E("p", {
+		l !== "closed" && T("p", {
 			class: "notice",
-			children: [E("span", {
+			children: [T("span", {
 				class: "grow",
-				children: F("sheet.open", { time: at(n) })
-			}), E(_, {
+				children: I("sheet.open", { time: st(n) })
+			}), T(g, {
 				small: !0,
-				onClick: i,
-				children: F("sheet.reread")
+				onClick: r,
+				children: I("sheet.reread")
 			})]
 		}),
-		E(ll, { steps: h }),
-		E(sn, {
+		T(cl, { steps: f }),
+		T(sn, {
 			model: t,
-			pinned: h.rows
+			pinned: f.rows
 		})
 	] });
 }
-function nu({ head: t, all: r }) {
-	let i = (t) => t.map((t) => e(m(t))).join(", "), a = r.coaches.length ? F("sum.coached", {
-		agents: i(r.agents),
-		coaches: i(r.coaches)
-	}) : i(r.agents), s = Object.entries(t.contact).filter(([e]) => e !== "name"), c = [
-		["sum.waited", r.waited === null ? "" : A(r.waited)],
-		["sum.talked", r.talked === null ? "" : A(r.talked)],
-		["sum.result", n(t.disposition ?? r.result)],
-		["sum.by", a],
-		["sum.tags", (t.tags ?? []).map(o).join(", ")],
-		["sum.person", s.map(([, t]) => e(t)).join(", ")]
+function tu({ head: e, all: n }) {
+	let r = (e) => e.map((e) => E(h(e))).join(", "), i = n.coaches.length ? I("sum.coached", {
+		agents: r(n.agents),
+		coaches: r(n.coaches)
+	}) : r(n.agents), o = Object.entries(e.contact).filter(([e]) => e !== "name"), s = [
+		["sum.waited", n.waited === null ? "" : A(n.waited)],
+		["sum.talked", n.talked === null ? "" : A(n.talked)],
+		["sum.result", t(e.disposition ?? n.result)],
+		["sum.by", i],
+		["sum.tags", (e.tags ?? []).map(a).join(", ")],
+		["sum.person", o.map(([, e]) => E(e)).join(", ")]
 	];
-	return c.every(([, e]) => !e) ? null : E("dl", {
+	return s.every(([, e]) => !e) ? null : T("dl", {
 		class: "figures",
-		children: c.filter(([, e]) => e).map(([e, t]) => E("div", { children: [E("dt", { children: F(e) }), E("dd", {
+		children: s.filter(([, e]) => e).map(([e, t]) => T("div", { children: [T("dt", { children: I(e) }), T("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function ru({ who: e }) {
-	let n = t(() => new de(e, {
-		store: new en("sessionStorage", "holdfast.history."),
+function nu({ who: e }) {
+	let t = rn(() => new le(e, {
+		store: new dt("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void ne()
-	}), []), r = t(() => new oc(), []);
-	O(() => (n.start(), () => n.stop()), []), te(() => {
-		G(w.value) || r.search(w.value);
-	}), O(() => {
-		N.peek() && w.peek().q && r.reload();
-	}, [N.value]);
-	let i = z(w.value) === "items", a = i ? "" : w.value.session ?? "", o = r.results.value.find(({ id: e }) => e === w.value.item), s = o && "found" in o ? o.found : void 0;
-	return E(tt, {
+		onConnect: () => void re()
+	}), []), n = rn(() => new ac(), []);
+	f(() => (t.start(), () => t.stop()), []), ee(() => {
+		K(w.value) || n.search(w.value);
+	}), f(() => {
+		M.peek() && w.peek().q && n.reload();
+	}, [M.value]);
+	let r = z(w.value) === "items", i = r ? "" : w.value.session ?? "", a = n.results.value.find(({ id: e }) => e === w.value.item), o = a && "found" in a ? a.found : void 0;
+	return T(ue, {
 		page: "history",
-		socket: n,
-		status: E("span", { children: iu() }),
-		children: E("main", {
-			class: `past ${a || s ? "reads" : ""}`,
+		socket: t,
+		status: T("span", { children: ru() }),
+		children: T("main", {
+			class: `past ${i || o ? "reads" : ""}`,
 			children: [
-				E("h1", {
+				T("h1", {
 					class: "unseen",
-					children: F("title")
+					children: I("title")
 				}),
-				E(cs, { finds: r }),
-				i ? E(il, { found: s }) : E(eu, { session: a })
+				T(ss, { finds: n }),
+				r ? T(rl, { found: o }) : T(dl, { session: i })
 			]
 		})
 	});
 }
-function iu() {
-	let e = new Intl.DateTimeFormat(T.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ei(w.value);
-	return i && i !== n ? F("status.zones", {
-		list: i,
-		zone: r
-	}) : F("status.zone", { zone: r });
+function ru() {
+	let t = new Intl.DateTimeFormat(e.value, { timeZoneName: "short" }), n = t.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: r } = t.resolvedOptions(), i = r === n ? n : `${r} (${n})`, a = B(w.value);
+	return a && a !== r ? I("status.zones", {
+		list: a,
+		zone: i
+	}) : I("status.zone", { zone: i });
 }
 // src/history/main.tsx
-var au = document.getElementById("page");
-await p(navigator.languages, dt), au && oe(E(
+var iu = document.getElementById("page");
+await at(navigator.languages, et), iu && u(T(
 	// src/history/History.tsx
 	function() {
-		let e = ce.value;
-		return e ? E(ru, { who: e }, e.agent) : E(lt, {});
+		let e = b.value;
+		return e ? T(nu, { who: e }, e.agent) : T(ct, {});
 	},
 	{}
-), au);
+), iu);

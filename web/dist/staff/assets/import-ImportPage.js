@@ -1,16 +1,16 @@
-import { An as e, F as t, Jn as n, Jt as r, Ln as i, Nn as a, On as o, P as s, Rn as c, Un as l, Z as u, Zt as d, an as f, b as p, in as m, jn as h, jt as g, kn as _, ln as v, nn as y, qn as b, rn as x, zn as S } from "./shared.js";
-import { n as C, r as w, t as T } from "./Sheet.js";
-import { t as E } from "./saveFile.js";
+import { An as e, Dn as t, F as n, Hn as r, In as i, Jt as a, Kn as o, Ln as s, Mn as c, On as l, P as u, Rn as d, Z as f, Zt as p, b as m, cn as h, in as g, jt as _, kn as v, nn as y, qn as b, rn as x } from "./shared.js";
+import { n as S, r as C, t as w } from "./Sheet.js";
+import { t as T } from "./saveFile.js";
 // src/admin/parts/csv.ts
-function D(e, t) {
-	let n = new Intl.NumberFormat(h.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
+function E(t, n) {
+	let r = new Intl.NumberFormat(e.peek()).format(.5).includes(",") ? ";" : ",", i = (e) => {
 		let t = e.replace(/^[=+@-]/, "'$&");
 		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
 	};
-	E(`﻿${t.map((e) => `${e.map(r).join(n)}\r
-`).join("")}`, e);
+	T(`﻿${n.map((e) => `${e.map(i).join(r)}\r
+`).join("")}`, t);
 }
-var O = (e) => D("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]), k = {
+var D = (e) => E("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]), O = {
 	kind: "What to import",
 	"kind.agents": "Agents",
 	"kind.contacts": "Contacts",
@@ -126,13 +126,13 @@ var O = (e) => D("passwords.csv", [["name", "password"], ...e.map(({ name: e, pa
 	"cause.several_contacts": "{message}",
 	"cause.unknown_name": "{message}",
 	"cause.invalid": "{message}"
-}, A = _(k, { de: () => o(() => import("./import-de.js"), [], import.meta.url) }), j = (e) => e in k;
-function M(e) {
+}, k = l(O, { de: () => t(() => import("./import-de.js"), [], import.meta.url) }), A = (e) => e in O;
+function j(e) {
 	let t = e.indexOf(".") + 1, n = `field.${t ? e.slice(0, t) : e}`;
-	return j(n) ? A(n, { name: e.slice(t) }) : e;
+	return A(n) ? k(n, { name: e.slice(t) }) : e;
 }
 // src/admin/import/Format.tsx
-var N = [
+var M = [
 	["utf-8", "UTF-8"],
 	["windows-1252", "Windows-1252 (ä, é, ñ)"],
 	["macintosh", "Macintosh (ä, é, ñ)"],
@@ -152,71 +152,71 @@ var N = [
 	["euc-kr", "EUC-KR (한국어)"],
 	["utf-16le", "UTF-16 LE"],
 	["utf-16be", "UTF-16 BE"]
-], P = [
+], N = [
 	"temporary",
 	"single_sign_on",
 	"reset"
 ];
-function F({ job: n, preview: r }) {
-	let i = n.choices.value, a = P.filter((e) => e !== "single_sign_on" || r.single_sign_on), o = r.separator === "	" ? A("format.tab") : `"${r.separator}"`;
-	return g("section", {
+function P({ job: e, preview: t }) {
+	let r = e.choices.value, i = N.filter((e) => e !== "single_sign_on" || t.single_sign_on), a = t.separator === "	" ? k("format.tab") : `"${t.separator}"`;
+	return _("section", {
 		"aria-labelledby": "import-format",
 		children: [
-			g("h2", {
+			_("h2", {
 				id: "import-format",
-				children: A("format")
+				children: k("format")
 			}),
-			g("p", {
+			_("p", {
 				class: "soft",
-				children: A("format.found", {
-					row: r.header_row,
-					separator: o
+				children: k("format.found", {
+					row: t.header_row,
+					separator: a
 				})
 			}),
-			g("div", {
+			_("div", {
 				class: "admin-toolbar",
 				children: [
-					g(t, {
-						label: A("encoding"),
-						choices: N.map(([e, t]) => ({
+					_(n, {
+						label: k("encoding"),
+						choices: M.map(([e, t]) => ({
 							value: e,
 							label: t
 						})),
-						value: n.isReading.value ? i.encoding ?? r.encoding : r.encoding,
-						onChange: (e) => n.choose({ encoding: e.currentTarget.value })
+						value: e.isReading.value ? r.encoding ?? t.encoding : t.encoding,
+						onChange: (t) => e.choose({ encoding: t.currentTarget.value })
 					}),
-					n.kind !== "responses" && r.units.length > 1 && g(t, {
-						label: A("unit"),
-						choices: r.units.map((e) => ({
+					e.kind !== "responses" && t.units.length > 1 && _(n, {
+						label: k("unit"),
+						choices: t.units.map((e) => ({
 							value: e,
 							label: e
 						})),
-						value: i.unit ?? r.unit,
-						onChange: (e) => n.choose({ unit: e.currentTarget.value })
+						value: r.unit ?? t.unit,
+						onChange: (t) => e.choose({ unit: t.currentTarget.value })
 					}),
-					n.kind === "agents" && g(t, {
-						label: A("passwords"),
-						choices: a.map((e) => ({
+					e.kind === "agents" && _(n, {
+						label: k("passwords"),
+						choices: i.map((e) => ({
 							value: e,
-							label: A(`passwords.${e}`)
+							label: k(`passwords.${e}`)
 						})),
-						value: i.passwords,
-						onChange: (e) => n.choose({ passwords: e.currentTarget.value })
+						value: r.passwords,
+						onChange: (t) => e.choose({ passwords: t.currentTarget.value })
 					})
 				]
 			}),
-			r.samples.length > 0 && g(C, {
-				kind: r.encoding_guessed ? "warning" : "info",
-				children: [r.encoding_guessed && g("p", { children: A("encoding.guessed") }), g("p", { children: [
-					A("encoding.samples"),
+			t.samples.length > 0 && _(S, {
+				kind: t.encoding_guessed ? "warning" : "info",
+				children: [t.encoding_guessed && _("p", { children: k("encoding.guessed") }), _("p", { children: [
+					k("encoding.samples"),
 					" ",
-					g("b", { children: r.samples.map(e).join(" · ") })
+					_("b", { children: t.samples.map(v).join(" · ") })
 				] })]
 			})
 		]
 	});
 }
-function I({ header: e, field: t }, n) {
+function F({ header: e, field: t }, n) {
 	let r = [...e.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim(), i = (e) => {
 		if (e === "attribute.") return r;
 		let t = r.toLowerCase();
@@ -224,89 +224,89 @@ function I({ header: e, field: t }, n) {
 	}, a = n.map((e) => e.endsWith(".") ? i(e) && e + i(e) : e);
 	return [...new Set([...a, t ?? ""])].filter(Boolean);
 }
-function L({ job: t, preview: n }) {
-	let { columns: r } = t.choices.value, i = n.columns.filter(({ field: e }) => !e).length;
-	return g("section", {
+function I({ job: e, preview: t }) {
+	let { columns: n } = e.choices.value, r = t.columns.filter(({ field: e }) => !e).length;
+	return _("section", {
 		"aria-labelledby": "import-columns",
 		children: [
-			g("h2", {
+			_("h2", {
 				id: "import-columns",
-				children: A("columns")
+				children: k("columns")
 			}),
-			i > 0 && g(C, {
+			r > 0 && _(S, {
 				kind: "warning",
-				children: A("columns.ignored", { count: i })
+				children: k("columns.ignored", { count: r })
 			}),
-			g("table", {
+			_("table", {
 				class: "admin-table import-columns",
-				children: [g("thead", { children: g("tr", { children: [
-					g("th", {
+				children: [_("thead", { children: _("tr", { children: [
+					_("th", {
 						scope: "col",
-						children: A("column")
+						children: k("column")
 					}),
-					g("th", {
+					_("th", {
 						scope: "col",
-						children: A("column.header")
+						children: k("column.header")
 					}),
-					g("th", {
+					_("th", {
 						scope: "col",
-						children: A("column.sample")
+						children: k("column.sample")
 					}),
-					g("th", {
+					_("th", {
 						scope: "col",
-						children: A("column.field")
+						children: k("column.field")
 					})
-				] }) }), g("tbody", { children: n.columns.map((i) => g("tr", { children: [
-					g("th", {
+				] }) }), _("tbody", { children: t.columns.map((r) => _("tr", { children: [
+					_("th", {
 						scope: "row",
-						children: i.letter
+						children: r.letter
 					}),
-					g("td", { children: e(i.header) }),
-					g("td", {
+					_("td", { children: v(r.header) }),
+					_("td", {
 						class: "soft",
-						children: e(i.sample)
+						children: v(r.sample)
 					}),
-					g("td", { children: g("select", {
+					_("td", { children: _("select", {
 						class: "field",
-						"aria-label": A("column.fieldOf", { letter: i.letter }),
-						value: r[i.letter] ?? i.field ?? "",
-						onChange: (e) => t.choose({ columns: {
-							...r,
-							[i.letter]: e.currentTarget.value
+						"aria-label": k("column.fieldOf", { letter: r.letter }),
+						value: n[r.letter] ?? r.field ?? "",
+						onChange: (t) => e.choose({ columns: {
+							...n,
+							[r.letter]: t.currentTarget.value
 						} }),
-						children: [g("option", {
+						children: [_("option", {
 							value: "",
-							children: A("column.ignore")
-						}), I(i, n.fields).map((e) => g("option", {
+							children: k("column.ignore")
+						}), F(r, t.fields).map((e) => _("option", {
 							value: e,
-							children: M(e)
+							children: j(e)
 						}, e))]
 					}) })
-				] }, i.letter)) })]
+				] }, r.letter)) })]
 			})
 		]
 	});
 }
 // src/admin/import/job.ts
-var R = [
+var L = [
 	"agents",
 	"contacts",
 	"responses"
-], z = 10 << 20, B = 500, V = 3e5, H = class {
+], R = 10 << 20, z = 500, B = 3e5, V = class {
 	constructor(e) {
-		f(this, "kind", void 0), f(this, "choices", S({
+		this.choices = d({
 			passwords: "temporary",
 			columns: {}
-		})), f(this, "preview", S(null)), f(this, "isReading", S(!1)), f(this, "skipsInvalid", S(!1)), f(this, "error", S("")), f(this, "progress", S(null)), f(this, "isRetrying", S(!1)), f(this, "result", S(null)), f(this, "hasSavedPasswords", S(!1)), f(this, "rows", i(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? [])), f(this, "isBlocked", i(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value)), f(this, "isUnfinished", i(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value)), f(this, "file", null), f(this, "generation", 0), f(this, "key", v()), this.kind = e;
+		}), this.preview = d(null), this.isReading = d(!1), this.skipsInvalid = d(!1), this.error = d(""), this.progress = d(null), this.isRetrying = d(!1), this.result = d(null), this.hasSavedPasswords = d(!1), this.rows = i(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = i(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = i(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = h(), this.kind = e;
 	}
 	async open(e) {
 		this.generation += 1, this.preview.value = null, this.isReading.value = !1, this.choices.value = {
 			passwords: this.choices.peek().passwords,
 			columns: {}
 		};
-		let t = e.size > z, n = t ? null : await e.arrayBuffer().catch(() => null);
+		let t = e.size > R, n = t ? null : await e.arrayBuffer().catch(() => null);
 		if (this.file = n && new Blob([n], { type: "text/csv" }), this.file) return this.read();
-		this.error.value = A(t ? "file.tooLarge" : "file.unreadable");
+		this.error.value = k(t ? "file.tooLarge" : "file.unreadable");
 	}
 	choose(e) {
 		return this.choices.value = {
@@ -324,13 +324,13 @@ var R = [
 		};
 		this.isReading.value = !0, this.error.value = "";
 		let s = {
-			token: d.peek()?.token ?? "",
+			token: p.peek()?.token ?? "",
 			path: { kind: t },
 			query: o,
 			file: n,
-			timeoutMs: V
-		}, c = await x("POST /v1/admin/import/{kind}/preview", s).catch((t) => (e === this.generation && (this.error.value = U(t)), null));
-		e === this.generation && (this.preview.value = c, this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = v());
+			timeoutMs: B
+		}, c = await x("POST /v1/admin/import/{kind}/preview", s).catch((t) => (e === this.generation && (this.error.value = H(t)), null));
+		e === this.generation && (this.preview.value = c, this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = h());
 	}
 	async apply() {
 		let e = this.preview.peek();
@@ -340,7 +340,7 @@ var R = [
 				this.result.value = await this.send(e.version);
 			} catch (e) {
 				let t = e instanceof y && e.code === "version_conflict";
-				t && await this.read(), this.error.value = t ? A("outdated") : U(e);
+				t && await this.read(), this.error.value = t ? k("outdated") : H(e);
 			} finally {
 				this.progress.value = null, this.isRetrying.value = !1;
 			}
@@ -350,118 +350,118 @@ var R = [
 		let t = this.rows.peek().map(({ row: e, values: t }) => ({
 			row: e,
 			values: t
-		})), n = this.kind === "contacts" ? B : t.length, i = {
+		})), n = this.kind === "contacts" ? z : t.length, r = {
 			imported: 0,
 			rejected: [],
 			passwords: []
 		};
-		for (let a = 0; a < t.length; a += n) {
-			this.progress.value = a;
+		for (let i = 0; i < t.length; i += n) {
+			this.progress.value = i;
 			let o = {
 				path: { kind: this.kind },
 				header: {
 					"If-Match": String(e),
-					"Idempotency-Key": `${this.key}-${a}`
+					"Idempotency-Key": `${this.key}-${i}`
 				},
 				body: {
-					rows: t.slice(a, a + n),
+					rows: t.slice(i, i + n),
 					passwords: this.choices.peek().passwords
 				},
-				timeoutMs: V
-			}, s = await m(() => r("POST /v1/admin/import/{kind}/apply", o), () => this.isRetrying.value = !0);
-			this.isRetrying.value = !1, i = {
+				timeoutMs: B
+			}, s = await g(() => a("POST /v1/admin/import/{kind}/apply", o), () => this.isRetrying.value = !0);
+			this.isRetrying.value = !1, r = {
 				...s,
-				imported: i.imported + s.imported,
-				rejected: [...i.rejected, ...s.rejected]
+				imported: r.imported + s.imported,
+				rejected: [...r.rejected, ...s.rejected]
 			};
 		}
-		return i;
+		return r;
 	}
-}, U = (e) => e instanceof y && !e.retryable && e.status !== 401 ? e.message : p(e), W = 50;
-function G({ column: e, field: t, cause: n, value: r, message: i }) {
-	let a = t ? M(t) : "";
-	return `${e ? A(a ? "problem.column" : "problem.letter", {
+}, H = (e) => e instanceof y && !e.retryable && e.status !== 401 ? e.message : m(e), U = 50;
+function W({ column: e, field: t, cause: n, value: r, message: i }) {
+	let a = t ? j(t) : "";
+	return `${e ? k(a ? "problem.column" : "problem.letter", {
 		letter: e,
 		field: a
-	}) : a && `${a}:`} ${A(`cause.${n}`, {
+	}) : a && `${a}:`} ${k(`cause.${n}`, {
 		value: r,
 		message: i
 	})}`.trim();
 }
-function K({ rows: e, order: t, label: r }) {
-	let i = a(0), o = Math.min(i.value, Math.max(0, Math.ceil(e.length / W) - 1)) * W, c = e.slice(o, o + W), l = [...new Set([...t, ...c.flatMap(({ values: e }) => Object.keys(e))])], u = (e) => i.value = Math.max(0, o / W + e);
-	return e.length === 0 ? g("p", {
+function G({ rows: e, order: t, label: n }) {
+	let r = c(0), i = Math.min(r.value, Math.max(0, Math.ceil(e.length / U) - 1)) * U, a = e.slice(i, i + U), o = [...new Set([...t, ...a.flatMap(({ values: e }) => Object.keys(e))])], s = (e) => r.value = Math.max(0, i / U + e);
+	return e.length === 0 ? _("p", {
 		class: "soft",
-		children: A("preview.empty")
-	}) : g(n, { children: [g("section", {
+		children: k("preview.empty")
+	}) : _(b, { children: [_("section", {
 		class: "import-rows",
 		tabIndex: 0,
-		"aria-label": r,
-		children: g("table", {
+		"aria-label": n,
+		children: _("table", {
 			class: "admin-table",
-			children: [g("thead", { children: g("tr", { children: [
-				g("th", {
+			children: [_("thead", { children: _("tr", { children: [
+				_("th", {
 					scope: "col",
-					children: A("row")
+					children: k("row")
 				}),
-				g("th", {
+				_("th", {
 					scope: "col",
-					children: A("status")
+					children: k("status")
 				}),
-				l.map((e) => g("th", {
+				o.map((e) => _("th", {
 					scope: "col",
-					children: M(e)
+					children: j(e)
 				}, e))
-			] }) }), g("tbody", { children: c.map(({ row: e, status: t, values: n, changed: r, problems: i }) => g("tr", {
+			] }) }), _("tbody", { children: a.map(({ row: e, status: t, values: n, changed: r, problems: i }) => _("tr", {
 				class: t,
 				children: [
-					g("th", {
+					_("th", {
 						scope: "row",
 						children: e
 					}),
-					g("td", {
+					_("td", {
 						class: "import-status",
 						children: [
-							g("b", { children: A(`status.${t}`) }),
-							t === "changed" && g("p", {
+							_("b", { children: k(`status.${t}`) }),
+							t === "changed" && _("p", {
 								class: "soft",
-								children: A("changes", { fields: r.map(M).join(", ") })
+								children: k("changes", { fields: r.map(j).join(", ") })
 							}),
-							i.map((e) => g("p", { children: G(e) }, G(e)))
+							i.map((e) => _("p", { children: W(e) }, W(e)))
 						]
 					}),
-					l.map((e) => g("td", { children: g("bdi", { children: n[e] }) }, e))
+					o.map((e) => _("td", { children: _("bdi", { children: n[e] }) }, e))
 				]
 			}, e)) })]
 		})
-	}), e.length > W && g("div", {
+	}), e.length > U && _("div", {
 		class: "import-pages",
 		children: [
-			g(s, {
+			_(u, {
 				small: !0,
-				"aria-disabled": o === 0,
-				onClick: () => u(-1),
-				children: A("pages.previous")
+				"aria-disabled": i === 0,
+				onClick: () => s(-1),
+				children: k("pages.previous")
 			}),
-			g("span", {
+			_("span", {
 				role: "status",
-				children: A("pages.position", {
-					from: o + 1,
-					to: o + c.length,
+				children: k("pages.position", {
+					from: i + 1,
+					to: i + a.length,
 					count: e.length
 				})
 			}),
-			g(s, {
+			_(u, {
 				small: !0,
-				"aria-disabled": o + W >= e.length,
-				onClick: () => u(1),
-				children: A("pages.next")
+				"aria-disabled": i + U >= e.length,
+				onClick: () => s(1),
+				children: k("pages.next")
 			})
 		]
 	})] });
 }
 // src/admin/import/templates.ts
-var q = {
+var K = {
 	agents: {
 		name: "ann.lee",
 		nick: "Ann",
@@ -485,197 +485,197 @@ var q = {
 		"text.en": "Hello!",
 		"text.de": "Guten Tag!"
 	}
-}, J = [
+}, q = [
 	"new",
 	"changed",
 	"unchanged",
 	"invalid"
-], Y = S(new H("agents")), X = d.peek()?.agent;
-c(() => {
-	let e = d.value?.agent ?? X;
-	e !== X && (Y.value = new H("agents")), X = e;
-}), addEventListener("beforeunload", (e) => Y.peek().isUnfinished.peek() && e.preventDefault());
-function Z() {
-	let e = Y.value, [t, r] = [e.preview.value, e.result.value];
-	return g(T, {
-		title: w("page.import"),
+], J = d(new V("agents")), Y = p.peek()?.agent;
+s(() => {
+	let e = p.value?.agent ?? Y;
+	e !== Y && (J.value = new V("agents")), Y = e;
+}), addEventListener("beforeunload", (e) => J.peek().isUnfinished.peek() && e.preventDefault());
+function X() {
+	let e = J.value, [t, n] = [e.preview.value, e.result.value];
+	return _(w, {
+		title: C("page.import"),
 		class: "import",
-		children: r ? g(te, {
+		children: n ? _(ee, {
 			job: e,
-			result: r
-		}) : g(n, { children: [
-			g("fieldset", {
+			result: n
+		}) : _(b, { children: [
+			_("fieldset", {
 				disabled: e.progress.value !== null,
 				children: [
-					g(Q, { job: e }),
-					t && g(F, {
+					_(Z, { job: e }),
+					t && _(P, {
 						job: e,
 						preview: t
 					}),
-					t && g(L, {
+					t && _(I, {
 						job: e,
 						preview: t
 					})
 				]
 			}),
-			t && g($, {
+			t && _(Q, {
 				job: e,
 				preview: t
 			}),
-			e.error.value && g(C, {
+			e.error.value && _(S, {
 				kind: "error",
 				children: e.error.value
 			}),
-			t && t.errors.length === 0 && g(ee, {
+			t && t.errors.length === 0 && _($, {
 				job: e,
 				invalid: t.counts.invalid
 			})
 		] })
 	});
 }
-function Q({ job: e }) {
-	let n = q[e.kind], r = e.preview.value?.counts;
-	return g("section", { children: [
-		g("p", { children: A("intro") }),
-		g("div", {
+function Z({ job: e }) {
+	let t = K[e.kind], r = e.preview.value?.counts;
+	return _("section", { children: [
+		_("p", { children: k("intro") }),
+		_("div", {
 			class: "admin-toolbar",
 			children: [
-				g(t, {
-					label: A("kind"),
-					choices: R.map((e) => ({
+				_(n, {
+					label: k("kind"),
+					choices: L.map((e) => ({
 						value: e,
-						label: A(`kind.${e}`)
+						label: k(`kind.${e}`)
 					})),
 					value: e.kind,
-					onChange: (e) => Y.value = new H(e.currentTarget.value)
+					onChange: (e) => J.value = new V(e.currentTarget.value)
 				}),
-				g(t, {
+				_(n, {
 					type: "file",
-					label: A("file"),
-					hint: A("file.hint"),
+					label: k("file"),
+					hint: k("file.hint"),
 					onClick: (e) => e.currentTarget.value = "",
 					onChange: ({ currentTarget: { files: t } }) => t?.[0] && e.open(t[0])
 				}, e.kind),
-				g(s, {
-					icon: u,
-					onClick: () => D(`${e.kind}.csv`, [Object.keys(n).map(M), Object.values(n)]),
-					children: A("template")
+				_(u, {
+					icon: f,
+					onClick: () => E(`${e.kind}.csv`, [Object.keys(t).map(j), Object.values(t)]),
+					children: k("template")
 				})
 			]
 		}),
-		g("p", {
+		_("p", {
 			role: "status",
 			class: "import-counts",
-			children: e.isReading.value ? A("reading") : r && A("counts", r)
+			children: e.isReading.value ? k("reading") : r && k("counts", r)
 		})
 	] });
 }
-function $({ job: e, preview: n }) {
-	let r = a(null), i = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
-	return g("section", {
+function Q({ job: e, preview: t }) {
+	let r = c(null), i = r.value ?? (t.counts.invalid > 0 ? "invalid" : "");
+	return _("section", {
 		"aria-labelledby": "import-preview",
 		"aria-busy": e.isReading.value,
 		children: [
-			g("h2", {
+			_("h2", {
 				id: "import-preview",
-				children: A("preview")
+				children: k("preview")
 			}),
-			n.errors.map((e) => g(C, {
+			t.errors.map((e) => _(S, {
 				kind: "error",
 				children: e
 			}, e)),
-			n.warnings.map((e) => g(C, {
+			t.warnings.map((e) => _(S, {
 				kind: "warning",
 				children: e
 			}, e)),
-			g("div", {
+			_("div", {
 				class: "admin-toolbar",
-				children: g(t, {
-					label: A("show"),
-					emptyLabel: `${A("show.all")} (${n.rows.length})`,
-					choices: J.map((e) => ({
+				children: _(n, {
+					label: k("show"),
+					emptyLabel: `${k("show.all")} (${t.rows.length})`,
+					choices: q.map((e) => ({
 						value: e,
-						label: `${A(`status.${e}`)} (${n.counts[e]})`
+						label: `${k(`status.${e}`)} (${t.counts[e]})`
 					})),
 					value: i,
 					onChange: (e) => r.value = e.currentTarget.value
 				})
 			}),
-			g(K, {
-				label: A(`kind.${e.kind}`),
-				rows: i ? n.rows.filter(({ status: e }) => e === i) : n.rows,
-				order: n.columns.flatMap(({ field: e }) => e ?? [])
+			_(G, {
+				label: k(`kind.${e.kind}`),
+				rows: i ? t.rows.filter(({ status: e }) => e === i) : t.rows,
+				order: t.columns.flatMap(({ field: e }) => e ?? [])
 			}, i)
 		]
 	});
 }
-function ee({ job: e, invalid: t }) {
+function $({ job: e, invalid: t }) {
 	let [n, r] = [e.progress.value, e.rows.value.length];
-	return n === null ? g("section", { children: [t > 0 && g("label", {
+	return n === null ? _("section", { children: [t > 0 && _("label", {
 		class: "import-skip",
-		children: [g("input", {
+		children: [_("input", {
 			type: "checkbox",
 			checked: e.skipsInvalid.value,
 			onChange: (t) => e.skipsInvalid.value = t.currentTarget.checked
-		}), A("skip", { count: t })]
-	}), g("div", {
+		}), k("skip", { count: t })]
+	}), _("div", {
 		class: "import-pages",
-		children: [g(s, {
+		children: [_(u, {
 			primary: !0,
 			disabled: r === 0 || e.isBlocked.value || e.isReading.value,
 			onClick: () => e.apply(),
-			children: A("apply", { count: r })
-		}), e.isBlocked.value && g("span", {
+			children: k("apply", { count: r })
+		}), e.isBlocked.value && _("span", {
 			class: "soft",
-			children: A("skip.needed")
+			children: k("skip.needed")
 		})]
-	})] }) : g("section", { children: [g("progress", {
+	})] }) : _("section", { children: [_("progress", {
 		"aria-labelledby": "import-progress",
 		max: r,
 		...e.kind === "contacts" ? { value: n } : {}
-	}), g("p", {
+	}), _("p", {
 		id: "import-progress",
 		role: "status",
-		children: e.isRetrying.value ? A("progress.retrying") : A("progress", {
+		children: e.isRetrying.value ? k("progress.retrying") : k("progress", {
 			done: n,
 			count: r
 		})
 	})] });
 }
-function te({ job: e, result: t }) {
-	let { imported: n, version: r, passwords: i, rejected: a } = t, o = l(null);
-	return b(() => o.current?.focus(), []), g("section", { children: [
-		g("h2", {
-			ref: o,
+function ee({ job: e, result: t }) {
+	let { imported: n, version: i, passwords: a, rejected: s } = t, c = r(null);
+	return o(() => c.current?.focus(), []), _("section", { children: [
+		_("h2", {
+			ref: c,
 			tabIndex: -1,
-			children: A("done", { count: n })
+			children: k("done", { count: n })
 		}),
-		r !== void 0 && g("p", { children: A("done.version", { version: String(r) }) }),
-		i.length > 0 && g(C, {
+		i !== void 0 && _("p", { children: k("done.version", { version: String(i) }) }),
+		a.length > 0 && _(S, {
 			kind: "warning",
-			children: A("done.passwords", { count: i.length })
+			children: k("done.passwords", { count: a.length })
 		}),
-		a.length > 0 && g("h3", { children: A("done.rejected") }),
-		a.length > 0 && g(K, {
-			rows: a,
+		s.length > 0 && _("h3", { children: k("done.rejected") }),
+		s.length > 0 && _(G, {
+			rows: s,
 			order: [],
-			label: A("done.rejected")
+			label: k("done.rejected")
 		}),
-		g("div", {
+		_("div", {
 			class: "admin-toolbar",
-			children: [i.length > 0 && g(s, {
+			children: [a.length > 0 && _(u, {
 				primary: !0,
-				icon: u,
+				icon: f,
 				onClick: () => {
-					O(i), e.hasSavedPasswords.value = !0;
+					D(a), e.hasSavedPasswords.value = !0;
 				},
-				children: A("done.download")
-			}), g(s, {
+				children: k("done.download")
+			}), _(u, {
 				disabled: e.isUnfinished.value,
-				onClick: () => Y.value = new H(e.kind),
-				children: A("again")
+				onClick: () => J.value = new V(e.kind),
+				children: k("again")
 			})]
 		})
 	] });
 }
-export { Z as default };
+export { X as default };

@@ -1,9 +1,9 @@
-import { An as e, Bn as t, C as n, F as r, Jn as i, Jt as a, Nn as o, On as s, P as c, S as l, T as u, Un as d, Z as f, Zt as p, cn as m, i as h, jn as g, jt as _, kn as ee, l as v, ln as y, nn as b, qn as x, r as S, w as C, x as w } from "./shared.js";
-import { n as T, r as E, t as D } from "./Sheet.js";
-import { n as O, t as k } from "./labels.js";
-import { t as A } from "./saveFile.js";
+import { An as e, C as t, Dn as n, F as r, Hn as i, Jt as a, Kn as o, Mn as s, On as c, P as l, S as u, T as d, Z as f, Zt as p, cn as m, i as h, jt as g, kn as _, l as ee, nn as v, qn as y, r as b, sn as x, w as S, x as C, zn as te } from "./shared.js";
+import { n as w, r as T, t as E } from "./Sheet.js";
+import { n as D, t as O } from "./labels.js";
+import { t as k } from "./saveFile.js";
 // src/admin/privacy/i18n.ts
-var j = ee({
+var A = c({
 	loading: "Loading…",
 	status: "Status",
 	subject: "Applies to",
@@ -116,20 +116,20 @@ var j = ee({
 	"error.changed": "The list of conversations has changed. Check it again.",
 	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
 	"error.level": "This requires storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => s(() => import("./privacy-de.js"), [], import.meta.url) }), M = 1e3, te = {
+}, { de: () => n(() => import("./privacy-de.js"), [], import.meta.url) }), j = 1e3, M = {
 	no_session: "error.noSession",
 	erasure_changed: "error.changed",
 	backfill_running: "error.backfill",
 	level_too_low: "error.level"
 };
 function N(e) {
-	let t = e.code && te[e.code];
-	return t ? j(t) : n(e);
+	let n = e.code && M[e.code];
+	return n ? A(n) : t(e);
 }
-var P = (...e) => ({ "Idempotency-Key": t(y, e) });
+var P = (...e) => ({ "Idempotency-Key": te(m, e) });
 function F(e, t) {
-	x(() => {
-		let n = t ? setTimeout(() => void e.load(), M) : void 0;
+	o(() => {
+		let n = t ? setTimeout(() => void e.load(), j) : void 0;
 		return () => clearTimeout(n);
 	}, [
 		e,
@@ -138,46 +138,46 @@ function F(e, t) {
 	]);
 }
 // src/admin/privacy/parts.tsx
-var I = (e) => new Intl.DateTimeFormat(g.value, {
+var I = (t) => new Intl.DateTimeFormat(e.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), L = ({ problem: e }) => e && _(T, {
+}).format(new Date(t)), L = ({ problem: e }) => e && g(w, {
 	kind: "error",
 	children: N(e.details)
 });
 function R({ label: e, columns: t, children: n }) {
-	return _("section", {
+	return g("section", {
 		class: "privacy-table",
 		tabIndex: 0,
 		role: "group",
 		"aria-label": e,
-		children: _("table", {
+		children: g("table", {
 			class: "admin-table",
-			children: [_("thead", { children: _("tr", { children: t.map((e) => _("th", {
+			children: [g("thead", { children: g("tr", { children: t.map((e) => g("th", {
 				scope: "col",
 				children: e
-			}, e)) }) }), _("tbody", { children: n })]
+			}, e)) }) }), g("tbody", { children: n })]
 		})
 	});
 }
-var z = ({ session: e, children: t }) => _("a", {
-	href: `${v("history")}?session=${e}`,
+var z = ({ session: e, children: t }) => g("a", {
+	href: `${ee("history")}?session=${e}`,
 	children: t
 });
 function B({ of: { session: e, contact_id: t, service: n } }) {
-	let r = _("code", { children: e ?? t ?? n });
-	return _(i, { children: [
-		j(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
+	let r = g("code", { children: e ?? t ?? n });
+	return g(y, { children: [
+		A(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
 		" ",
-		e ? _(z, {
+		e ? g(z, {
 			session: e,
 			children: r
 		}) : r
 	] });
 }
-var V = ({ value: e, onInput: t }) => _(r, {
-	label: j("reference"),
-	hint: j("reference.hint"),
+var V = ({ value: e, onInput: t }) => g(r, {
+	label: A("reference"),
+	hint: A("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
@@ -189,64 +189,64 @@ function U(e) {
 		query: { dry_run: !0 },
 		body: e,
 		timeoutMs: H
-	}, n = l(() => a("POST /v1/admin/erasures", t), ""), r = o(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], s = i.filter((e) => r.value.has(e));
+	}, n = u(() => a("POST /v1/admin/erasures", t), ""), r = s(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], o = i.filter((e) => r.value.has(e));
 	return {
 		resource: n,
 		excluded: r,
-		exclude: s,
+		exclude: o,
 		toggle: (e) => {
 			let t = new Set(r.value);
 			t.delete(e) || t.add(e), r.value = t;
 		},
-		count: i.length - s.length
+		count: i.length - o.length
 	};
 }
 var ne = ({ verified: e, open: t, held: n }) => [
-	j(e ? "preview.verified" : "preview.unverified"),
-	t && j("preview.open"),
-	n && j("preview.held")
+	A(e ? "preview.verified" : "preview.unverified"),
+	t && A("preview.open"),
+	n && A("preview.held")
 ].filter(Boolean).join(", ");
 function W({ preview: { resource: e, excluded: t, toggle: n } }) {
 	let { value: r } = e.data;
-	if (e.problem.value) return _(L, { problem: e.problem.value });
-	if (!r) return _("p", {
+	if (e.problem.value) return g(L, { problem: e.problem.value });
+	if (!r) return g("p", {
 		class: "soft",
-		children: j("loading")
+		children: A("loading")
 	});
-	let a = [
-		j("preview.include"),
-		j("preview.started"),
-		j("kind.service"),
-		j("preview.unit"),
-		j("status")
+	let i = [
+		A("preview.include"),
+		A("preview.started"),
+		A("kind.service"),
+		A("preview.unit"),
+		A("status")
 	];
-	return _(i, { children: [
-		r.contacts.length > 1 && _("p", { children: j("preview.merged", { count: r.contacts.length }) }),
-		_("p", {
+	return g(y, { children: [
+		r.contacts.length > 1 && g("p", { children: A("preview.merged", { count: r.contacts.length }) }),
+		g("p", {
 			class: "soft",
-			children: j(r.conversations.length ? "preview.hint" : "preview.none")
+			children: A(r.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		r.conversations.length > 0 && _(R, {
-			label: j("preview.title"),
-			columns: a,
+		r.conversations.length > 0 && g(R, {
+			label: A("preview.title"),
+			columns: i,
 			children: r.conversations.map((e) => {
 				let { session: r, started: i, service: a, unit: o } = e;
-				return _("tr", {
+				return g("tr", {
 					"data-session": r,
 					children: [
-						_("td", { children: _("input", {
+						g("td", { children: g("input", {
 							type: "checkbox",
-							"aria-label": j("preview.includeOne", { time: I(i) }),
+							"aria-label": A("preview.includeOne", { time: I(i) }),
 							checked: !t.value.has(r),
 							onChange: () => n(r)
 						}) }),
-						_("td", { children: _(z, {
+						g("td", { children: g(z, {
 							session: r,
 							children: I(i)
 						}) }),
-						_("td", { children: a }),
-						_("td", { children: o }),
-						_("td", { children: ne(e) })
+						g("td", { children: a }),
+						g("td", { children: o }),
+						g("td", { children: ne(e) })
 					]
 				}, r);
 			})
@@ -259,99 +259,99 @@ function q(e) {
 	let { contact: t, session: n, service: r } = h.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var J = (e = {}) => S({
+var J = (e = {}) => b({
 	contact: "",
 	session: "",
 	service: "",
 	...e
 }, { step: !0 }), Y = async (e) => e ? (await a("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
 function X({ kinds: e }) {
-	let t = q(e), n = d(null), r = d(!0);
-	return x(() => {
+	let t = q(e), n = i(null), r = i(!0);
+	return o(() => {
 		r.current || n.current?.querySelector("input.field, button")?.focus(), r.current = !1;
-	}, [t === null]), _("div", {
+	}, [t === null]), g("div", {
 		ref: n,
-		children: t ? _(re, { subject: t }) : _(ie, { kinds: e })
+		children: t ? g(re, { subject: t }) : g(ie, { kinds: e })
 	});
 }
 function re({ subject: e }) {
-	let t = "contact_id" in e ? e.contact_id : "", n = l(() => Y(t), t).data.value?.[0];
-	return _("div", {
+	let t = "contact_id" in e ? e.contact_id : "", n = u(() => Y(t), t).data.value?.[0];
+	return g("div", {
 		class: "privacy-subject",
-		children: [_("div", {
+		children: [g("div", {
 			class: "grow",
-			children: [n && _("p", { children: [
-				_("b", {
+			children: [n && g("p", { children: [
+				g("b", {
 					dir: "auto",
-					children: O(n)
+					children: D(n)
 				}),
 				" ",
-				k(n)
-			] }), _("p", { children: _(B, { of: e }) })]
-		}), _(c, {
+				O(n)
+			] }), g("p", { children: g(B, { of: e }) })]
+		}), g(l, {
 			small: !0,
 			onClick: () => J(),
-			children: j("find.change")
+			children: A("find.change")
 		})]
 	});
 }
 function ie({ kinds: e }) {
-	let t = o("contact"), n = o(""), i = o(""), { data: a, problem: s } = l(() => Y(n.value), n.value), u = (e) => {
+	let t = s("contact"), n = s(""), i = s(""), { data: a, problem: o } = u(() => Y(n.value), n.value), c = (e) => {
 		let r = String(new FormData(e).get("subject")).trim();
-		i.value = t.value === "session" && !K.test(r) ? j("find.notAnId") : "", t.value === "contact" ? n.value = r : i.value || J({ [t.value]: r });
+		i.value = t.value === "session" && !K.test(r) ? A("find.notAnId") : "", t.value === "contact" ? n.value = r : i.value || J({ [t.value]: r });
 	}, d = t.value === "contact" ? a.value : null;
-	return _("form", {
+	return g("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), u(e.currentTarget);
+			e.preventDefault(), c(e.currentTarget);
 		},
 		children: [
-			_("div", {
+			g("div", {
 				class: "admin-toolbar",
 				children: [
-					_(r, {
-						label: j("find.kind"),
+					g(r, {
+						label: A("find.kind"),
 						choices: e.map((e) => ({
 							value: e,
-							label: j(`kind.${e}`)
+							label: A(`kind.${e}`)
 						})),
 						value: t.value,
 						onChange: ({ currentTarget: e }) => t.value = e.value
 					}),
-					_("div", {
+					g("div", {
 						class: "grow",
-						children: _(r, {
-							label: j(`find.${t.value}`),
+						children: g(r, {
+							label: A(`find.${t.value}`),
 							name: "subject",
 							required: !0,
 							autocomplete: "off",
 							error: i.value
 						})
 					}),
-					_(c, {
+					g(l, {
 						type: "submit",
-						children: j(t.value === "contact" ? "find.search" : "find.select")
+						children: A(t.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			_(L, { problem: s.value }),
-			_("p", {
+			g(L, { problem: o.value }),
+			g("p", {
 				class: "soft",
 				role: "status",
-				children: d && j("find.count", { count: d.length })
+				children: d && A("find.count", { count: d.length })
 			}),
-			d?.map((e) => _(c, {
+			d?.map((e) => g(l, {
 				class: "privacy-hit",
 				onClick: () => J({ contact: e.contact_id }),
 				children: [
-					_("b", {
+					g("b", {
 						dir: "auto",
-						children: O(e)
+						children: D(e)
 					}),
 					" ",
-					_("span", {
+					g("span", {
 						class: "soft cut",
-						children: k(e)
+						children: O(e)
 					})
 				]
 			}, e.contact_id))
@@ -363,158 +363,158 @@ async function ae(e) {
 	let t = {
 		Authorization: `Bearer ${p.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, n = () => Promise.reject(j("export.interrupted")), r = {
+	}, n = () => Promise.reject(A("export.interrupted")), r = {
 		method: "POST",
 		headers: t,
 		body: JSON.stringify(e)
-	}, i = await fetch(new URL("v1/admin/access-exports", m), r).catch(n);
-	if (!i.ok) throw new b(i.status, await i.json().catch(() => null));
-	A(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
+	}, i = await fetch(new URL("v1/admin/access-exports", x), r).catch(n);
+	if (!i.ok) throw new v(i.status, await i.json().catch(() => null));
+	k(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
 }
 function oe({ subject: e }) {
-	let t = U(e), n = o(!1), { busy: r, error: a, run: s } = w(N);
-	return _(i, { children: [_(W, { preview: t }), t.resource.data.value && _(i, { children: [
-		_("label", {
+	let t = U(e), n = s(!1), { busy: r, error: i, run: a } = C(N);
+	return g(y, { children: [g(W, { preview: t }), t.resource.data.value && g(y, { children: [
+		g("label", {
 			class: "row",
-			children: [_("input", {
+			children: [g("input", {
 				type: "checkbox",
 				checked: n.value,
 				onChange: () => n.value = !n.value
-			}), j("export.internal")]
+			}), A("export.internal")]
 		}),
-		_("div", {
+		g("div", {
 			class: "row",
-			children: [_(c, {
+			children: [g(l, {
 				primary: !0,
 				icon: f,
 				"aria-disabled": r.value,
-				onClick: () => void s(() => ae({
+				onClick: () => void a(() => ae({
 					...e,
 					exclude: t.exclude,
 					internal: n.value
 				})),
-				children: j("export.go")
-			}), _("span", {
+				children: A("export.go")
+			}), g("span", {
 				class: "soft",
 				role: "status",
-				children: r.value && j("export.running")
+				children: r.value && A("export.running")
 			})]
 		}),
-		_(C, { text: a.value })
+		g(S, { text: i.value })
 	] })] });
 }
 // src/admin/privacy/ErasureList.tsx
-var se = async () => A((await a("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+var se = async () => k((await a("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
 async function ce(e) {
 	let t = await a("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
-	A(JSON.stringify(t, null, 2), `erasure-${e}.json`);
+	k(JSON.stringify(t, null, 2), `erasure-${e}.json`);
 }
 function le() {
-	let e = o([]), t = e.value.at(-1) ?? "", n = l(() => a("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: r, cursor: s } = n.data.value ?? {};
+	let e = s([]), t = e.value.at(-1) ?? "", n = u(() => a("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: r, cursor: i } = n.data.value ?? {};
 	F(n, r?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: u, run: d } = w(N), p = [
-		j("reference"),
-		j("subject"),
-		j("erasure.requested"),
-		j("status"),
-		j("erasure.certificate")
+	let { error: o, run: c } = C(N), d = [
+		A("reference"),
+		A("subject"),
+		A("erasure.requested"),
+		A("status"),
+		A("erasure.certificate")
 	];
-	return _(i, { children: [
-		_("div", {
+	return g(y, { children: [
+		g("div", {
 			class: "row privacy-heading",
-			children: [_("h2", {
+			children: [g("h2", {
 				class: "grow",
-				children: j("erasure.requests")
-			}), _(c, {
+				children: A("erasure.requests")
+			}), g(l, {
 				small: !0,
 				icon: f,
-				onClick: () => void d(se),
-				children: j("erasure.key")
+				onClick: () => void c(se),
+				children: A("erasure.key")
 			})]
 		}),
-		_(L, { problem: n.problem.value }),
-		_(C, { text: u.value }),
-		r?.length === 0 && _("p", {
+		g(L, { problem: n.problem.value }),
+		g(S, { text: o.value }),
+		r?.length === 0 && g("p", {
 			class: "soft",
-			children: j("erasure.none")
+			children: A("erasure.none")
 		}),
-		!!r?.length && _(R, {
-			label: j("erasure.requests"),
-			columns: p,
-			children: r.map((e) => _("tr", { children: [
-				_("td", {
+		!!r?.length && g(R, {
+			label: A("erasure.requests"),
+			columns: d,
+			children: r.map((e) => g("tr", { children: [
+				g("td", {
 					dir: "auto",
 					children: e.reference
 				}),
-				_("td", { children: _(B, { of: e }) }),
-				_("td", { children: [I(e.requested_at), _("p", {
+				g("td", { children: g(B, { of: e }) }),
+				g("td", { children: [I(e.requested_at), g("p", {
 					class: "soft small-text",
 					children: e.requested_by
 				})] }),
-				_("td", { children: _(ue, { erasure: e }) }),
-				_("td", { children: e.certificates > 0 && _(c, {
+				g("td", { children: g(ue, { erasure: e }) }),
+				g("td", { children: e.certificates > 0 && g(l, {
 					small: !0,
 					icon: f,
-					onClick: () => void d(() => ce(e.id)),
-					children: j("erasure.certificate")
+					onClick: () => void c(() => ce(e.id)),
+					children: A("erasure.certificate")
 				}) })
 			] }, e.id))
 		}),
-		(t || s) && _("div", {
+		(t || i) && g("div", {
 			class: "row",
-			children: [_(c, {
+			children: [g(l, {
 				small: !0,
 				disabled: !t,
 				onClick: () => e.value = e.value.slice(0, -1),
-				children: j("erasure.newer")
-			}), _(c, {
+				children: A("erasure.newer")
+			}), g(l, {
 				small: !0,
-				disabled: !s,
-				onClick: () => e.value = [...e.value, s ?? ""],
-				children: j("erasure.older")
+				disabled: !i,
+				onClick: () => e.value = [...e.value, i ?? ""],
+				children: A("erasure.older")
 			})]
 		})
 	] });
 }
-function ue({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: a, last_error: o } }) {
-	let s = [
-		j("erasure.progress", {
+function ue({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
+	let o = [
+		A("erasure.progress", {
 			erased: t,
 			count: n
 		}),
-		r > 0 && j("erasure.heldCount", { count: r }),
-		a && j("erasure.contactHeld")
+		r > 0 && A("erasure.heldCount", { count: r }),
+		i && A("erasure.contactHeld")
 	];
-	return _(i, { children: [
-		_("b", {
+	return g(y, { children: [
+		g("b", {
 			role: "status",
-			children: j(`erasure.${e}`)
+			children: A(`erasure.${e}`)
 		}),
-		_("p", {
+		g("p", {
 			class: "soft small-text",
-			children: s.filter(Boolean).join(", ")
+			children: o.filter(Boolean).join(", ")
 		}),
-		o && _("p", {
+		a && g("p", {
 			class: "error-line small-text",
-			children: j("erasure.retrying", { error: o })
+			children: A("erasure.retrying", { error: a })
 		})
 	] });
 }
 function de({ subject: e, onAccepted: t }) {
-	let n = U(e), r = o(!1), { value: a } = n.resource.data, s = a?.contact_held || a?.conversations.some(({ held: e }) => e);
-	return _(i, { children: [
-		_(W, { preview: n }),
-		s && _(T, {
+	let n = U(e), r = s(!1), { value: i } = n.resource.data, a = i?.contact_held || i?.conversations.some(({ held: e }) => e);
+	return g(y, { children: [
+		g(W, { preview: n }),
+		a && g(w, {
 			kind: "warning",
-			children: j("erasure.held")
+			children: A("erasure.held")
 		}),
-		a && _("div", { children: _(c, {
+		i && g("div", { children: g(l, {
 			primary: !0,
 			disabled: n.count === 0 && "session" in e,
 			onClick: () => r.value = !0,
-			children: j("erasure.start")
+			children: A("erasure.start")
 		}) }),
-		r.value && _(et, {
+		r.value && g(et, {
 			subject: e,
 			preview: n,
 			onAccepted: t,
@@ -522,8 +522,8 @@ function de({ subject: e, onAccepted: t }) {
 		})
 	] });
 }
-function et({ subject: e, preview: { resource: t, exclude: n, count: i }, onAccepted: s, onClose: c }) {
-	let [l, d] = [o(""), o("")], { busy: f, error: p, run: m } = w(N), h = P(l.value, i), g = async () => {
+function et({ subject: e, preview: { resource: t, exclude: n, count: i }, onAccepted: o, onClose: c }) {
+	let [l, u] = [s(""), s("")], { busy: f, error: p, run: m } = C(N), h = P(l.value, i), _ = async () => {
 		let r = {
 			...e,
 			exclude: n,
@@ -535,27 +535,27 @@ function et({ subject: e, preview: { resource: t, exclude: n, count: i }, onAcce
 			body: r,
 			timeoutMs: 6e4
 		}).catch((e) => {
-			throw e instanceof b && e.code === "erasure_changed" && t.load(), e;
-		}), s();
+			throw e instanceof v && e.code === "erasure_changed" && t.load(), e;
+		}), o();
 	};
-	return _(u, {
-		title: j("erasure.confirm"),
-		action: j("erasure.go"),
-		disabled: f.value || d.value.trim() !== String(i),
+	return g(d, {
+		title: A("erasure.confirm"),
+		action: A("erasure.go"),
+		disabled: f.value || u.value.trim() !== String(i),
 		error: p.value,
-		onSubmit: () => void m(g),
+		onSubmit: () => void m(_),
 		onClose: c,
 		children: [
-			_("p", { children: j("session" in e ? "erasure.conversations" : "erasure.contact", { count: i }) }),
-			_(V, {
+			g("p", { children: A("session" in e ? "erasure.conversations" : "erasure.contact", { count: i }) }),
+			g(V, {
 				value: l.value,
 				onInput: (e) => l.value = e
 			}),
-			_(r, {
-				label: j("erasure.type", { count: String(i) }),
+			g(r, {
+				label: A("erasure.type", { count: String(i) }),
 				inputMode: "numeric",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => d.value = e.value
+				onInput: ({ currentTarget: e }) => u.value = e.value
 			})
 		]
 	});
@@ -563,56 +563,56 @@ function et({ subject: e, preview: { resource: t, exclude: n, count: i }, onAcce
 // src/admin/privacy/Holds.tsx
 var Z = [...G, "service"];
 function tt({ subject: e, onPlaced: t }) {
-	let n = o(""), { busy: r, error: i, run: s } = w(N), l = P(n.value), u = async () => {
+	let n = s(""), { busy: r, error: i, run: o } = C(N), c = P(n.value), u = async () => {
 		let r = {
 			...e,
 			reference: n.value.trim()
 		};
 		t((await a("POST /v1/admin/holds", {
-			header: l,
+			header: c,
 			body: r
 		})).already_erasing);
 	};
-	return _("form", {
+	return g("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), s(u);
+			e.preventDefault(), o(u);
 		},
-		children: [_("div", {
+		children: [g("div", {
 			class: "admin-toolbar",
-			children: [_("div", {
+			children: [g("div", {
 				class: "grow",
-				children: _(V, {
+				children: g(V, {
 					value: n.value,
 					onInput: (e) => n.value = e
 				})
-			}), _(c, {
+			}), g(l, {
 				type: "submit",
 				primary: !0,
 				disabled: r.value,
-				children: j("holds.place")
+				children: A("holds.place")
 			})]
-		}), _(C, { text: i.value })]
+		}), g(S, { text: i.value })]
 	});
 }
-function nt({ hold: { id: t, reference: n }, onClose: r }) {
-	let { busy: i, error: o, run: s } = w(N), c = async () => {
-		await a("DELETE /v1/admin/holds/{hold}", { path: { hold: t } }).catch((e) => {
-			if (!(e instanceof b && e.status === 404)) throw e;
-		}), r();
+function nt({ hold: { id: e, reference: t }, onClose: n }) {
+	let { busy: r, error: i, run: o } = C(N), s = async () => {
+		await a("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
+			if (!(e instanceof v && e.status === 404)) throw e;
+		}), n();
 	};
-	return _(u, {
-		title: j("holds.releaseTitle", { reference: e(n) }),
-		action: j("holds.releaseGo"),
-		disabled: i.value,
-		error: o.value,
-		onSubmit: () => void s(c),
-		onClose: r,
-		children: _("p", { children: j("holds.releaseHint") })
+	return g(d, {
+		title: A("holds.releaseTitle", { reference: _(t) }),
+		action: A("holds.releaseGo"),
+		disabled: r.value,
+		error: i.value,
+		onSubmit: () => void o(s),
+		onClose: n,
+		children: g("p", { children: A("holds.releaseHint") })
 	});
 }
 function rt({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${j(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${j("retention.counts", {
+	return `${A(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${A("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
@@ -620,17 +620,17 @@ function rt({ started_at: e, finished_at: t, conversations: n, contacts: r, agen
 	})}`;
 }
 function it({ rules: e }) {
-	return e.length === 0 ? _("p", { children: j("retention.none") }) : _(R, {
-		label: j("retention.title"),
+	return e.length === 0 ? g("p", { children: A("retention.none") }) : g(R, {
+		label: A("retention.title"),
 		columns: [
-			j("retention.data"),
-			j("retention.keep"),
-			j("retention.pending")
+			A("retention.data"),
+			A("retention.keep"),
+			A("retention.pending")
 		],
-		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => _("tr", { children: [
-			_("td", { children: j(`retention.${e}`, { service: t }) }),
-			_("td", { children: n ?? j("retention.forever") }),
-			_("td", { children: r && _("b", { children: j("retention.from", {
+		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => g("tr", { children: [
+			g("td", { children: A(`retention.${e}`, { service: t }) }),
+			g("td", { children: n ?? A("retention.forever") }),
+			g("td", { children: r && g("b", { children: A("retention.from", {
 				keep: r.keep,
 				time: I(r.effective_at)
 			}) }) })
@@ -638,25 +638,25 @@ function it({ rules: e }) {
 	});
 }
 function at({ now: e, onConfirm: t }) {
-	return _("form", {
+	return g("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
 			e.preventDefault(), t(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [_(T, {
+		children: [g(w, {
 			kind: "warning",
-			children: j("retention.paused", { time: I(e) })
-		}), _("div", {
+			children: A("retention.paused", { time: I(e) })
+		}), g("div", {
 			class: "admin-toolbar",
-			children: [_(r, {
-				label: j("retention.today"),
+			children: [g(r, {
+				label: A("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
-			}), _(c, {
+			}), g(l, {
 				type: "submit",
 				primary: !0,
-				children: j("retention.confirm")
+				children: A("retention.confirm")
 			})]
 		})]
 	});
@@ -666,89 +666,89 @@ var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let e = q(G), t = o(0);
-		return _(i, { children: [
-			_("h2", { children: j("erasure.title") }),
-			_("p", {
+		let e = q(G), t = s(0);
+		return g(y, { children: [
+			g("h2", { children: A("erasure.title") }),
+			g("p", {
 				class: "soft",
-				children: j("erasure.intro")
+				children: A("erasure.intro")
 			}),
-			_(X, { kinds: G }),
-			e && _(de, {
+			g(X, { kinds: G }),
+			e && g(de, {
 				subject: e,
 				onAccepted: () => {
 					t.value += 1, J();
 				}
 			}, JSON.stringify(e)),
-			_(le, {}, t.value)
+			g(le, {}, t.value)
 		] });
 	},
 	export: function() {
 		let e = q(G);
-		return _(i, { children: [
-			_("h2", { children: j("export.title") }),
-			_("p", {
+		return g(y, { children: [
+			g("h2", { children: A("export.title") }),
+			g("p", {
 				class: "soft",
-				children: j("export.intro")
+				children: A("export.intro")
 			}),
-			_(X, { kinds: G }),
-			e && _(oe, { subject: e }, JSON.stringify(e))
+			g(X, { kinds: G }),
+			e && g(oe, { subject: e }, JSON.stringify(e))
 		] });
 	},
 	holds: function() {
-		let e = q(Z), t = l(() => a("GET /v1/admin/holds", {}), ""), n = o([]), r = o(null), s = (e) => {
+		let e = q(Z), t = u(() => a("GET /v1/admin/holds", {}), ""), n = s([]), r = s(null), i = (e) => {
 			n.value = e, J(), t.load();
-		}, u = t.data.value?.holds;
-		return _(i, { children: [
-			_("h2", { children: j("holds.title") }),
-			_("p", {
+		}, o = t.data.value?.holds;
+		return g(y, { children: [
+			g("h2", { children: A("holds.title") }),
+			g("p", {
 				class: "soft",
-				children: j("holds.intro")
+				children: A("holds.intro")
 			}),
-			_(X, { kinds: Z }),
-			e && _(tt, {
+			g(X, { kinds: Z }),
+			e && g(tt, {
 				subject: e,
-				onPlaced: s
+				onPlaced: i
 			}, JSON.stringify(e)),
-			n.value.length > 0 && _(T, {
+			n.value.length > 0 && g(w, {
 				kind: "error",
-				children: j("holds.tooLate", { ids: n.value.join(", ") })
+				children: A("holds.tooLate", { ids: n.value.join(", ") })
 			}),
-			_("h2", {
+			g("h2", {
 				class: "privacy-heading",
-				children: j("holds.active")
+				children: A("holds.active")
 			}),
-			_(L, { problem: t.problem.value }),
-			u?.length === 0 && _("p", {
+			g(L, { problem: t.problem.value }),
+			o?.length === 0 && g("p", {
 				class: "soft",
-				children: j("holds.none")
+				children: A("holds.none")
 			}),
-			!!u?.length && _(R, {
-				label: j("holds.active"),
+			!!o?.length && g(R, {
+				label: A("holds.active"),
 				columns: [
-					j("reference"),
-					j("subject"),
-					j("holds.placed"),
-					j("holds.action")
+					A("reference"),
+					A("subject"),
+					A("holds.placed"),
+					A("holds.action")
 				],
-				children: u.map((e) => _("tr", { children: [
-					_("td", {
+				children: o.map((e) => g("tr", { children: [
+					g("td", {
 						dir: "auto",
 						children: e.reference
 					}),
-					_("td", { children: _(B, { of: e }) }),
-					_("td", { children: [I(e.placed_at), _("p", {
+					g("td", { children: g(B, { of: e }) }),
+					g("td", { children: [I(e.placed_at), g("p", {
 						class: "soft small-text",
 						children: e.placed_by
 					})] }),
-					_("td", { children: _(c, {
+					g("td", { children: g(l, {
 						small: !0,
 						onClick: () => r.value = e,
-						children: j("holds.release")
+						children: A("holds.release")
 					}) })
 				] }, e.id))
 			}),
-			r.value && _(nt, {
+			r.value && g(nt, {
 				hold: r.value,
 				onClose: () => {
 					r.value = null, t.load();
@@ -759,57 +759,57 @@ var Q = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let e = l(() => a("GET /v1/admin/retention", {}), ""), { value: t } = e.data, n = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
+		let e = u(() => a("GET /v1/admin/retention", {}), ""), { value: t } = e.data, n = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
 		F(e, n);
-		let { error: r, run: o } = w(N), s = (t) => void o(() => t().then(() => e.load()));
-		return _(i, { children: [
-			_("h2", { children: j("retention.title") }),
-			_("p", {
+		let { error: r, run: i } = C(N), o = (t) => void i(() => t().then(() => e.load()));
+		return g(y, { children: [
+			g("h2", { children: A("retention.title") }),
+			g("p", {
 				class: "soft",
-				children: j("retention.intro")
+				children: A("retention.intro")
 			}),
-			_(L, { problem: e.problem.value }),
-			t?.paused && _(at, {
+			g(L, { problem: e.problem.value }),
+			t?.paused && g(at, {
 				now: t.now,
-				onConfirm: (e) => s(() => a("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+				onConfirm: (e) => o(() => a("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			t && _(it, { rules: t.rules }),
-			t && _(i, { children: [_("div", {
+			t && g(it, { rules: t.rules }),
+			t && g(y, { children: [g("div", {
 				class: "row privacy-heading",
-				children: [_("h2", {
+				children: [g("h2", {
 					class: "grow",
-					children: j("retention.pass")
-				}), _(c, {
+					children: A("retention.pass")
+				}), g(l, {
 					small: !0,
 					disabled: n || t.paused || !t.rules.some(({ keep: e }) => e),
-					onClick: () => s(() => a("POST /v1/admin/retention/passes", {})),
-					children: j("retention.run")
+					onClick: () => o(() => a("POST /v1/admin/retention/passes", {})),
+					children: A("retention.run")
 				})]
-			}), _("p", {
+			}), g("p", {
 				role: "status",
-				children: t.pass ? rt(t.pass) : j("retention.noPass")
+				children: t.pass ? rt(t.pass) : A("retention.noPass")
 			})] }),
-			_(C, { text: r.value })
+			g(S, { text: r.value })
 		] });
 	}
 }, $ = Object.keys(Q);
 function ot() {
 	let e = $.find((e) => e === h.value.tab) ?? "erasure", t = Q[e];
-	return _(D, {
-		title: E("page.privacy"),
+	return g(E, {
+		title: T("page.privacy"),
 		class: "privacy",
-		children: [_("fieldset", {
+		children: [g("fieldset", {
 			class: "switch",
-			children: [_("legend", {
+			children: [g("legend", {
 				class: "unseen",
-				children: j("tab.label")
-			}), $.map((t) => _("label", { children: [_("input", {
+				children: A("tab.label")
+			}), $.map((t) => g("label", { children: [g("input", {
 				type: "radio",
 				name: "privacy-tab",
 				checked: t === e,
-				onChange: () => S({ tab: t }, { step: !0 })
-			}), j(`tab.${t}`)] }, t))]
-		}), _(t, {})]
+				onChange: () => b({ tab: t }, { step: !0 })
+			}), A(`tab.${t}`)] }, t))]
+		}), g(t, {})]
 	});
 }
 export { ot as default };

@@ -1,6 +1,6 @@
-import { Bn as e, C as t, Ft as n, Gn as r, Gt as i, Ht as a, It as o, Jn as s, Jt as c, Kn as l, Mn as u, Mt as d, Nn as f, On as p, Ot as m, P as h, Pt as g, Rt as _, S as v, Un as y, Wn as ee, X as b, Xt as x, Yn as S, Z as C, Zt as w, a as T, an as E, c as te, cn as ne, ct as re, dn as D, f as ie, fn as ae, i as O, jn as oe, jt as k, kn as se, l as ce, n as le, nn as ue, o as de, on as et, pn as tt, qn as nt, r as A, t as rt, tn as it, x as at, yn as ot, zt as st } from "./shared.js";
+import { An as e, C as t, Dn as n, Ft as r, Gn as i, Gt as a, Hn as o, Ht as s, It as c, Jn as l, Jt as u, Kn as d, Mn as f, Mt as p, On as m, Ot as h, P as g, Pt as _, Rt as v, S as y, Un as ee, Wn as b, X as x, Xt as S, Z as C, Zt as w, a as T, an as te, c as ne, ct as re, dn as ie, f as ae, fn as oe, i as E, jn as se, jt as D, l as ce, n as le, nn as ue, o as de, qn as O, r as k, sn as et, t as tt, tn as nt, un as A, vn as rt, x as it, zn as at, zt as ot } from "./shared.js";
 // src/reports/i18n/en.ts
-var ct = {
+var st = {
 	title: "Reports",
 	sample: "Sample data",
 	"tab.overview": "Overview",
@@ -195,24 +195,24 @@ var ct = {
 	"metric.survey_scores": "Scores",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Not-ready reasons"
-}, j = se(ct, { de: () => p(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = se(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => p(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
-function nn(e, t) {
-	let n = `${oe.value} ${JSON.stringify(t)}`;
-	return tn.has(n) || tn.set(n, new e(oe.value, t)), tn.get(n);
+}, j = m(st, { de: () => n(() => import("./reports-de.js"), [], import.meta.url) }), ct = (e) => e in st, lt = Object.keys(st).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), ut = m(Object.fromEntries(lt.map((e) => [e, ""])), { de: () => n(() => import("./reports-definitions-de.js"), [], import.meta.url) }), dt = 36e5, en = new Map();
+function tn(t, n) {
+	let r = `${e.value} ${JSON.stringify(n)}`;
+	return en.has(r) || en.set(r, new t(e.value, n)), en.get(r);
 }
-var M = (e, t, n = {}) => nn(Intl.NumberFormat, {
+var M = (e, t, n = {}) => tn(Intl.NumberFormat, {
 	minimumFractionDigits: t,
 	maximumFractionDigits: t,
 	...n
 }).format(e);
 function N(e, t) {
-	return e === null ? "–" : t === "duration" ? ot(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
+	return e === null ? "–" : t === "duration" ? rt(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
 }
-var rn = (e) => N(e, "duration").padStart(7, "0:00:00");
+var nn = (e) => N(e, "duration").padStart(7, "0:00:00");
 function P(e, t) {
-	return t === "ratio" ? M(e, 0, { style: "percent" }) : t === "duration" && e >= en ? `${M(e / en, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? N(e, t) : M(e, 0, e < 1e4 ? {} : { notation: "compact" });
+	return t === "ratio" ? M(e, 0, { style: "percent" }) : t === "duration" && e >= dt ? `${M(e / dt, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? N(e, t) : M(e, 0, e < 1e4 ? {} : { notation: "compact" });
 }
-function an(e, t, n) {
+function rn(e, t, n) {
 	if (e === null || t === null) return null;
 	let r = n === "count" || n === "duration", i = e - t;
 	if (r && t === 0 && i !== 0) return null;
@@ -223,13 +223,13 @@ function an(e, t, n) {
 		isPoints: n === "ratio"
 	};
 }
-var F = (e, t) => nn(Intl.DateTimeFormat, {
+var F = (e, t) => tn(Intl.DateTimeFormat, {
 	timeZone: e,
 	...t
 }), I = {
 	day: "numeric",
 	month: "short"
-}, L = {
+}, an = {
 	hour: "2-digit",
 	minute: "2-digit",
 	hourCycle: "h23"
@@ -237,7 +237,7 @@ var F = (e, t) => nn(Intl.DateTimeFormat, {
 function on({ from: e, to: t }, n) {
 	return (e.includes("T") ? F(n, {
 		...I,
-		...L
+		...an
 	}) : F("UTC", {
 		...I,
 		year: "numeric"
@@ -245,7 +245,7 @@ function on({ from: e, to: t }, n) {
 }
 var sn = (e, t) => F(t, {
 	...I,
-	...L
+	...an
 }).format(e);
 function cn(e, t, n, r) {
 	if (n === "month") return F(r, {
@@ -254,7 +254,7 @@ function cn(e, t, n, r) {
 	}).format(e);
 	if (n === "week") return F(r, I).formatRange(e, t - 1);
 	let i = n === "day" ? {} : {
-		...L,
+		...an,
 		timeZoneName: "shortOffset"
 	};
 	return F(r, {
@@ -268,49 +268,49 @@ function ln(e, t, n, r) {
 		month: "short",
 		year: "numeric"
 	}).format(e);
-	let i = t === "hour" || t === "15m" ? F(n, L).format(e) : "";
+	let i = t === "hour" || t === "15m" ? F(n, an).format(e) : "";
 	return i && (r || i !== "00:00") ? i : F(n, I).format(e);
 }
 var un = (e) => F("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e));
 // src/reports/names.ts
 function dn(e) {
 	let t = `name.${e}`;
-	return lt(t) ? j(t) : D(e);
+	return ct(t) ? j(t) : A(e);
 }
 var er = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], tr = (e) => er.includes(e) ? dn(e) : D(e), nr = {
-	unit: (e) => D(e, o.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: a,
-	queue: st,
-	channel: (e) => e === "web" && !g(e) ? dn(e) : n(e),
-	agent: d,
-	bot: (e) => D(e, d(e)),
-	tag: i,
+], tr = (e) => er.includes(e) ? dn(e) : A(e), nr = {
+	unit: (e) => A(e, c.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: s,
+	queue: ot,
+	channel: (e) => e === "web" && !_(e) ? dn(e) : r(e),
+	agent: p,
+	bot: (e) => A(e, p(e)),
+	tag: a,
 	missed_deadline: dn
 }, rr = (e, t) => nr[e](t);
 function ir(e, t) {
-	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: s = [], tags: c = [] } = o.value ?? {}, l = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
+	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = c.value ?? {}, l = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
 	return {
 		unit: () => n.map((e) => e.unit),
 		service: () => r.filter(l).map((e) => e.service),
 		queue: () => i.filter(l).map((e) => e.queue),
 		channel: () => ["web", ...a.map((e) => e.channel)],
-		agent: () => s.filter(l).map((e) => e.agent),
+		agent: () => o.filter(l).map((e) => e.agent),
 		bot: () => [],
-		tag: () => c.filter(l).map((e) => e.tag),
+		tag: () => s.filter(l).map((e) => e.tag),
 		missed_deadline: () => []
 	}[e]();
 }
 // src/reports/parts/Defined.tsx
 var ar = 8;
 function or({ definition: e, onClick: t, children: n }) {
-	let i = r(), a = y(null), o = y(null), [c, u] = l(!1), d = () => u(!0), f = () => u(!1);
-	return nt(() => {
-		let e = o.current;
+	let r = b(), a = o(null), s = o(null), [c, l] = i(!1), u = () => l(!0), f = () => l(!1);
+	return d(() => {
+		let e = s.current;
 		if (!c || !e) return;
 		let t = () => {
 			let { left: t = 0, top: n = 0, bottom: r = 0 } = a.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > ar;
@@ -324,21 +324,21 @@ function or({ definition: e, onClick: t, children: n }) {
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [c, e]), !e && !t ? k(s, { children: n }) : k("span", {
-		onPointerEnter: d,
+	}, [c, e]), !e && !t ? D(O, { children: n }) : D("span", {
+		onPointerEnter: u,
 		onPointerLeave: f,
-		children: [k("button", {
+		children: [D("button", {
 			ref: a,
 			type: "button",
 			class: `term ${t ? "sorts" : ""}`,
-			"aria-describedby": e && i,
-			onFocus: d,
+			"aria-describedby": e && r,
+			onFocus: u,
 			onBlur: f,
-			onClick: t ?? d,
+			onClick: t ?? u,
 			children: n
-		}), e && k("span", {
-			ref: o,
-			id: i,
+		}), e && D("span", {
+			ref: s,
+			id: r,
 			role: "tooltip",
 			popover: "manual",
 			children: e
@@ -346,30 +346,30 @@ function or({ definition: e, onClick: t, children: n }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function sr({ title: e, definition: t, note: n, controls: i, half: a, children: o }) {
-	let s = r();
-	return k("section", {
-		class: `report-card ${a ? "half" : ""}`,
-		"aria-labelledby": s,
-		children: [k("header", { children: [
-			k("h2", {
-				id: s,
-				children: k(or, {
+function L({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
+	let o = b();
+	return D("section", {
+		class: `report-card ${i ? "half" : ""}`,
+		"aria-labelledby": o,
+		children: [D("header", { children: [
+			D("h2", {
+				id: o,
+				children: D(or, {
 					definition: t,
 					children: e
 				})
 			}),
-			k("p", {
+			D("p", {
 				class: "grow soft small-text",
 				children: n
 			}),
-			i
-		] }), o]
+			r
+		] }), a]
 	});
 }
 // src/reports/logic/table.ts
-var cr = "name";
-function lr(e, t, n) {
+var sr = "name";
+function cr(e, t, n) {
 	let r = n.startsWith("-") ? -1 : 1, i = n.replace(/^-/, ""), a = t.findIndex((e) => e.key === i);
 	return i === "name" ? [...e].sort((e, t) => r * e.name.localeCompare(t.name, void 0, { numeric: !0 })) : [...e].sort((e, t) => {
 		let [n, i] = [e.cells[a]?.value ?? null, t.cells[a]?.value ?? null];
@@ -377,92 +377,92 @@ function lr(e, t, n) {
 	});
 }
 // src/reports/parts/Table.tsx
-var ur = 100;
-function dr({ cell: { text: e, href: t, heat: n } }) {
-	return k(t ? "a" : "span", {
+var lr = 100;
+function ur({ cell: { text: e, href: t, heat: n } }) {
+	return D(t ? "a" : "span", {
 		class: `value ${n ?? ""}`,
 		href: t,
 		children: [
-			n && k(m, { size: "small" }),
+			n && D(h, { size: "small" }),
 			e,
-			n && k("span", {
+			n && D("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})
 		]
 	});
 }
-function ei({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: o }) {
-	let [s, c] = l(ur), u = a ? lr(r, n, a.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => k("td", {
+function dr({ label: e, name: t, columns: n, rows: r, total: a, sort: o, bars: s }) {
+	let [c, l] = i(lr), u = o ? cr(r, n, o.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => D("td", {
 		"data-metric": n[t]?.key,
-		children: k(dr, { cell: e })
+		children: D(ur, { cell: e })
 	}, t)), p = ({ key: e, title: t, definition: n }) => {
-		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
-		return k("th", {
+		let r = o?.order === e ? "ascending" : o?.order === `-${e}` ? "descending" : void 0;
+		return D("th", {
 			scope: "col",
 			"aria-sort": r,
-			children: k(or, {
+			children: D(or, {
 				definition: n,
-				onClick: a && (() => a.onOrder(function(e, t) {
+				onClick: o && (() => o.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
-				}(a.order, e))),
-				children: [t, r && k(b, { size: "small" })]
+				}(o.order, e))),
+				children: [t, r && D(x, { size: "small" })]
 			})
 		}, e);
 	};
-	return k("div", {
+	return D("div", {
 		class: "scroller",
 		role: "group",
 		"aria-label": e,
 		tabIndex: 0,
-		children: [k("table", {
-			class: o ? "with-bars" : "",
+		children: [D("table", {
+			class: s ? "with-bars" : "",
 			children: [
-				k("thead", { children: k("tr", { children: [
+				D("thead", { children: D("tr", { children: [
 					p({
-						key: cr,
+						key: sr,
 						title: t
 					}),
-					o && k("td", {}),
+					s && D("td", {}),
 					n.map(p)
 				] }) }),
-				k("tbody", { children: u.slice(0, s).map((e) => k("tr", {
+				D("tbody", { children: u.slice(0, c).map((e) => D("tr", {
 					"data-id": e.key,
 					children: [
-						k("th", {
+						D("th", {
 							scope: "row",
-							children: k("bdi", { children: e.href ? k("a", {
+							children: D("bdi", { children: e.href ? D("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						o && k("td", {
+						s && D("td", {
 							class: "bar",
-							children: k("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
+							children: D("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
 						}),
 						f(e.cells)
 					]
 				}, e.key)) }),
-				i && k("tfoot", { children: k("tr", { children: [
-					k("th", {
+				a && D("tfoot", { children: D("tr", { children: [
+					D("th", {
 						scope: "row",
 						children: j("table.total")
 					}),
-					o && k("td", {}),
-					f(i)
+					s && D("td", {}),
+					f(a)
 				] }) })
 			]
-		}), r.length > s && k(h, {
+		}), r.length > c && D(g, {
 			small: !0,
 			class: "more",
-			onClick: () => c(s + ur),
-			children: j("table.more", { count: r.length - s })
+			onClick: () => l(c + lr),
+			children: j("table.more", { count: r.length - c })
 		})]
 	});
 }
 // src/reports/tabs.ts
-var ti = [
+var ei = [
 	"unit",
 	"service",
 	"queue",
@@ -476,7 +476,7 @@ var ti = [
 	"service",
 	"queue",
 	"channel"
-], ni = {
+], ti = {
 	overview: {
 		filters: R,
 		groups: ["queue"],
@@ -778,7 +778,7 @@ var ti = [
 		}],
 		breakdowns: ["dispositions"]
 	}
-}, z = ni, ri = (e) => e ? Object.keys(ni) : ["agents", "satisfaction"], B = [
+}, z = ti, ni = (e) => e ? Object.keys(ti) : ["agents", "satisfaction"], B = [
 	"5",
 	"10",
 	"15",
@@ -791,7 +791,7 @@ var ti = [
 	"180",
 	"300",
 	"600"
-], ii = [
+], ri = [
 	1,
 	2,
 	5,
@@ -809,8 +809,8 @@ var ti = [
 	10800,
 	21600,
 	43200
-], ai = 4;
-function oi(e) {
+], ii = 4;
+function ai(e) {
 	let t = 10 ** Math.floor(Math.log10(e));
 	return t * ([
 		1,
@@ -818,7 +818,7 @@ function oi(e) {
 		5
 	].find((n) => n * t >= e) ?? 10);
 }
-function si(e, t) {
+function oi(e, t) {
 	if (t === "ratio" && (e > .6 || e === 0) && e <= 1) return [
 		0,
 		.25,
@@ -826,90 +826,90 @@ function si(e, t) {
 		.75,
 		1
 	];
-	let n = Math.max(e / ai, {
+	let n = Math.max(e / ii, {
 		count: 1,
 		duration: 1e3,
 		ratio: .01
-	}[t]), r = t === "duration" && (ii.find((e) => e * 1e3 >= n) ?? oi(n / 864e5) * 86400), i = r ? r * 1e3 : oi(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
+	}[t]), r = t === "duration" && (ri.find((e) => e * 1e3 >= n) ?? ai(n / 864e5) * 86400), i = r ? r * 1e3 : ai(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
 	return Array.from({ length: a + 1 }, (e, t) => Number((t * i).toPrecision(12)));
 }
-var ci = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, li = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
+var si = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, ci = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
 // src/reports/charts/Chart.tsx
-function ui({ axis: e, controls: t, ...n }) {
-	let { slots: r, series: i, title: a, target: o, kind: s } = n, [c, u] = l(!1), [d, f] = l(-1), p = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, m = r[d], g = k(h, {
+function li({ axis: e, controls: t, ...n }) {
+	let { slots: r, series: a, title: o, target: s, kind: c } = n, [l, u] = i(!1), [d, f] = i(-1), p = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, m = r[d], h = D(g, {
 		small: !0,
 		bare: !0,
 		icon: re,
-		"aria-pressed": c,
-		onClick: () => u(!c),
+		"aria-pressed": l,
+		onClick: () => u(!l),
 		children: j("chart.table")
 	}), _ = () => r.map((e, t) => ({
 		key: String(t),
 		name: p(e),
-		cells: i.flatMap(({ cells: e }) => e[t] ?? [])
+		cells: a.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return k(sr, {
+	return D(L, {
 		...n,
 		note: m ? p(m) : n.note,
-		controls: [t, g],
-		children: c ? k("div", {
+		controls: [t, h],
+		children: l ? D("div", {
 			class: "chart",
-			children: k(ei, {
-				label: a,
+			children: D(dr, {
+				label: o,
 				name: e,
-				columns: i,
+				columns: a,
 				rows: _()
 			})
-		}) : k("div", {
+		}) : D("div", {
 			class: "chart",
-			children: [k("ul", {
+			children: [D("ul", {
 				class: "legend",
-				children: [i.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => k("li", {
+				children: [a.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => D("li", {
 					class: `key-${r} ${i}`,
 					children: [
-						k(or, {
+						D(or, {
 							definition: n,
 							children: t
 						}),
 						" ",
-						k("b", { children: a[d]?.text })
+						D("b", { children: a[d]?.text })
 					]
-				}, e)), o != null && k("li", {
+				}, e)), s != null && D("li", {
 					class: "key-line target",
-					children: j("target.is", { target: P(o, s) })
+					children: j("target.is", { target: P(s, c) })
 				})]
-			}), k(na, {
+			}), D(ta, {
 				...n,
-				label: j("chart.image", { title: a }),
+				label: j("chart.image", { title: o }),
 				onHover: f
 			})]
 		})
 	});
 }
-var di = 184, V = {
+var ui = 184, V = {
 	top: 8,
 	right: 12,
 	bottom: 22,
 	left: 44
-}, ea = 44, ta = 12;
-function na(e) {
-	let { slots: t, series: n, kind: r, target: i, strides: a, labelWidth: o = 64, label: s, onHover: c } = e, u = y(null), [d, f] = l(600);
+}, di = 44, ea = 12;
+function ta(e) {
+	let { slots: t, series: n, kind: r, target: a, strides: s, labelWidth: c = 64, label: l, onHover: u } = e, d = o(null), [f, p] = i(600);
 	ee(() => {
-		let e = new ResizeObserver(([e]) => e && f(e.contentRect.width));
-		return u.current && e.observe(u.current), () => e.disconnect();
+		let e = new ResizeObserver(([e]) => e && p(e.contentRect.width));
+		return d.current && e.observe(d.current), () => e.disconnect();
 	}, []);
-	let p = n.filter(({ mark: e }) => e === "bar"), m = n.filter(({ mark: e }) => e === "line"), h = (e, t) => p.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), g = t.map((e, t) => Math.max(h(t, p.length), ...m.map(({ cells: e }) => e[t]?.value ?? 0))), _ = si(Math.max(i ?? 0, ...g), r === "decimal" ? "count" : r), [v, b, x] = [
+	let m = n.filter(({ mark: e }) => e === "bar"), h = n.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = t.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), v = oi(Math.max(a ?? 0, ..._), r === "decimal" ? "count" : r), [y, b, x] = [
 		V.left,
-		d - V.right,
-		di - V.bottom
-	], S = Math.max(0, b - v) / t.length, C = Math.min(ea, S * .72), w = (e) => v + (e + .5) * S, T = (e) => x - e / (_.at(-1) ?? 1) * (x - V.top), E = function(e, t, n) {
+		f - V.right,
+		ui - V.bottom
+	], S = Math.max(0, b - y) / t.length, C = Math.min(di, S * .72), w = (e) => y + (e + .5) * S, T = (e) => x - e / (v.at(-1) ?? 1) * (x - V.top), te = function(e, t, n) {
 		let r = Math.ceil(e / Math.max(1, t)), i = n.at(-1) ?? 1;
 		return n.find((e) => e >= r) ?? Math.ceil(r / i) * i;
-	}(t.length, Math.floor((b - v) / o), a), te = ({ key: e, color: t, cells: n }, r, i) => {
-		let a = T(h(i, r + 1)), o = T(h(i, r)) - a;
-		return k(ra, {
+	}(t.length, Math.floor((b - y) / c), s), ne = ({ key: e, color: t, cells: n }, r, i) => {
+		let a = T(g(i, r + 1)), o = T(g(i, r)) - a;
+		return D(na, {
 			href: n[i]?.href,
-			children: k("rect", {
+			children: D("rect", {
 				class: t,
 				x: w(i) - C / 2,
 				y: a,
@@ -917,11 +917,11 @@ function na(e) {
 				height: o
 			})
 		}, e);
-	}, ne = ({ key: e, color: n, cells: r }) => {
-		let i = r.map(({ value: e }, t) => e === null ? null : [w(t), T(e)]), a = (e) => S >= ta && n !== "previous" || !(i[e - 1] || i[e + 1]);
-		return k("g", {
+	}, re = ({ key: e, color: n, cells: r }) => {
+		let i = r.map(({ value: e }, t) => e === null ? null : [w(t), T(e)]), a = (e) => S >= ea && n !== "previous" || !(i[e - 1] || i[e + 1]);
+		return D("g", {
 			class: `trace ${n}`,
-			children: [k("path", { d: li(i) }), i.map((e, n) => e && a(n) && k("circle", {
+			children: [D("path", { d: ci(i) }), i.map((e, n) => e && a(n) && D("circle", {
 				class: `${r[n]?.heat} ${t[n]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
@@ -929,33 +929,33 @@ function na(e) {
 			}, n))]
 		}, e);
 	};
-	return k("div", {
-		ref: u,
+	return D("div", {
+		ref: d,
 		class: "plot",
 		role: "img",
-		"aria-label": s,
-		onPointerLeave: () => c(-1),
-		children: k("svg", {
-			width: d,
-			height: di,
+		"aria-label": l,
+		onPointerLeave: () => u(-1),
+		children: D("svg", {
+			width: f,
+			height: ui,
 			"aria-hidden": "true",
 			children: [
-				_.map((e) => k("g", {
+				v.map((e) => D("g", {
 					class: "grid",
-					children: [k("path", { d: `M${v} ${Math.round(T(e)) + .5}H${b}` }), k("text", {
-						x: v - 6,
+					children: [D("path", { d: `M${y} ${Math.round(T(e)) + .5}H${b}` }), D("text", {
+						x: y - 6,
 						y: T(e) + 4,
 						"text-anchor": "end",
 						children: P(e, r)
 					})]
 				}, e)),
-				t.map(({ tick: e, isProvisional: t }, r) => k("g", {
+				t.map(({ tick: e, isProvisional: t }, r) => D("g", {
 					class: `slot ${t ? "provisional" : ""}`,
-					onPointerEnter: () => c(r),
+					onPointerEnter: () => u(r),
 					children: [
-						k(ra, {
+						D(na, {
 							href: n[0]?.cells[r]?.href,
-							children: k("rect", {
+							children: D("rect", {
 								class: "band",
 								x: w(r) - S / 2,
 								y: V.top,
@@ -963,8 +963,8 @@ function na(e) {
 								height: x - V.top
 							})
 						}),
-						p.map((e, t) => te(e, t, r)),
-						r % E === 0 && k("text", {
+						m.map((e, t) => ne(e, t, r)),
+						r % te === 0 && D("text", {
 							x: w(r),
 							y: 179,
 							"text-anchor": "middle",
@@ -972,41 +972,41 @@ function na(e) {
 						})
 					]
 				}, r)),
-				i != null && k("g", {
+				a != null && D("g", {
 					class: "trace target",
-					children: k("path", { d: `M${v} ${T(i)}H${b}` })
+					children: D("path", { d: `M${y} ${T(a)}H${b}` })
 				}),
-				[...m].reverse().map(ne)
+				[...h].reverse().map(re)
 			]
 		})
 	});
 }
-function ra({ href: e, children: t }) {
-	return k("g", {
+function na({ href: e, children: t }) {
+	return D("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
 		children: t
 	});
 }
 // src/reports/charts/Breakdown.tsx
-var ia = (e) => e.reduce((e, t) => e + t, 0);
-function aa(e, t) {
+var ra = (e) => e.reduce((e, t) => e + t, 0);
+function ia(e, t) {
 	let n = t ? e / t : null;
 	return {
 		value: n,
 		text: N(n, "ratio")
 	};
 }
-function oa({ view: e, metric: t, half: n }) {
-	if (t === "wait_histogram") return k(sa, { view: e });
-	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = ia(a.map(([, e]) => e));
+function aa({ view: e, metric: t, half: n }) {
+	if (t === "wait_histogram") return D(oa, { view: e });
+	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = ra(a.map(([, e]) => e));
 	a.sort(([e, n], [r, i]) => t === "survey_scores" && Number(r) - Number(e) || i - n);
 	let s = a.map(([n, r]) => {
 		let i = tr(n);
 		return {
 			key: n,
 			name: i,
-			cells: [e.part(t, n, i), aa(r, o)]
+			cells: [e.part(t, n, i), ia(r, o)]
 		};
 	}), c = [{
 		key: t,
@@ -1015,20 +1015,20 @@ function oa({ view: e, metric: t, half: n }) {
 		key: "share",
 		title: j("table.share")
 	}];
-	return k(sr, {
+	return D(L, {
 		title: r,
 		definition: i,
 		half: n,
-		children: s.length ? k(ei, {
+		children: s.length ? D(dr, {
 			label: r,
 			name: j(`part.${t}`),
 			columns: c,
 			rows: s,
 			bars: !0
-		}) : k("p", { children: j("table.empty") })
+		}) : D("p", { children: j("table.empty") })
 	});
 }
-function sa({ view: e }) {
+function oa({ view: e }) {
 	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => N(Number(e) * 1e3, "duration"), a = [...B, "longer"].map((t, n) => {
 		let [r, a] = [B[n - 1], B[n]], o = a ? "≤" : ">", s = Number(a ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && a ? `${i(r)} – ${i(a)}` : `${o} ${i(a ?? r)}`;
 		return {
@@ -1036,8 +1036,8 @@ function sa({ view: e }) {
 			tick: c,
 			cell: e.part("wait_histogram", t, l)
 		};
-	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => aa(ia(o.slice(0, t + 1)), ia(o)));
-	return k(ui, {
+	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => ia(ra(o.slice(0, t + 1)), ra(o)));
+	return D(li, {
 		half: !0,
 		title: n,
 		definition: r,
@@ -1062,108 +1062,108 @@ function sa({ view: e }) {
 	});
 }
 // src/reports/logic/calendar.ts
-var ca = 6e4, H = 864e5, U = (e) => new Date(`${e}T00:00:00Z`), W = (e) => new Date(e).toISOString().slice(0, 10), la = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+U(e)) && W(+U(e)) === e, G = (e, t) => W(+U(e) + t * H), K = (e, t) => (+U(t) - U(e)) / H + 1, ua = (e) => G(e, -((U(e).getUTCDay() + 6) % 7));
+var sa = 6e4, H = 864e5, U = (e) => new Date(`${e}T00:00:00Z`), W = (e) => new Date(e).toISOString().slice(0, 10), ca = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+U(e)) && W(+U(e)) === e, G = (e, t) => W(+U(e) + t * H), K = (e, t) => (+U(t) - U(e)) / H + 1, la = (e) => G(e, -((U(e).getUTCDay() + 6) % 7));
 function q(e, t = 0) {
 	let n = U(e);
 	return W(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
 }
-var da = (e) => G(q(e, 1), -1), eo = new Map();
-function to(e) {
+var ua = (e) => G(q(e, 1), -1), da = new Map();
+function eo(e) {
 	let t = "numeric", n = {
 		year: t,
 		month: t,
 		day: t,
 		hour: t,
 		minute: t
-	}, r = eo.get(e) ?? new Intl.DateTimeFormat("en-US", {
+	}, r = da.get(e) ?? new Intl.DateTimeFormat("en-US", {
 		timeZone: e,
 		hourCycle: "h23",
 		...n
 	});
-	return eo.set(e, r), r;
+	return da.set(e, r), r;
 }
-function no(e) {
+function to(e) {
 	try {
-		return to(e), /^[a-z]/i.test(e);
+		return eo(e), /^[a-z]/i.test(e);
 	} catch {
 		return !1;
 	}
 }
-function ro(e, t) {
-	let n = to(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
+function no(e, t) {
+	let n = eo(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
 	return Date.UTC(r("year"), r("month") - 1, r("day"), r("hour"), r("minute"));
 }
-function io(e, t) {
-	let n = ro(e, t);
+function ro(e, t) {
+	let n = no(e, t);
 	return {
 		date: W(n),
-		minutes: n % H / ca
+		minutes: n % H / sa
 	};
 }
-function ao(e, t, n) {
-	let r = +U(e) + t * ca, i = (e) => r - (ro(e, n) - e), a = i(r - H);
-	return [a, i(r + H)].find((e) => ro(e, n) === r) ?? a;
+function io(e, t, n) {
+	let r = +U(e) + t * sa, i = (e) => r - (no(e, n) - e), a = i(r - H);
+	return [a, i(r + H)].find((e) => no(e, n) === r) ?? a;
 }
-var oo = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, so = 1100, J = (e) => (t) => ({
+var J = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, ao = 1100, Y = (e) => (t) => ({
 	from: G(t, 1 - e),
 	to: t,
 	back: { days: e }
-}), co = {
-	today: J(1),
-	yesterday: (e) => J(1)(G(e, -1)),
-	"7d": J(7),
-	"30d": J(30),
-	"90d": J(90),
+}), oo = {
+	today: Y(1),
+	yesterday: (e) => Y(1)(G(e, -1)),
+	"7d": Y(7),
+	"30d": Y(30),
+	"90d": Y(90),
 	week: (e) => ({
-		from: ua(e),
+		from: la(e),
 		to: e,
 		back: { days: 7 }
 	}),
-	last_week: (e) => J(7)(G(ua(e), -1)),
+	last_week: (e) => Y(7)(G(la(e), -1)),
 	month: (e) => ({
 		from: q(e),
 		to: e,
 		back: { months: 1 }
 	}),
-	last_month: (e) => es(q(e, -1), G(q(e), -1)),
+	last_month: (e) => lo(q(e, -1), G(q(e), -1)),
 	year: (e) => ({
 		from: `${e.slice(0, 4)}-01-01`,
 		to: e,
 		back: { months: 12 }
 	})
-}, lo = Object.keys(co), uo = (e, t) => co[e](t);
-function es(e, t) {
+}, so = Object.keys(oo), co = (e, t) => oo[e](t);
+function lo(e, t) {
 	let n = K(e, t);
 	return {
 		from: e,
 		to: t,
-		back: e === q(e) && t === da(t) ? { months: Math.round(n / 30.44) } : { days: n }
+		back: e === q(e) && t === ua(t) ? { months: Math.round(n / 30.44) } : { days: n }
 	};
 }
-function ts(e, t) {
+function uo(e, t) {
 	return "days" in t ? G(e, -t.days) : G(q(e, -t.months), Number(e.slice(8)) - 1);
 }
-function ns({ from: e, to: t, back: n }, r, i) {
-	let { date: a, minutes: o } = io(r, i);
+function es({ from: e, to: t, back: n }, r, i) {
+	let { date: a, minutes: o } = ro(r, i);
 	if (a < e) return null;
 	let s = {
-		from: ts(e, n),
+		from: uo(e, n),
 		to: G(e, -1)
-	}, c = ts(a, n);
+	}, c = uo(a, n);
 	if (a > t || c > s.to) return s;
-	let l = ao(c, Math.max(15, Math.round(o / 15) * 15), i);
+	let l = io(c, Math.max(15, Math.round(o / 15) * 15), i);
 	return {
-		from: oo(ao(s.from, 0, i)),
-		to: oo(l)
+		from: J(io(s.from, 0, i)),
+		to: J(l)
 	};
 }
-var rs = [
+var ts = [
 	"15m",
 	"hour",
 	"day",
 	"week",
 	"month"
-], is = {
+], ns = {
 	"15m": [
 		1,
 		0,
@@ -1182,78 +1182,78 @@ var rs = [
 	week: [
 		8,
 		366,
-		so
+		ao
 	],
 	month: [
 		32,
-		so,
-		so
+		ao,
+		ao
 	]
 };
-function as({ from: e, to: t }) {
+function rs({ from: e, to: t }) {
 	let n = K(e, t);
-	return rs.filter((e) => n >= is[e][0] && n <= is[e][2]);
+	return ts.filter((e) => n >= ns[e][0] && n <= ns[e][2]);
 }
-var os = ({ from: e, to: t }) => rs.find((n) => K(e, t) <= is[n][1]) ?? "month", ss = 9e5, cs = (e, t, n) => e <= n && t > n - ss, Y = (e, t) => e.find((e) => e === t) ?? e[0], ls = (e) => z[e].tiles.includes("service_level");
-function us({ from: e, to: t }) {
-	return !la(e) || !la(t) ? "dates" : t < e ? "reversed" : K(e, t) > 1100 ? "long" : null;
+var is = ({ from: e, to: t }) => ts.find((n) => K(e, t) <= ns[n][1]) ?? "month", as = 9e5, os = (e, t, n) => e <= n && t > n - as, X = (e, t) => e.find((e) => e === t) ?? e[0], ss = (e) => z[e].tiles.includes("service_level");
+function cs({ from: e, to: t }) {
+	return !ca(e) || !ca(t) ? "dates" : t < e ? "reversed" : K(e, t) > 1100 ? "long" : null;
 }
-function ds(e, t) {
-	let n = Y(ri(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = io(t.now, no(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : Y(["7d", ...lo], e.range), c = {
+function ls(e, t) {
+	let n = X(ni(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = ro(t.now, to(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : X(["7d", ...so], e.range), c = {
 		from: a ?? i,
 		to: o,
 		back: { days: 1 }
-	}, l = a ? us(c) : null, u = s === "custom" ? l ? c : es(c.from, o) : uo(s, i), d = z[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
+	}, l = a ? cs(c) : null, u = s === "custom" ? l ? c : lo(c.from, o) : co(s, i), d = z[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
 	return {
 		tab: n,
 		preset: s,
 		range: u,
 		zone: r,
-		step: Y([os(u), ...as(u)], e.step),
-		group: Y(t.isSupervisor ? z[n].groups : ["agent", ...z[n].groups], e.by),
-		time: Y(["clock", "business"], e.time),
-		threshold: ls(n) ? Y(["", ...B], e.service_level) : "",
+		step: X([is(u), ...rs(u)], e.step),
+		group: X(t.isSupervisor ? z[n].groups : ["agent", ...z[n].groups], e.by),
+		time: X(["clock", "business"], e.time),
+		threshold: ss(n) ? X(["", ...B], e.service_level) : "",
 		filters: Object.fromEntries(d.map((t) => [t, e[t]])),
-		error: no(r) ? l : "zone"
+		error: to(r) ? l : "zone"
 	};
 }
-var ec = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
+var us = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
 	from: e.from,
 	to: e.to,
 	zone: t,
 	time: n,
 	service_level: Number(r) || void 0,
 	...i
-}), tc = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
+}), ds = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
 // src/reports/parts/controls.tsx
-function X({ label: e, value: t, options: n, onChange: r, isActive: i }) {
-	return k("select", {
+function Z({ label: e, value: t, options: n, onChange: r, isActive: i }) {
+	return D("select", {
 		class: `field ${i ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
 		value: t,
 		onChange: ({ currentTarget: e }) => r(e.value),
-		children: n.map(([e, t]) => k("option", {
+		children: n.map(([e, t]) => D("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function nc({ label: e, value: t, options: n, onChange: i }) {
-	let a = r();
-	return k("fieldset", {
+function ec({ label: e, value: t, options: n, onChange: r }) {
+	let i = b();
+	return D("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: n.map(([e, n]) => k("label", { children: [k("input", {
+		children: n.map(([e, n]) => D("label", { children: [D("input", {
 			type: "radio",
-			name: a,
+			name: i,
 			checked: e === t,
-			onChange: () => i(e)
+			onChange: () => r(e)
 		}), n] }, e))
 	});
 }
 // src/reports/charts/HeatMap.tsx
-var rc = [
+var tc = [
 	1,
 	2,
 	3,
@@ -1261,9 +1261,9 @@ var rc = [
 	5,
 	6,
 	7
-], ic = Array.from({ length: 24 }, (e, t) => t);
-function ac({ view: e, metrics: t }) {
-	let n = Y(t, O.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
+], nc = Array.from({ length: 24 }, (e, t) => t);
+function rc({ view: e, metrics: t }) {
+	let n = X(t, E.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
 		let a = i[n] ?? null;
 		return a === null || a === 0 && r === "count" ? [] : {
 			weekday: e,
@@ -1272,11 +1272,11 @@ function ac({ view: e, metrics: t }) {
 		};
 	}), a = n === "service_level", o = (e) => a ? 1 - e : e, [s] = [...i].sort((e, t) => o(t.value) - o(e.value)), c = a ? e.target : null, l = (e, t) => {
 		let n = i.find((n) => n.weekday === e && n.hour === t)?.value;
-		if (n === void 0 || !s) return k("td", { class: "shade-0" }, t);
+		if (n === void 0 || !s) return D("td", { class: "shade-0" }, t);
 		let a = le(n, c);
-		return k("td", {
-			class: a || `shade-${c === null ? ci(o(n), o(s.value)) : 0}`,
-			children: [P(n, r), a && k("span", {
+		return D("td", {
+			class: a || `shade-${c === null ? si(o(n), o(s.value)) : 0}`,
+			children: [P(n, r), a && D("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})]
@@ -1286,42 +1286,42 @@ function ac({ view: e, metrics: t }) {
 		day: un(s.weekday),
 		hour: s.hour
 	}, d = [u && j(a ? "heat.low" : "heat.peak", u), c && j("target.is", { target: P(c, r) })], f = t.map((e) => [e, j(`metric.${e}`)]);
-	return k(sr, {
+	return D(L, {
 		title: j("heat.title"),
 		definition: e.column(n).definition,
 		note: d.filter(Boolean).join(" · "),
-		controls: k(X, {
+		controls: D(Z, {
 			label: j("heat.metric"),
 			value: n,
 			options: f,
-			onChange: (e) => A({ heat: e })
+			onChange: (e) => k({ heat: e })
 		}),
-		children: k("div", {
+		children: D("div", {
 			class: "scroller",
 			role: "group",
 			"aria-label": j("heat.title"),
 			tabIndex: 0,
-			children: k("table", {
+			children: D("table", {
 				class: "heat-map",
-				children: [k("thead", { children: k("tr", { children: [k("th", {
+				children: [D("thead", { children: D("tr", { children: [D("th", {
 					scope: "col",
-					children: k("span", {
+					children: D("span", {
 						class: "unseen",
 						children: j("heat.day")
 					})
-				}), ic.map((e) => k("th", {
+				}), nc.map((e) => D("th", {
 					scope: "col",
 					children: String(e).padStart(2, "0")
-				}, e))] }) }), k("tbody", { children: rc.map((e) => k("tr", { children: [k("th", {
+				}, e))] }) }), D("tbody", { children: tc.map((e) => D("tr", { children: [D("th", {
 					scope: "row",
 					children: un(e)
-				}), ic.map((t) => l(e, t))] }, e)) })]
+				}), nc.map((t) => l(e, t))] }, e)) })]
 			})
 		})
 	});
 }
 // src/reports/charts/Trends.tsx
-var oc = {
+var ic = {
 	"15m": [
 		4,
 		8,
@@ -1352,73 +1352,73 @@ var oc = {
 		6,
 		12
 	]
-}, sc = [
+}, ac = [
 	"first",
 	"second",
 	"third"
-], cc = {
+], oc = {
 	value: null,
 	text: "–"
-}, lc = (e) => (e?.rows ?? []).map((e) => ({
+}, sc = (e) => (e?.rows ?? []).map((e) => ({
 	row: e,
 	start: Date.parse(e.start ?? ""),
 	end: Date.parse(e.end ?? "")
 }));
-function uc(e, t, n) {
-	let r = lc(n);
+function cc(e, t, n) {
+	let r = sc(n);
 	return e.data.series.rows.map((n, i) => {
 		let a = r[i];
-		return !a || a.start > e.data.now ? cc : e.cell(t, a.row, {
-			from: oo(a.start),
-			to: oo(a.end)
+		return !a || a.start > e.data.now ? oc : e.cell(t, a.row, {
+			from: J(a.start),
+			to: J(a.end)
 		});
 	});
 }
-function dc({ view: e, ...t }) {
-	let { selection: n, series: r, now: i } = e.data, { step: a, zone: o, range: s } = n, c = lc(r).map(({ start: e, end: t }) => ({
+function lc({ view: e, ...t }) {
+	let { selection: n, series: r, now: i } = e.data, { step: a, zone: o, range: s } = n, c = sc(r).map(({ start: e, end: t }) => ({
 		name: cn(e, t, a, o),
 		tick: ln(e, a, o, s.from === s.to),
-		isProvisional: cs(e, t, i)
+		isProvisional: os(e, t, i)
 	}));
-	return k(ui, {
+	return D(li, {
 		half: !0,
 		slots: c,
-		strides: oc[a],
+		strides: ic[a],
 		axis: j("step"),
 		...t
 	});
 }
-function el({ view: e }) {
-	let { range: t, step: n } = e.data.selection, r = as(t), i = r.map((e) => [e, j(`step.${e}`)]), a = Y([n, ...r], O.value.step);
-	return k(X, {
+function uc({ view: e }) {
+	let { range: t, step: n } = e.data.selection, r = rs(t), i = r.map((e) => [e, j(`step.${e}`)]), a = X([n, ...r], E.value.step);
+	return D(Z, {
 		label: j("step"),
 		value: a,
 		options: i,
-		onChange: (e) => A({ step: e })
+		onChange: (e) => k({ step: e })
 	});
 }
-function tl({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
+function dc({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
 	let i = [...n, ...r].map((t, r) => ({
 		...e.column(t),
 		mark: n.includes(t) ? "bar" : "none",
-		color: sc[r] ?? "",
-		cells: uc(e, t, e.data.series)
+		color: ac[r] ?? "",
+		cells: cc(e, t, e.data.series)
 	}));
-	return k(dc, {
+	return D(lc, {
 		view: e,
 		title: j(t),
 		series: i,
-		kind: e.kind(Y(n, "")),
-		controls: k(el, { view: e })
+		kind: e.kind(X(n, "")),
+		controls: D(uc, { view: e })
 	});
 }
-function nl({ view: e }) {
-	let { trends: t, volume: n } = e.tab, r = Y(t, O.value.trend), i = [{
+function el({ view: e }) {
+	let { trends: t, volume: n } = e.tab, r = X(t, E.value.trend), i = [{
 		...e.column(r),
 		mark: "line",
 		color: "current",
-		cells: uc(e, r, e.data.series)
-	}], a = uc(e, r, e.data.previousSeries).map((e) => ({
+		cells: cc(e, r, e.data.series)
+	}], a = cc(e, r, e.data.previousSeries).map((e) => ({
 		...e,
 		heat: ""
 	}));
@@ -1430,74 +1430,74 @@ function nl({ view: e }) {
 		cells: a
 	});
 	let o = t.map((e) => [e, j(`metric.${e}`)]);
-	return k(dc, {
+	return D(lc, {
 		view: e,
 		title: j("chart.trend"),
 		series: i,
 		kind: e.kind(r),
 		target: r === "service_level" ? e.target : null,
-		controls: k(s, { children: [k(X, {
+		controls: D(O, { children: [D(Z, {
 			label: j("chart.metric"),
 			value: r,
 			options: o,
-			onChange: (e) => A({ trend: e })
-		}), !n && k(el, { view: e })] })
+			onChange: (e) => k({ trend: e })
+		}), !n && D(uc, { view: e })] })
 	});
 }
 // src/reports/parts/GroupTable.tsx
-var Z = "target";
-function rl({ view: e, layout: t, half: n }) {
-	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = j(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Z] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
+var Q = "target";
+function tl({ view: e, layout: t, half: n }) {
+	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = j(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Q] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
 		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? D(n, t.name) : rr(a, n),
-			href: r ? `?${tc({
-				...O.value,
+			name: t.name ? A(n, t.name) : rr(a, n),
+			href: r ? `?${ds({
+				...E.value,
 				[a]: n
 			})}` : void 0,
-			cells: d.map((r) => r === Z ? al(e, t) : e.cell(r, t, il(e, n), e.targetOf(t)))
+			cells: d.map((r) => r === Q ? rl(e, t) : e.cell(r, t, nl(e, n), e.targetOf(t)))
 		};
-	}), p = d.map((t) => t === Z ? {
+	}), p = d.map((t) => t === Q ? {
 		value: null,
 		text: ""
-	} : e.cell(t, i.total, { of: a })), m = [...d, cr].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
+	} : e.cell(t, i.total, { of: a })), m = [...d, sr].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
 	].some((e) => e in r.filters), _ = !e.tab.tilesFromTable && !r.filters[a], v = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), _ && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
-	return k(sr, {
+	return D(L, {
 		title: c,
 		half: n,
 		note: v.filter(Boolean).join(" "),
-		controls: o.length > 1 && k(nc, {
+		controls: o.length > 1 && D(ec, {
 			label: j("by"),
-			value: Y([a, ...o], O.value.by),
+			value: X([a, ...o], E.value.by),
 			options: o.map((e) => [e, j(`one.${e}`)]),
-			onChange: (e) => A({ by: e })
+			onChange: (e) => k({ by: e })
 		}),
-		children: f.length ? k(ei, {
+		children: f.length ? D(dr, {
 			label: c,
 			name: j(`one.${a}`),
-			columns: d.map((t) => t === Z ? {
+			columns: d.map((t) => t === Q ? {
 				key: t,
-				title: j(Z)
+				title: j(Q)
 			} : e.column(t)),
 			rows: f,
 			total: f.length > 1 ? p : void 0,
 			sort: {
-				order: Y(m, O.value[h]),
-				onOrder: (e) => A({ [h]: e })
+				order: X(m, E.value[h]),
+				onOrder: (e) => k({ [h]: e })
 			},
 			bars: t.bars
-		}) : k("p", { children: j(g ? "table.noTime" : "table.empty") })
+		}) : D("p", { children: j(g ? "table.noTime" : "table.empty") })
 	});
 }
-function il({ data: { selection: e } }, t) {
+function nl({ data: { selection: e } }, t) {
 	let n = e.group === "tag" ? e.filters.tag?.split(",") ?? [] : [];
 	return { [e.group]: [...new Set([...n, t])].join() };
 }
-function al(e, t) {
+function rl(e, t) {
 	let n = e.targetOf(t);
 	if (n === null) return {
 		value: n,
@@ -1513,48 +1513,48 @@ function al(e, t) {
 	};
 }
 // src/reports/parts/Tiles.tsx
-function ol({ view: e }) {
-	return k("dl", {
+function il({ view: e }) {
+	return D("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((t) => k(sl, {
+		children: e.tab.tiles.map((t) => D(al, {
 			view: e,
 			metric: t
 		}, t))
 	});
 }
-function sl({ view: e, metric: t }) {
+function al({ view: e, metric: t }) {
 	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && P(e.target, a);
-	return k("div", {
+	return D("div", {
 		class: i.heat,
 		"data-metric": t,
 		children: [
-			k("dt", { children: k(or, {
+			D("dt", { children: D(or, {
 				definition: r,
 				children: n
 			}) }),
-			k("dd", {
+			D("dd", {
 				class: "big",
-				children: [k(dr, { cell: i }), a === "duration" && i.value !== null && k("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [D(ur, { cell: i }), a === "duration" && i.value !== null && D("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			k("dd", { children: k(cl, {
+			D("dd", { children: D(ol, {
 				current: i.value,
 				previous: e.data.previousTotal?.metrics[t] ?? null,
 				kind: a
 			}) }),
-			o && k("dd", { children: j(i.heat ? "target.below" : "target.is", { target: o }) })
+			o && D("dd", { children: j(i.heat ? "target.below" : "target.is", { target: o }) })
 		]
 	});
 }
-function cl({ current: e, previous: t, kind: n }) {
-	if (t === null || t === 0 && n === "count" && e !== 0) return k(s, { children: j("change.none") });
-	let { direction: r, amount: i = "", isPoints: a } = an(e, t, n) ?? {};
-	return r === "same" ? k(s, { children: j("change.same") }) : k(s, { children: [
-		r && k("b", { children: [
-			k("span", {
+function ol({ current: e, previous: t, kind: n }) {
+	if (t === null || t === 0 && n === "count" && e !== 0) return D(O, { children: j("change.none") });
+	let { direction: r, amount: i = "", isPoints: a } = rn(e, t, n) ?? {};
+	return r === "same" ? D(O, { children: j("change.same") }) : D(O, { children: [
+		r && D("b", { children: [
+			D("span", {
 				"aria-hidden": "true",
 				children: r === "up" ? "↑" : "↓"
 			}),
-			k("span", {
+			D("span", {
 				class: "unseen",
 				children: j(`change.${r}`)
 			}),
@@ -1566,104 +1566,104 @@ function cl({ current: e, previous: t, kind: n }) {
 	] });
 }
 // src/reports/Body.tsx
-var ll = 9e5;
-function ul({ view: e, isBusy: t }) {
+var sl = 9e5;
+function cl({ view: e, isBusy: t }) {
 	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
-	return k("div", {
+	return D("div", {
 		class: "report-body",
 		"aria-busy": t,
-		children: [k(eu, { data: n }), i ? k(Q, {
+		children: [D(ul, { data: n }), i ? D(dl, {
 			title: j("empty.title"),
 			text: j(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : k(dl, { view: e }, n.selection.tab)]
+		}) : D(ll, { view: e }, n.selection.tab)]
 	});
 }
-function dl({ view: e }) {
-	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, c = a.slice(o), l = e.data.selection.tab === "satisfaction";
-	return k(s, { children: [
-		k(ol, { view: e }),
-		t && k(tl, {
+function ll({ view: e }) {
+	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, s = a.slice(o), c = e.data.selection.tab === "satisfaction";
+	return D(O, { children: [
+		D(il, { view: e }),
+		t && D(dc, {
 			view: e,
 			volume: t
 		}),
-		n.length > 0 && k(nl, { view: e }),
-		a.slice(0, o).map((t) => k(oa, {
+		n.length > 0 && D(el, { view: e }),
+		a.slice(0, o).map((t) => D(aa, {
 			view: e,
 			metric: t,
 			half: !0
 		}, t)),
-		r && k(ac, {
+		r && D(rc, {
 			view: e,
 			metrics: r
 		}),
-		i.map((t) => k(rl, {
+		i.map((t) => D(tl, {
 			view: e,
 			layout: t,
-			half: l
+			half: c
 		}, t.title)),
-		c.map((t) => k(oa, {
+		s.map((t) => D(aa, {
 			view: e,
 			metric: t,
-			half: l || c.length > 1
+			half: c || s.length > 1
 		}, t))
 	] });
 }
-function eu({ data: { selection: e, previous: t, series: n, now: r } }) {
-	let { range: i, zone: a } = e, o = on(i, a), c = n.as_of ? Date.parse(n.as_of) : null, l = c === null ? "" : sn(c, a), u = Date.parse(n.to), d = c !== null && c < u && r - c > ll;
-	return k(s, { children: [
-		k("p", {
+function ul({ data: { selection: e, previous: t, series: n, now: r } }) {
+	let { range: i, zone: a } = e, o = on(i, a), s = n.as_of ? Date.parse(n.as_of) : null, c = s === null ? "" : sn(s, a), l = Date.parse(n.to), u = s !== null && s < l && r - s > sl;
+	return D(O, { children: [
+		D("p", {
 			class: "report-period soft small-text",
-			children: [k("span", { children: t ? j("period.compared", {
+			children: [D("span", { children: t ? j("period.compared", {
 				period: o,
 				previous: on(t, a)
-			}) : o }), k("span", { children: [
-				l && j("period.asOf", { time: l }),
+			}) : o }), D("span", { children: [
+				c && j("period.asOf", { time: c }),
 				" ",
-				cs(Date.parse(n.from), u, r) && j("period.provisional")
+				os(Date.parse(n.from), l, r) && j("period.provisional")
 			] })]
 		}),
-		n.backfilling && k("p", {
+		n.backfilling && D("p", {
 			class: "report-notice",
 			children: j("backfilling")
 		}),
-		d && k("p", {
+		u && D("p", {
 			class: "report-notice",
-			children: j("delayed", { time: l })
+			children: j("delayed", { time: c })
 		})
 	] });
 }
-function Q({ title: e, text: t, children: n }) {
-	return k("div", {
+function dl({ title: e, text: t, children: n }) {
+	return D("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			k("h2", { children: e }),
-			k("p", { children: t }),
+			D("h2", { children: e }),
+			D("p", { children: t }),
 			n
 		]
 	});
 }
 // src/reports/load.ts
-var tu = 6e4;
-async function nu(e, t) {
-	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: l, trends: u, tables: d, breakdowns: f, heatMap: p, tilesFromTable: m } = z[e.tab], h = ns(n, t, r), g = (t, n) => {
+var eu = 6e4;
+async function tu(e, t) {
+	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: d, breakdowns: f, heatMap: p, tilesFromTable: m } = z[e.tab], h = es(n, t, r), g = (t, n) => {
 		let r = {
-			...ec(e),
+			...us(e),
 			...n,
 			metrics: [...new Set(t)].join()
 		};
-		return c("GET /v1/statistics", {
+		return u("GET /v1/statistics", {
 			query: r,
-			timeoutMs: tu
+			timeoutMs: eu
 		});
 	}, _ = [
 		...o,
 		...s,
 		...f
 	], v = [
-		...u,
-		...l?.bars ?? [],
-		...l?.more ?? []
+		...l,
+		...c?.bars ?? [],
+		...c?.more ?? []
 	], y = d.length ? { of: a } : {
 		of: a,
 		service: "",
@@ -1671,7 +1671,7 @@ async function nu(e, t) {
 	}, [ee, b, x, S, C] = await Promise.all([
 		g([..._, ...d.flatMap(({ columns: e }) => e)], y),
 		g([..._, ...v], { step: i }),
-		h ? g([...o, ...u], {
+		h ? g([...o, ...l], {
 			...h,
 			step: i
 		}) : null,
@@ -1694,17 +1694,17 @@ async function nu(e, t) {
 	};
 }
 // src/reports/parts/Downloads.tsx
-var ru = [
+var nu = [
 	"conversations",
 	"participants",
 	"intervals",
 	"chat_session_fact"
-], iu = {
+], ru = {
 	csv: "CSV",
 	parquet: "Parquet"
 };
-async function au(e, t) {
-	let n = () => Promise.reject(new ue(0)), r = { Authorization: `Bearer ${w.peek()?.token}` }, i = await fetch(new URL(e, ne), { headers: r }).catch(n);
+async function iu(e, t) {
+	let n = () => Promise.reject(new ue(0)), r = { Authorization: `Bearer ${w.peek()?.token}` }, i = await fetch(new URL(e, et), { headers: r }).catch(n);
 	if (!i.ok) throw new ue(i.status, await i.json().catch(() => null));
 	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
@@ -1712,19 +1712,19 @@ async function au(e, t) {
 		download: t
 	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
-function ou({ selection: e, run: t }) {
-	let { range: n, zone: r, group: i, step: a, filters: o } = e, s = (e, r, i, a) => k("div", {
+function au({ selection: e, run: t }) {
+	let { range: n, zone: r, group: i, step: a, filters: o } = e, s = (e, r, i, a) => D("div", {
 		class: "row",
-		children: [k("span", {
+		children: [D("span", {
 			class: "grow",
 			children: e
-		}), Object.entries(iu).map(([o, s]) => {
-			let c = `${i}?${tc({
+		}), Object.entries(ru).map(([o, s]) => {
+			let c = `${i}?${ds({
 				...a,
 				format: o,
 				bom: o === "csv" ? "true" : ""
-			})}`, l = () => au(c, `${r}_${n.from}_${n.to}.${o}`);
-			return k(h, {
+			})}`, l = () => iu(c, `${r}_${n.from}_${n.to}.${o}`);
+			return D(g, {
 				small: !0,
 				"aria-label": `${e}: ${s}`,
 				onClick: () => t(l),
@@ -1732,7 +1732,7 @@ function ou({ selection: e, run: t }) {
 			}, o);
 		})]
 	}, r), c = (t, n, r) => s(t, `report-by-${n}`, "v1/statistics", {
-		...ec(e),
+		...us(e),
 		...r
 	}), l = {
 		from: n.from,
@@ -1740,16 +1740,16 @@ function ou({ selection: e, run: t }) {
 		zone: r,
 		unit: o.unit
 	};
-	return k(ie, {
+	return D(ae, {
 		label: j("download"),
 		icon: C,
 		worded: !0,
 		children: [
-			k("p", { children: j("download.report") }),
+			D("p", { children: j("download.report") }),
 			c(j("download.table", { dimension: j(`one.${i}`) }), i, { of: i }),
 			c(j("download.series"), a, { step: a }),
-			x.value && k("p", { children: j("download.datasets") }),
-			x.value && ru.map((e) => s(j(`download.${e}`), e, "v1/statistics/export", {
+			S.value && D("p", { children: j("download.datasets") }),
+			S.value && nu.map((e) => s(j(`download.${e}`), e, "v1/statistics/export", {
 				...l,
 				dataset: e
 			}))
@@ -1757,48 +1757,48 @@ function ou({ selection: e, run: t }) {
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => A(e, { step: !0 }), su = [
+var $ = (e) => k(e, { step: !0 }), ou = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
-function cu({ selection: e, defaultZone: t }) {
+function su({ selection: e, defaultZone: t }) {
 	let { tab: n, zone: r, time: i, threshold: a, filters: o } = e, s = new Set([
 		t,
-		...su,
+		...ou,
 		r
 	]);
-	return k("div", {
+	return D("div", {
 		class: "report-filters",
 		role: "group",
 		"aria-label": j("filters"),
 		children: [
-			k(lu, { selection: e }),
-			z[n].filters.map((e) => k(uu, {
+			D(cu, { selection: e }),
+			z[n].filters.map((e) => D(lu, {
 				dimension: e,
 				filters: o
 			}, e)),
-			Object.keys(o).length > 0 && k(h, {
+			Object.keys(o).length > 0 && D(g, {
 				small: !0,
 				bare: !0,
-				onClick: () => $(Object.fromEntries(ti.map((e) => [e, ""]))),
+				onClick: () => $(Object.fromEntries(ei.map((e) => [e, ""]))),
 				children: j("filters.clear")
 			}),
-			k("span", { class: "grow" }),
-			ls(n) && (n === "queues" || a) && k(X, {
+			D("span", { class: "grow" }),
+			ss(n) && (n === "queues" || a) && D(Z, {
 				label: j("threshold"),
 				value: a,
 				isActive: a !== "",
 				options: [["", j("threshold.configured")], ...B.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			k(X, {
+			D(Z, {
 				label: j("zone"),
 				value: r,
 				options: [...s].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			k(nc, {
+			D(ec, {
 				label: j("time"),
 				value: i,
 				options: [["clock", j("time.clock")], ["business", j("time.business")]],
@@ -1807,25 +1807,25 @@ function cu({ selection: e, defaultZone: t }) {
 		]
 	});
 }
-function lu({ selection: { preset: e, range: t } }) {
+function cu({ selection: { preset: e, range: t } }) {
 	let n = {
 		range: "",
 		from: t.from,
 		to: t.to
-	}, r = (e) => k("input", {
+	}, r = (e) => D("input", {
 		type: "date",
 		class: "field",
 		"aria-label": j(`range.${e}`),
 		value: t[e],
-		onChange: ({ currentTarget: { value: t } }) => la(t) && A({
+		onChange: ({ currentTarget: { value: t } }) => ca(t) && k({
 			...n,
 			[e]: t
 		})
 	});
-	return k(s, { children: [k(X, {
+	return D(O, { children: [D(Z, {
 		label: j("range"),
 		value: e,
-		options: [...lo, "custom"].map((e) => [e, j(`range.${e}`)]),
+		options: [...so, "custom"].map((e) => [e, j(`range.${e}`)]),
 		onChange: (e) => $(e === "custom" ? n : {
 			range: e,
 			from: "",
@@ -1834,11 +1834,11 @@ function lu({ selection: { preset: e, range: t } }) {
 		})
 	}), e === "custom" && [r("from"), r("to")]] });
 }
-function uu({ dimension: e, filters: t }) {
-	let n = t[e] ?? "", r = e === "agent" && !x.value ? [] : ir(e, t.unit);
+function lu({ dimension: e, filters: t }) {
+	let n = t[e] ?? "", r = e === "agent" && !S.value ? [] : ir(e, t.unit);
 	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
 	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, rr(e, t)]] : []);
-	return i.sort(([, e], [, t]) => e.localeCompare(t)), k(X, {
+	return i.sort(([, e], [, t]) => e.localeCompare(t)), D(Z, {
 		label: j(`one.${e}`),
 		value: n,
 		isActive: n !== "",
@@ -1847,32 +1847,32 @@ function uu({ dimension: e, filters: t }) {
 	});
 }
 // src/reports/view.ts
-var du = {
+var uu = {
 	count: "count",
 	milliseconds: "duration",
 	ratio: "ratio",
 	number: "decimal"
-}, ed = {
+}, du = {
 	abandon_rate: "abandoned",
 	transfer_rate: "transfers"
-}, td = [
+}, ed = [
 	"signed_in_time",
 	"busy_time",
 	"available_time",
 	"not_ready_time",
 	"not_ready_reasons"
-], nd = class {
+], td = class {
 	constructor(e, t) {
-		E(this, "data", void 0), E(this, "tab", void 0), E(this, "target", void 0), E(this, "totalScope", void 0), E(this, "metrics", void 0), this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = rt(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+		this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = tt(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
 	}
 	kind(e) {
-		return du[this.metrics.get(e)?.unit ?? "number"];
+		return uu[this.metrics.get(e)?.unit ?? "number"];
 	}
 	column(e) {
-		let t = dt(e) || this.metrics.get(e)?.definition;
+		let t = ut(e) || this.metrics.get(e)?.definition;
 		return {
 			key: e,
 			title: j(`metric.${e}`),
@@ -1887,16 +1887,16 @@ var du = {
 		};
 	}
 	linked(e, t, n) {
-		let r = this.kind(e), i = ed[e], a = t !== null && (t > 0 || r !== "count" && !i), o = j(`metric.${e}`), s = {
+		let r = this.kind(e), i = du[e], a = t !== null && (t > 0 || r !== "count" && !i), o = j(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
-			...ec(this.data.selection),
+			...us(this.data.selection),
 			...n
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
-			text: t !== null && td.includes(e) ? rn(t) : N(t, r),
-			href: c ? `${ce("history")}?${tc(s)}` : void 0
+			text: t !== null && ed.includes(e) ? nn(t) : N(t, r),
+			href: c ? `${ce("history")}?${ds(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
@@ -1907,33 +1907,33 @@ var du = {
 			label: r
 		});
 	}
-}, rd = 6e4, id = 1e4, ad = 31;
-function od({ who: t }) {
-	let n = e(() => new T(t, {
-		store: new it("sessionStorage", "holdfast.reports."),
+}, nd = 6e4, rd = 1e4, id = 31;
+function ad({ who: e }) {
+	let t = at(() => new T(e, {
+		store: new nt("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void _()
+		onConnect: () => void v()
 	}), []);
-	nt(() => (n.start(), () => n.stop()), []);
-	let r = f(!1), i = v(() => cd(r, c("GET /v1/statistics/metrics", {})), "");
-	return k(te, {
+	d(() => (t.start(), () => t.stop()), []);
+	let n = f(!1), r = y(() => sd(n, u("GET /v1/statistics/metrics", {})), "");
+	return D(ne, {
 		page: "reports",
-		socket: n,
-		children: k("main", {
+		socket: t,
+		children: D("main", {
 			class: "reports",
-			onClick: sd,
-			children: i.data.value ? k(ud, { catalog: i.data.value }) : k(s, { children: [k("h1", { children: j("title") }), i.problem.value ? k(tf, { problem: i.problem.value }) : k(dd, { isRetrying: r.value })] })
+			onClick: od,
+			children: r.data.value ? D(ld, { catalog: r.data.value }) : D(O, { children: [D("h1", { children: j("title") }), r.problem.value ? D(ef, { problem: r.problem.value }) : D(ud, { isRetrying: n.value })] })
 		})
 	});
 }
-function sd(e) {
+function od(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(O.value).map((e) => [e, ""]);
-	A(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	let n = Object.keys(E.value).map((e) => [e, ""]);
+	k(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
-async function cd(e, t) {
+async function sd(e, t) {
 	try {
 		let n = await t;
 		return e.value = !1, n;
@@ -1941,99 +1941,99 @@ async function cd(e, t) {
 		throw e.value = t instanceof ue && t.retryable, t;
 	}
 }
-function ld(e) {
-	let t = f(!1), [n, r] = l(0), { data: i, problem: a } = v(async () => e.error ? null : cd(t, nu(e, et.now())), JSON.stringify(e), n), o = y(null);
-	return (i.value || a.value) && (o.current = i.value), nt(() => {
-		let { series: n, now: a = 0 } = i.value ?? {}, o = n && Date.parse(n.to) > a - 864e5, s = K(e.range.from, e.range.to) <= ad;
+function cd(e) {
+	let t = f(!1), [n, r] = i(0), { data: a, problem: s } = y(async () => e.error ? null : sd(t, tu(e, te.now())), JSON.stringify(e), n), c = o(null);
+	return (a.value || s.value) && (c.current = a.value), d(() => {
+		let { series: n, now: i = 0 } = a.value ?? {}, o = n && Date.parse(n.to) > i - 864e5, s = K(e.range.from, e.range.to) <= id;
 		if (!n?.backfilling && !(o && s)) return;
-		let c = setInterval(() => document.hidden || t.peek() || r((e) => e + 1), n?.backfilling && s ? id : rd);
+		let c = setInterval(() => document.hidden || t.peek() || r((e) => e + 1), n?.backfilling && s ? rd : nd);
 		return () => clearInterval(c);
-	}, [i.value]), {
-		loaded: o.current,
-		isBusy: !i.value,
-		problem: a.value,
+	}, [a.value]), {
+		loaded: c.current,
+		isBusy: !a.value,
+		problem: s.value,
 		isRetrying: t.value
 	};
 }
-function ud({ catalog: e }) {
-	let t = ds(O.value, {
+function ld({ catalog: e }) {
+	let t = ls(E.value, {
 		zone: e.zone,
-		now: et.now(),
-		isSupervisor: x.value
-	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = ld(t), o = at(ef), c = () => t.error ? k(Q, {
+		now: te.now(),
+		isSupervisor: S.value
+	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = cd(t), o = it(dd), s = () => t.error ? D(dl, {
 		title: j("error.title"),
-		text: j(`error.${t.error}`, { count: so })
-	}) : i ? k(tf, { problem: i }) : n ? k(ul, {
-		view: new nd(n, e),
+		text: j(`error.${t.error}`, { count: ao })
+	}) : i ? D(ef, { problem: i }) : n ? D(cl, {
+		view: new td(n, e),
 		isBusy: r
-	}) : k(dd, { isRetrying: a }), l = [n && a && j("retrying"), o.error.value && j("download.failed", { reason: o.error.value })];
-	return k(s, { children: [
-		k("header", { children: [
-			k("h1", { children: j("title") }),
-			k("nav", {
+	}) : D(ud, { isRetrying: a }), c = [n && a && j("retrying"), o.error.value && j("download.failed", { reason: o.error.value })];
+	return D(O, { children: [
+		D("header", { children: [
+			D("h1", { children: j("title") }),
+			D("nav", {
 				class: "report-tabs",
 				"aria-label": j("title"),
-				children: ri(x.value).map((e) => k("a", {
-					href: `?${tc({
-						...O.value,
+				children: ni(S.value).map((e) => D("a", {
+					href: `?${ds({
+						...E.value,
 						tab: e
 					})}`,
 					"aria-current": e === t.tab ? "page" : void 0,
-					children: j(e === "agents" && !x.value ? "tab.own" : `tab.${e}`)
+					children: j(e === "agents" && !S.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			k("span", {
+			D("span", {
 				class: "soft",
 				role: "status",
 				children: o.busy.value && j("download.busy")
 			}),
-			e.sample && k("span", {
+			e.sample && D("span", {
 				class: "chip",
 				children: j("sample")
 			}),
-			!t.error && k(ou, {
+			!t.error && D(au, {
 				selection: t,
 				run: o.run
 			})
 		] }),
-		k(cu, {
+		D(su, {
 			selection: t,
 			defaultZone: e.zone
 		}),
-		l.some(Boolean) && k("p", {
+		c.some(Boolean) && D("p", {
 			class: "report-notice",
 			role: "alert",
-			children: l.filter(Boolean).join(" ")
+			children: c.filter(Boolean).join(" ")
 		}),
-		c()
+		s()
 	] });
 }
-function dd({ isRetrying: e }) {
-	return k("p", {
+function ud({ isRetrying: e }) {
+	return D("p", {
 		class: "report-state",
 		role: "status",
 		children: j(e ? "retrying" : "loading")
 	});
 }
-function ef(e) {
-	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ae(e.detail ?? "") }) : t(e);
+function dd(e) {
+	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ie(e.detail ?? "") }) : t(e);
 }
-function tf({ problem: e }) {
-	return e.code === "level_too_low" ? k(Q, {
+function ef({ problem: e }) {
+	return e.code === "level_too_low" ? D(dl, {
 		title: j("level.title"),
 		text: j("level.text")
-	}) : k(Q, {
+	}) : D(dl, {
 		title: j("error.title"),
-		text: ef(e.details),
-		children: location.search && k("a", {
+		text: dd(e.details),
+		children: location.search && D("a", {
 			href: "?",
 			children: j("error.reset")
 		})
 	});
 }
 // src/reports/main.tsx
-var nf = document.getElementById("page");
-await u(navigator.languages, tt), nf && S(k(function() {
+var tf = document.getElementById("page");
+await se(navigator.languages, oe), tf && l(D(function() {
 	let e = w.value;
-	return e ? k(od, { who: e }, e.agent) : k(de, {});
-}, {}), nf);
+	return e ? D(ad, { who: e }, e.agent) : D(de, {});
+}, {}), tf);

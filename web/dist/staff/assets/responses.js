@@ -1,6 +1,6 @@
-import { Bn as e, C as t, F as n, It as r, J as i, Jn as a, Jt as o, K as s, Mn as c, Nn as l, On as u, P as d, Rt as f, Yn as p, Yt as m, Zt as h, a as g, an as _, c as v, ct as y, d as b, fn as ee, ht as x, jt as S, kn as C, nn as w, o as T, pn as E, qn as D, sn as O, tn as k, un as A, xn as j, zn as M } from "./shared.js";
+import { C as e, Dn as t, F as n, It as r, J as i, Jn as a, Jt as o, K as s, Kn as c, Mn as l, On as u, P as d, Rn as f, Rt as p, Yt as m, Zt as h, a as g, bn as _, c as v, ct as y, d as b, dn as x, fn as S, ht as C, jn as w, jt as T, ln as E, nn as D, o as O, on as k, qn as A, tn as j, zn as M } from "./shared.js";
 // src/admin/responses/i18n.ts
-var N = C({
+var N = u({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = C({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => u(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => t(() => import("./responses-de.js"), [], import.meta.url) }), ee = [
 	"ar",
 	"de",
 	"en",
@@ -46,33 +46,33 @@ var N = C({
 	"tr",
 	"zh"
 ];
-function F({ wording: e, onChange: t }) {
+function P({ wording: e, onChange: t }) {
 	let r = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return S(a, { children: [
-		Object.entries(e.text).map(([e, t]) => S(n, {
+	return T(A, { children: [
+		Object.entries(e.text).map(([e, t]) => T(n, {
 			lines: 4,
-			label: e ? N("text.in", { language: j(e) }) : N("text"),
+			label: e ? N("text.in", { language: _(e) }) : N("text"),
 			value: t,
 			onInput: ({ currentTarget: t }) => r(e, t.value)
 		}, e)),
-		S("div", {
+		T("div", {
 			class: "row wraps",
-			children: [S("select", {
+			children: [T("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
 				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
-				children: [S("option", {
+				children: [T("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((t) => !(t in e.text)).map((e) => S("option", {
+				}), ee.filter((t) => !(t in e.text)).map((e) => T("option", {
 					value: e,
-					children: j(e)
+					children: _(e)
 				}, e))]
-			}), S("p", {
+			}), T("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,40 +80,40 @@ function F({ wording: e, onChange: t }) {
 				})
 			})]
 		}),
-		S("div", {
+		T("div", {
 			class: "pair",
-			children: [S(n, {
+			children: [T(n, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), S(n, {
+			}), T(n, {
 				label: N("category"),
 				hint: N("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		S(I, {
+		T(F, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function I({ wording: { units: e = [] }, onChange: t }) {
+function F({ wording: { units: e = [] }, onChange: t }) {
 	let n = new Map(r.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return S("fieldset", { children: [S("legend", { children: [
-		S("b", { children: N("units") }),
+	return T("fieldset", { children: [T("legend", { children: [
+		T("b", { children: N("units") }),
 		" ",
-		m.value && S("span", {
+		m.value && T("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), S("div", {
+	] }), T("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => S("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => T("label", {
 			class: "row",
-			children: [S("input", {
+			children: [T("input", {
 				type: "checkbox",
 				checked: e.includes(t),
 				onChange: () => i(t)
@@ -122,46 +122,46 @@ function I({ wording: { units: e = [] }, onChange: t }) {
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function L(e, t) {
+function I(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function R(e, t) {
-	L(e, t), t.add(e);
+function L(e, t) {
+	I(e, t), t.add(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function z(e, t, n) {
-	L(e, t), t.set(e, n);
+function R(e, t, n) {
+	I(e, t), t.set(e, n);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function B(e, t, n) {
+function z(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function V(e, t, n) {
-	return e.set(B(e, t), n), n;
+function B(e, t, n) {
+	return e.set(z(e, t), n), n;
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function H(e, t) {
-	return e.get(B(e, t));
+function V(e, t) {
+	return e.get(z(e, t));
 }
 // src/admin/responses/library.ts
-var U = 6, W = (e) => JSON.stringify(e && [
+var H = 6, U = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
-]), G = new WeakMap(), K = new WeakSet(), q = class {
+]), W = new WeakMap(), G = new WeakSet(), K = class {
 	constructor(e) {
-		R(this, K), _(this, "entries", M(null)), _(this, "drafts", M(new Map())), z(this, G, void 0), V(G, this, new k("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+		L(this, G), R(this, W, void 0), this.entries = f(null), this.drafts = f(new Map()), B(W, this, new j("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(V(W, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), V(W, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
 		let e = await o("GET /v1/responses/entries", {});
@@ -170,15 +170,15 @@ var U = 6, W = (e) => JSON.stringify(e && [
 	async change(e, t, n) {
 		for (let r = 0;; r += 1) try {
 			await this.load();
-			let r = W(this.entry(e)?.wording ?? null);
-			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
+			let r = U(this.entry(e)?.wording ?? null);
+			return r === U(n) || r === U(t) && (await z(G, this, q).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof w && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
-			await A(O(r));
+			if (!(e instanceof D && (e.retryable || e.code === "version_conflict")) || r + 1 >= H) throw e;
+			await E(k(r));
 		}
 	}
 };
-async function J(e, t) {
+async function q(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
@@ -202,22 +202,22 @@ async function J(e, t) {
 	};
 }
 // src/admin/responses/Editor.tsx
-function Y(e) {
-	if (!(e instanceof w)) throw e;
-	return e.code === "malformed_field" ? ee(e.message) : t(e.details);
+function J(t) {
+	if (!(t instanceof D)) throw t;
+	return t.code === "malformed_field" ? x(t.message) : e(t.details);
 }
-var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
+var Y = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
 	category: t?.trim() || null,
 	units: n,
 	text: Object.fromEntries(Object.entries(r).filter(([, e]) => e.trim()))
-}), Z = () => ({
+}), X = () => ({
 	shortcut: null,
 	category: null,
 	units: r.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
+async function Z({ library: e, name: t, open: n, saved: r }, i, a) {
 	if (a && Object.keys(a.text).length === 0) return N("text.needed");
 	if (a && !a.units?.length && !m.value) return N("units.needed");
 	let o = t === "" ? i.name.trim() : t;
@@ -229,10 +229,10 @@ async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 		from: s
 	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
-function te(e) {
+function Q(e) {
 	let { library: t, name: r, open: a, saved: o } = e, [c, u] = [t.entry(r), t.drafts.value.get(r)], f = u ?? {
 		name: r,
-		wording: c?.wording ?? Z(),
+		wording: c?.wording ?? X(),
 		from: c?.wording ?? null
 	}, [p, m, h] = [
 		l(""),
@@ -241,33 +241,33 @@ function te(e) {
 	], g = (e) => {
 		p.value = "", o.value = null, t.keep(r, e);
 	}, _ = async (t) => {
-		m.value ||= (m.value = !0, p.value = await Q(e, f, t).catch(Y), !1);
+		m.value ||= (m.value = !0, p.value = await Z(e, f, t).catch(J), !1);
 	}, v = () => {
 		h.value && _(null), h.value = !h.value;
 	}, b = c?.editable === !1;
-	return S("form", {
+	return T("form", {
 		"aria-busy": m,
 		onSubmit: (e) => {
-			e.preventDefault(), _(X(f.wording));
+			e.preventDefault(), _(Y(f.wording));
 		},
 		children: [
-			S("div", {
+			T("div", {
 				class: "row",
 				children: [
-					S("h2", {
+					T("h2", {
 						class: "grow cut",
 						dir: "auto",
 						children: r || N("new")
 					}),
-					c?.has_content && S("span", {
+					c?.has_content && T("span", {
 						class: "chip",
-						children: [S(y, {}), N("content")]
+						children: [T(y, {}), N("content")]
 					}),
-					c?.file && S("span", {
+					c?.file && T("span", {
 						class: "chip",
-						children: [S(s, {}), c.file]
+						children: [T(s, {}), c.file]
 					}),
-					S(d, {
+					T(d, {
 						bare: !0,
 						icon: i,
 						iconLabel: N("back"),
@@ -277,9 +277,9 @@ function te(e) {
 					})
 				]
 			}),
-			S("fieldset", {
+			T("fieldset", {
 				disabled: b || m.value,
-				children: [r === "" && S(n, {
+				children: [r === "" && T(n, {
 					label: N("name"),
 					required: !0,
 					value: f.name,
@@ -287,7 +287,7 @@ function te(e) {
 						...f,
 						name: e.value
 					})
-				}), S(F, {
+				}), T(P, {
 					wording: f.wording,
 					onChange: (e) => g({
 						...f,
@@ -298,33 +298,33 @@ function te(e) {
 					})
 				})]
 			}),
-			p.value && S("p", {
+			p.value && T("p", {
 				class: "refusal",
 				role: "alert",
 				children: p
 			}),
-			b ? S("p", {
+			b ? T("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : S("div", {
+			}) : T("div", {
 				class: "row wraps",
 				children: [
-					S(d, {
+					T(d, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					u && S(d, {
+					u && T(d, {
 						bare: !0,
 						onClick: () => g(null),
 						children: N("discard")
 					}),
-					S("span", {
+					T("span", {
 						class: "grow soft",
 						role: "status",
 						children: o.value === r && N("saved")
 					}),
-					c && S(d, {
+					c && T(d, {
 						bare: !h.value,
 						onClick: v,
 						children: N(h.value ? "delete.sure" : "delete")
@@ -334,65 +334,65 @@ function te(e) {
 		]
 	});
 }
-function ne({ who: t }) {
-	let n = e(() => new q(t.agent), []), r = l([...n.drafts.peek().keys()].at(-1) ?? null), i = l(null), a = l(""), o = async () => {
-		await f(), a.value = await n.load().then(() => "", Y);
-	}, s = e(() => new g(t, {
-		store: new k("sessionStorage", "holdfast.responses."),
+function te({ who: e }) {
+	let t = M(() => new K(e.agent), []), n = l([...t.drafts.peek().keys()].at(-1) ?? null), r = l(null), i = l(""), a = async () => {
+		await p(), i.value = await t.load().then(() => "", J);
+	}, o = M(() => new g(e, {
+		store: new j("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void o()
+		onConnect: () => void a()
 	}), []);
-	D(() => (s.start(), () => s.stop()), []);
-	let c = n.entries.value;
-	return S(v, {
+	c(() => (o.start(), () => o.stop()), []);
+	let s = t.entries.value;
+	return T(v, {
 		page: "responses",
-		socket: s,
-		status: c && S("span", { children: N("version", { version: c.version }) }),
-		children: S("main", {
-			class: `library ${r.value === null ? "" : "edits"}`,
+		socket: o,
+		status: s && T("span", { children: N("version", { version: s.version }) }),
+		children: T("main", {
+			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				S("h1", {
+				T("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				c ? S(ae, {
-					library: n,
-					open: r
-				}) : S("p", {
+				s ? T(ie, {
+					library: t,
+					open: n
+				}) : T("p", {
 					class: "empty",
 					role: "alert",
-					children: a
+					children: i
 				}),
-				S("div", {
+				T("div", {
 					class: "leaf",
-					children: c && (r.value === null ? S("p", {
+					children: s && (n.value === null ? T("p", {
 						class: "empty",
 						children: N("choose")
-					}) : S(te, {
-						library: n,
-						name: r.value,
-						open: r,
-						saved: i
-					}, r.value))
+					}) : T(Q, {
+						library: t,
+						name: n.value,
+						open: n,
+						saved: r
+					}, n.value))
 				})
 			]
 		})
 	});
 }
-var re = ({ name: e, wording: t }) => b([
+var ne = ({ name: e, wording: t }) => b([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
-].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function ae({ library: e, open: t }) {
-	let n = l(""), r = b(n.value), i = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(r)).sort(ie);
-	return S("div", {
+].join(" ")), re = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
+function ie({ library: e, open: t }) {
+	let n = l(""), r = b(n.value), i = (e.entries.value?.responses ?? []).filter((e) => ne(e).includes(r)).sort(re);
+	return T("div", {
 		class: "entries",
 		children: [
-			S("div", {
+			T("div", {
 				class: "row",
-				children: [S("input", {
+				children: [T("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
@@ -400,40 +400,40 @@ function ae({ library: e, open: t }) {
 					onInput: ({ currentTarget: e }) => {
 						n.value = e.value;
 					}
-				}), S(d, {
-					icon: x,
+				}), T(d, {
+					icon: C,
 					onClick: () => {
 						t.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			i.length === 0 && S("p", {
+			i.length === 0 && T("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			S("ul", { children: i.map(({ name: n, wording: r }) => S("li", { children: S("button", {
+			T("ul", { children: i.map(({ name: n, wording: r }) => T("li", { children: T("button", {
 				type: "button",
 				"aria-current": t.value === n || void 0,
 				onClick: () => {
 					t.value = n;
 				},
-				children: [S("span", {
+				children: [T("span", {
 					class: "row",
 					children: [
-						S("b", {
+						T("b", {
 							class: "cut",
 							dir: "auto",
 							children: n
 						}),
-						r.shortcut && S("kbd", { children: ["/", r.shortcut] }),
-						S("span", { class: "grow" }),
-						S("span", {
+						r.shortcut && T("kbd", { children: ["/", r.shortcut] }),
+						T("span", { class: "grow" }),
+						T("span", {
 							class: "soft small-text cut",
 							children: e.drafts.value.has(n) ? N("unsaved") : r.category
 						})
 					]
-				}), S("span", {
+				}), T("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
@@ -444,11 +444,11 @@ function ae({ library: e, open: t }) {
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await c(navigator.languages, E), $ && p(S(
+await w(navigator.languages, S), $ && a(T(
 	// src/admin/responses/Responses.tsx
 	function() {
 		let e = h.value;
-		return e ? S(ne, { who: e }, e.agent) : S(T, {});
+		return e ? T(te, { who: e }, e.agent) : T(O, {});
 	},
 	{}
 ), $);

@@ -44,7 +44,7 @@ function w(t) {
 }
 function T() {
 	try {
-		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), se(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, D(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), oe(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, O(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
@@ -53,7 +53,7 @@ function T() {
 }
 function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, f, h, _, v, y, b, x = r.__k || m;
-	for (g(t) || (t = [t]), c = ne(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = se(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && O(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
+	for (g(t) || (t = [t]), c = ne(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = oe(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && k(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
 	return n.__e = v, c;
 }
 function ne(e, t, n, r, i) {
@@ -66,7 +66,7 @@ function ne(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) d[a] && (d[a] == v ? v-- : b[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), de(s, s));
+	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), ue(s, s));
 	return r;
 }
 function E(e, t, n, r) {
@@ -100,7 +100,7 @@ function ae(e, t, n, r, i) {
 			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ie(e.style, t);
 			if (n) for (t in n) r && n[t] === r[t] || ie(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = oe(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = D(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function ae(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function oe(t) {
+function D(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,15 +121,15 @@ function oe(t) {
 		}
 	};
 }
-function se(t, n, r, i, a, o, s, c, l, u) {
-	var d, p, h, g, _, b, x, w, T, ne, E, re, ie, ae, oe, se, D, O, k = n.type;
+function oe(t, n, r, i, a, o, s, c, l, u) {
+	var d, p, h, g, _, b, x, w, T, ne, E, re, ie, ae, D, oe, O, k, A = n.type;
 	if (n.constructor !== f) return null;
-	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = ce(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
-	e: if (typeof k == "function") {
+	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = se(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
+	e: if (typeof A == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (d = k.prototype) && d.render, ne = (d = k.contextType) && i[d.__c], E = d ? ne ? ne.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new k(w, E) : (n.__c = g = new C(w, E), g.constructor = k, g.render = fe), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), k.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, k.getDerivedStateFromProps(w, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== _ && T && !k.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
+			if (w = n.props, T = (d = A.prototype) && d.render, ne = (d = A.contextType) && i[d.__c], E = d ? ne ? ne.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new A(w, E) : (n.__c = g = new C(w, E), g.constructor = A, g.render = de), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, A.getDerivedStateFromProps(w, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
+				if (w !== _ && T && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
 					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
 					}), m.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
@@ -138,43 +138,43 @@ function se(t, n, r, i, a, o, s, c, l, u) {
 				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(_, b, x);
 				});
-			} else T && !k.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			} else T && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
 			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
 			do
 				g.__g &= -9, re && re(n), d = g.render(g.props, g.state = g.__s, g.context);
 			while (8 & g.__g && --ie);
 			T && (m.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = v({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (x = g.getSnapshotBeforeUpdate(_, b)), ae = d && d.type === S && d.key == null ? d.props.children : d, w.__P && (d = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && de(e, e);
+				e && ue(e, e);
 			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = d), n.__u &= -161, p && p.some(y), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(D = o.indexOf(c || void 0)) || (D = o.length); (O = o[D - 1]) && O.nodeType == 8;) D--;
-						for (; D < o.length; D++) if (O = o[D]) {
-							if (o[D] = null, oe) {
-								if (O == se) break;
+						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
+						for (; O < o.length; O++) if (k = o[O]) {
+							if (o[O] = null, D) {
+								if (k == oe) break;
 							} else {
-								if (O.nodeType != 8) break;
-								O.data.startsWith("$s") && (se = ce(oe = O));
+								if (k.nodeType != 8) break;
+								k.data.startsWith("$s") && (oe = se(D = k));
 							}
 						}
 					}
-					if (!oe) {
+					if (!D) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						oe = c;
+						D = c;
 					}
-					(d = ce(oe = n.__c.__z || (n.__c.__z = oe))) ? (n.__e = oe, c = d) : n.__e = c, c &&= c.nextSibling;
+					(d = se(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = d) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(y);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || le(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
+			}), t && t.then || ce(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = ue(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
 	return (d = e.diffed) && d(n), c;
 }
-function ce(e, t) {
+function se(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function ce(e, t) {
 		t && t.push(e);
 	}
 }
-function le(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(le));
+function ce(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(ce));
 }
-function D(t, n, r) {
-	for (var i = 0; i < r.length;) O(r[i++], r[i++], r[i++]);
+function O(t, n, r) {
+	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,7 +198,7 @@ function D(t, n, r) {
 		}
 	});
 }
-function ue(t, n, r, i, a, o, s, c, l, u) {
+function le(t, n, r, i, a, o, s, c, l, u) {
 	var d, f, m, g, v, b, x, S, C = r.props || p, w = n.props, T = n.type;
 	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
 		for (d = 0; d < o.length; d++) if ((v = o[d]) && (T ? v.localName == T : v.nodeType == 3)) {
@@ -218,16 +218,16 @@ function ue(t, n, r, i, a, o, s, c, l, u) {
 	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function O(t, n, r, i) {
+function k(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function de(t, n, r) {
+function ue(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || O(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,17 +235,17 @@ function de(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && de(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = ce(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = se(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function fe(e, t, n) {
+function de(e, t, n) {
 	return this.constructor(e, n);
 }
-function k(t, n) {
+function A(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], se(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), D(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], oe(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), O(a, n.__k, o), n.__k.props.children = null;
 }
-function pe(e) {
+function fe(e) {
 	function t(e) {
 		var n, r;
 		return this.getChildContext || (n = new Set(), (r = {})[t.__c] = this, this.getChildContext = function() {
@@ -287,7 +287,7 @@ e = { __e: function(e, t, n, r) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {}, d = 0;
 // src/i18n/customer/en.ts
-var me = {
+var pe = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -384,30 +384,30 @@ var me = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, he, A, ge, _e = Object.is, et = 0, tt = [], nt = [], j = e, rt = j.__r, it = j.diffed, at = j.__c, ot = j.unmount;
-function st(e) {
-	var t = he++;
-	j.__h && j.__h(A, t, et || e), et = 0;
-	var n = A.__H || (A.__H = {
+}, me, j, he, ge = Object.is, _e = 0, et = [], tt = [], M = e, nt = M.__r, rt = M.diffed, it = M.__c, at = M.unmount;
+function ot(e) {
+	var t = me++;
+	M.__h && M.__h(j, t, _e || e), _e = 0;
+	var n = j.__H || (j.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function ct(e) {
-	return et = 1, lt(sn, e);
+function st(e) {
+	return _e = 1, ct(on, e);
 }
-function lt(e, t, n) {
-	var r, i = st(2);
-	return i.t = e, i.__c || (i.__ = [n ? n(t) : sn(void 0, t), function(e) {
+function ct(e, t, n) {
+	var r, i = ot(2);
+	return i.t = e, i.__c || (i.__ = [n ? n(t) : on(void 0, t), function(e) {
 		var t = (i.__N || i.__)[0], n = i.t(t, e);
-		_e(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
-	}], i.__c = A, A.__f || (A.__f = !0, A.shouldComponentUpdate = (r = A.shouldComponentUpdate, function(e, t, n) {
+		ge(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
+	}], i.__c = j, j.__f || (j.__f = !0, j.shouldComponentUpdate = (r = j.shouldComponentUpdate, function(e, t, n) {
 		var i = this.__H;
 		if (!i) return !0;
 		var a = !1, o = this.props != e;
 		if (i.__.some(function(e) {
-			e.__N && (a = !0, _e(e.__[0], e.__N[0]) || (o = !0));
+			e.__N && (a = !0, ge(e.__[0], e.__N[0]) || (o = !0));
 		}), r) {
 			var s = r.call(this, e, t, n);
 			return a ? s || o : s;
@@ -415,90 +415,90 @@ function lt(e, t, n) {
 		return !a || o;
 	}))), i.__;
 }
-function M(e, t) {
-	var n = st(3);
-	!j.__s && on(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, A.__H.__h.push(n));
+function N(e, t) {
+	var n = ot(3);
+	!M.__s && an(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
 }
-function ut(e, t) {
-	var n = st(4);
-	!j.__s && on(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, A.__h.push(n));
+function lt(e, t) {
+	var n = ot(4);
+	!M.__s && an(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
 }
-function dt(e) {
-	return et = 5, ft(function() {
+function ut(e) {
+	return _e = 5, dt(function() {
 		return { current: e };
 	}, []);
 }
-function ft(e, t) {
-	var n = st(7);
-	return on(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function dt(e, t) {
+	var n = ot(7);
+	return an(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function pt(e, t) {
-	return et = 8, ft(function() {
+function ft(e, t) {
+	return _e = 8, dt(function() {
 		return e;
 	}, t);
 }
-function mt(e) {
-	var t = A.context[e.__c], n = st(9);
-	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(A)), t.props.value) : e.__;
+function pt(e) {
+	var t = j.context[e.__c], n = ot(9);
+	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(j)), t.props.value) : e.__;
 }
-function ht() {
-	for (var e = st(11), t = A.__v; !e.__;) {
+function mt() {
+	for (var e = ot(11), t = j.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function gt(e) {
+function ht(e) {
 	for (var t, n = [], r = function() {
 		try {
-			rn(t);
+			nn(t);
 		} catch (r) {
-			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = nt.shift();) r();
-	nt = n;
+	}; t = tt.shift();) r();
+	tt = n;
 }
-function _t() {
+function gt() {
 	var e;
 	do
-		for (gt(1); e = tt.shift();) {
+		for (ht(1); e = et.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(rn), t.__h.some(an), t.__h = [];
+				t.__h.some(nn), t.__h.some(rn), t.__h = [];
 			} catch (n) {
-				t.__h = [], j.__e(n, e.__v);
+				t.__h = [], M.__e(n, e.__v);
 			}
 		}
-	while (nt.length);
+	while (tt.length);
 }
-j.__k = gt, j.__r = function(e) {
-	rt && rt(e);
+M.__k = ht, M.__r = function(e) {
+	nt && nt(e);
 	var t = e.__c, n = t.__H;
-	n && (A == t ? t.__h = [] : (n.__h.some(rn), n.__h.some(an)), n.__h = [], n.__.some(function(e) {
+	n && (j == t ? t.__h = [] : (n.__h.some(nn), n.__h.some(rn)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), A = t, he = 0;
-}, j.diffed = function(e) {
-	it && it(e);
+	})), j = t, me = 0;
+}, M.diffed = function(e) {
+	rt && rt(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && nn(tt.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && tn(et.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), A = null;
-}, j.__c = function(e, t) {
+	})), j = null;
+}, M.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(rn), e.__h = e.__h.filter(function(e) {
-				return !e.__ || an(e);
+			e.__h.some(nn), e.__h = e.__h.filter(function(e) {
+				return !e.__ || rn(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), at && at(e, t);
-}, j.unmount = function(e) {
-	ot && ot(e);
+	}), it && it(e, t);
+}, M.unmount = function(e) {
+	at && at(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -507,55 +507,55 @@ j.__k = gt, j.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, nn(nt.push(r));
-			} else rn(r);
+				r.__P = n, tn(tt.push(r));
+			} else nn(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && j.__e(t, r.__v));
+	}), r.__H = void 0, t && M.__e(t, r.__v));
 };
-var en = typeof requestAnimationFrame == "function";
-function tn(e) {
+var _t = typeof requestAnimationFrame == "function";
+function en(e) {
 	var t = function() {
-		clearTimeout(n), en && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = en && requestAnimationFrame(t);
+		clearTimeout(n), _t && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = _t && requestAnimationFrame(t);
+}
+function tn(e) {
+	e != 1 && he == M.requestAnimationFrame || ((he = M.requestAnimationFrame) || en)(gt);
 }
 function nn(e) {
-	e != 1 && ge == j.requestAnimationFrame || ((ge = j.requestAnimationFrame) || tn)(_t);
-}
-function rn(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function an(e) {
+function rn(e) {
 	e.__c = e.__();
 }
-function on(e, t) {
+function an(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !_e(t, e[n]);
+		return !ge(t, e[n]);
 	});
 }
-function sn(e, t) {
+function on(e, t) {
 	return typeof t == "function" ? t(e) : t;
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var cn = Symbol.for("preact-signals");
-function ln() {
-	if (P > 1) P--;
+var sn = Symbol.for("preact-signals");
+function cn() {
+	if (F > 1) F--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = _n;
-			for (_n = void 0; e !== void 0;) {
+			var e = gn;
+			for (gn = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); pn !== void 0;) {
-			var n = pn;
-			for (pn = void 0, mn++; n !== void 0;) {
+		})(); fn !== void 0;) {
+			var n = fn;
+			for (fn = void 0, pn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && nr(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && tr(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -563,118 +563,118 @@ function ln() {
 				n = r;
 			}
 		}
-		if (mn = 0, P--, t) throw e;
+		if (pn = 0, F--, t) throw e;
 	}
 }
-function un(e) {
-	if (P > 0) return e();
-	gn = ++hn, P++;
+function ln(e) {
+	if (F > 0) return e();
+	hn = ++mn, F++;
 	try {
 		return e();
 	} finally {
-		ln();
+		cn();
 	}
 }
-var dn, N = void 0;
-function fn(e) {
-	var t = N, n = dn;
-	dn = N = void 0;
+var un, P = void 0;
+function dn(e) {
+	var t = P, n = un;
+	un = P = void 0;
 	try {
 		return e();
 	} finally {
-		N = t, dn = n;
+		P = t, un = n;
 	}
 }
-var pn = void 0, P = 0, mn = 0, hn = 0, gn = 0, _n = void 0, er = 0;
-function tr(e) {
-	if (N !== void 0) {
+var fn = void 0, F = 0, pn = 0, mn = 0, hn = 0, gn = void 0, _n = 0;
+function er(e) {
+	if (P !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== N) return t = {
+		if (t === void 0 || t.t !== P) return t = {
 			i: 0,
 			S: e,
-			p: N.s,
+			p: P.s,
 			n: void 0,
-			t: N,
+			t: P,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, N.s !== void 0 && (N.s.n = t), N.s = t, e.n = t, 32 & N.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = N.s, t.n = void 0, N.s.n = t, N.s = t), t;
+		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
 	}
 }
-function F(e, t) {
+function I(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-F.prototype.brand = cn, F.prototype.h = function() {
+I.prototype.brand = sn, I.prototype.h = function() {
 	return !0;
-}, F.prototype.S = function(e) {
+}, I.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? fn(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? dn(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, F.prototype.U = function(e) {
+}, I.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && fn(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && dn(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, F.prototype.subscribe = function(e) {
+}, I.prototype.subscribe = function(e) {
 	var t = this;
-	return dr(function() {
+	return ur(function() {
 		var n = t.value;
-		fn(function() {
+		dn(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, F.prototype.valueOf = function() {
+}, I.prototype.valueOf = function() {
 	return this.value;
-}, F.prototype.toString = function() {
+}, I.prototype.toString = function() {
 	return this.value + "";
-}, F.prototype.toJSON = function() {
+}, I.prototype.toJSON = function() {
 	return this.value;
-}, F.prototype.peek = function() {
+}, I.prototype.peek = function() {
 	var e = this;
-	return fn(function() {
+	return dn(function() {
 		return e.value;
 	});
-}, Object.defineProperty(F.prototype, "value", {
+}, Object.defineProperty(I.prototype, "value", {
 	get: function() {
-		var e = tr(this);
+		var e = er(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (mn > 100) throw Error("Cycle detected");
+			if (pn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				P !== 0 && mn === 0 && e.l !== gn && (e.l = gn, _n = {
+				F !== 0 && pn === 0 && e.l !== hn && (e.l = hn, gn = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: _n
+					o: gn
 				});
 			}
-			this.v = e, this.i++, er++, P++;
+			this.v = e, this.i++, _n++, F++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				ln();
+				cn();
 			}
 		}
 	}
 });
-function I(e, t) {
-	return new F(e, t);
+function L(e, t) {
+	return new I(e, t);
 }
-function nr(e) {
+function tr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function rr(e) {
+function nr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -683,86 +683,86 @@ function rr(e) {
 		}
 	}
 }
-function ir(e) {
+function rr(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function ar(e, t) {
-	F.call(this, void 0, t), this.x = e, this.s = void 0, this.g = er - 1, this.f = 4;
+function ir(e, t) {
+	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = _n - 1, this.f = 4;
 }
-ar.prototype = new F(), ar.prototype.h = function() {
+ir.prototype = new I(), ir.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === er)) return !0;
-	if (this.g = er, this.f |= 1, this.i > 0 && !nr(this)) return this.f &= -2, !0;
-	var e = N;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === _n)) return !0;
+	if (this.g = _n, this.f |= 1, this.i > 0 && !tr(this)) return this.f &= -2, !0;
+	var e = P;
 	try {
-		rr(this), N = this;
+		nr(this), P = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return N = e, ir(this), this.f &= -2, !0;
-}, ar.prototype.S = function(e) {
+	return P = e, rr(this), this.f &= -2, !0;
+}, ir.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	F.prototype.S.call(this, e);
-}, ar.prototype.U = function(e) {
-	if (this.t !== void 0 && (F.prototype.U.call(this, e), this.t === void 0)) {
+	I.prototype.S.call(this, e);
+}, ir.prototype.U = function(e) {
+	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, ar.prototype.N = function() {
+}, ir.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(ar.prototype, "value", { get: function() {
+}, Object.defineProperty(ir.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = tr(this);
+	var e = er(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function or(e, t) {
-	return new ar(e, t);
+function ar(e, t) {
+	return new ir(e, t);
 }
-function sr(e) {
+function or(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		P++;
-		var n = N;
-		N = void 0;
+		F++;
+		var n = P;
+		P = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, cr(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, sr(e), t;
 		} finally {
-			N = n, ln();
+			P = n, cn();
 		}
 	}
 }
-function cr(e) {
+function sr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, sr(e);
+	e.s = void 0, or(e);
 }
-function lr(e) {
-	if (N !== this) throw Error("Out-of-order effect");
-	ir(this), N = e, this.f &= -2;
+function cr(e) {
+	if (P !== this) throw Error("Out-of-order effect");
+	rr(this), P = e, this.f &= -2;
 	try {
-		8 & this.f && cr(this);
+		8 & this.f && sr(this);
 	} finally {
-		ln();
+		cn();
 	}
 }
-function ur(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, dn && dn.push(this);
+function lr(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, un && un.push(this);
 }
-ur.prototype.c = function() {
+lr.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -771,20 +771,20 @@ ur.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, ur.prototype.S = function() {
+}, lr.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, sr(this), rr(this), P++;
-	var e = N;
-	return N = this, lr.bind(this, e);
-}, ur.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = pn, pn = this);
-}, ur.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || cr(this);
-}, ur.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, or(this), nr(this), F++;
+	var e = P;
+	return P = this, cr.bind(this, e);
+}, lr.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = fn, fn = this);
+}, lr.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || sr(this);
+}, lr.prototype.dispose = function() {
 	this.d();
 };
-function dr(e, t) {
-	var n = new ur(e, t);
+function ur(e, t) {
+	var n = new lr(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -794,35 +794,35 @@ function dr(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var fr, pr, mr, hr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, gr = [], _r = [];
-dr(function() {
-	fr = this.N;
+var dr, fr, pr, mr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, hr = [], gr = [];
+ur(function() {
+	dr = this.N;
 })();
-function ei(t, n) {
+function _r(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function ti(e) {
-	if (mr) {
-		var t = mr;
-		mr = void 0, t();
+function ei(e) {
+	if (pr) {
+		var t = pr;
+		pr = void 0, t();
 	}
-	mr = e && e.S();
+	pr = e && e.S();
 }
-function ni(e) {
-	var t = this, r = e.data, i = L(r);
+function ti(e) {
+	var t = this, r = e.data, i = R(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = ft(function() {
+	var a = dt(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = or(function() {
+		var a = ar(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = or(function() {
+		}), o = ar(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = dr(function() {
-			if (this.N = li, o.value) {
+		}), s = ur(function() {
+			if (this.N = ci, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -833,14 +833,14 @@ function ni(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ni.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
+ti.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 	constructor: {
 		configurable: !0,
 		value: b(S, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ni
+		value: ti
 	},
 	props: {
 		configurable: !0,
@@ -855,35 +855,35 @@ ni.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), ei("__b", function(e, t) {
-	if (ti(), pr = void 0, typeof t.type == "string") {
+}), _r("__b", function(e, t) {
+	if (ei(), fr = void 0, typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof F && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), ei("__r", function(e, t) {
+}), _r("__r", function(e, t) {
 	if (e(t), t.type !== S) {
-		ti();
+		ei();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return dr(function() {
+			return ur(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				hr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				mr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), pr = r, ti(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), fr = r, ei(n);
 	}
-}), ei("__e", function(e, t, n, r) {
-	ti(), pr = void 0, e(t, n, r);
-}), ei("diffed", function(e, t) {
-	ti(), pr = void 0;
+}), _r("__e", function(e, t, n, r) {
+	ei(), fr = void 0, e(t, n, r);
+}), _r("diffed", function(e, t) {
+	ei(), fr = void 0;
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -893,25 +893,25 @@ ni.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = ri(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = ni(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function ri(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = I(n);
+function ni(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: dr(function() {
-			this.N = li;
+		d: ur(function() {
+			this.N = ci;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-ei("unmount", function(e, t) {
+_r("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -941,9 +941,9 @@ ei("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), ei("__k", function(e) {
-	return fn(e);
-}), ei("__h", function(e, t, n, r) {
+}), _r("__k", function(e) {
+	return dn(e);
+}), _r("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), C.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -957,59 +957,59 @@ ei("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function L(e, t) {
-	return ft(function() {
-		return I(e, t);
+function R(e, t) {
+	return dt(function() {
+		return L(e, t);
 	}, []);
 }
-var ii = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+var ri = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, ai = function(e) {
+}, ii = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function oi() {
-	un(function() {
-		for (var e; e = gr.shift();) fr.call(e);
+function ai() {
+	ln(function() {
+		for (var e; e = hr.shift();) dr.call(e);
 	});
+}
+function oi() {
+	hr.push(this) === 1 && (e.requestAnimationFrame || ri)(ai);
 }
 function si() {
-	gr.push(this) === 1 && (e.requestAnimationFrame || ii)(oi);
-}
-function ci() {
-	un(function() {
-		for (var e; e = _r.shift();) fr.call(e);
+	ln(function() {
+		for (var e; e = gr.shift();) dr.call(e);
 	});
 }
-function li() {
-	_r.push(this) === 1 && (e.requestAnimationFrame || ai)(ci);
+function ci() {
+	gr.push(this) === 1 && (e.requestAnimationFrame || ii)(si);
 }
-function ui(e, t) {
-	var n = dt(e);
+function li(e, t) {
+	var n = ut(e);
 	n.current = e;
-	var r = pr;
-	M(function() {
-		return dr(function() {
-			if (this.N = si, !(r && 8 & r.__$f)) return n.current();
+	var r = fr;
+	N(function() {
+		return ur(function() {
+			if (this.N = oi, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
 // src/i18n/translate.ts
-var R = I("en"), di = [
+var z = L("en"), ui = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], fi = [], pi = (e) => `⁨${e}⁩`;
-function mi(e, t = {}) {
-	let n = I({
+], di = [], fi = (e) => `⁨${e}⁩`;
+function pi(e, t = {}) {
+	let n = L({
 		code: "en",
 		texts: e
 	});
-	return fi.push(async (r) => {
+	return di.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1025,37 +1025,37 @@ function mi(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? hi(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? mi(o, i, r) : String(o), r, i);
 	};
 }
-function hi(e, t, { count: n = 0 }) {
+function mi(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function gi(e, t) {
+function hi(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function _i(e, t) {
-	let n = gi(e, t);
+async function gi(e, t) {
+	let n = hi(e, t);
 	try {
-		await Promise.all(fi.map((e) => e(n)));
+		await Promise.all(di.map((e) => e(n)));
 	} catch {
-		await Promise.all(fi.map((e) => e("en")));
+		await Promise.all(di.map((e) => e("en")));
 	}
-	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = di.includes(n) ? "rtl" : "ltr";
+	z.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = z.value, document.documentElement.dir = ui.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var ea = (function() {
+var _i = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), ta = function(e, t) {
+})(), ea = function(e, t) {
 	return new URL(e, t).href;
-}, na = {}, ra = {}, ia = function(e) {
+}, ta = {}, na = {}, ra = function(e) {
 	return e.pathname.endsWith(".css");
-}, aa = function(e, t, n) {
+}, ia = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1068,7 +1068,7 @@ var ea = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, z = function(e, t, n) {
+}, B = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1082,9 +1082,9 @@ var ea = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = ta(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ia(i);
-			return aa(na, i.href, () => {
+			t = ea(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ra(i);
+			return ia(ta, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1096,12 +1096,12 @@ var ea = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ra[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? na[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : ea, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ra[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : _i, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete na[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ra[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (na[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1116,35 +1116,35 @@ var ea = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, oa = {
-	ar: () => z(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => z(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => z(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => z(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => z(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => z(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => z(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => z(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => z(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => z(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => z(() => import("./customer-zh.js"), [], import.meta.url)
-}, sa = ["en", ...Object.keys(oa)], ca = mi(me, oa), la = [
+}, aa = {
+	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
+}, oa = ["en", ...Object.keys(aa)], sa = pi(pe, aa), ca = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function ua(e) {
+function la(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: la[t] ?? "byte",
+		unit: ca[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(R.value, i).format(n);
+	return new Intl.NumberFormat(z.value, i).format(n);
 }
 // src/i18n/errors.ts
-var da = {
+var ua = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1169,67 +1169,67 @@ var da = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, fa = ({ code: e, limit: t = 0 }) => ca(e && da[e] || "refused.other", { size: ua(t) }), pa = new Map();
-function ma(e, t) {
-	let n = `${R.value} ${e}`, r = pa.get(n);
+}, da = ({ code: e, limit: t = 0 }) => sa(e && ua[e] || "refused.other", { size: la(t) }), fa = new Map();
+function pa(e, t) {
+	let n = `${z.value} ${e}`, r = fa.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(R.value, t);
-	return pa.set(n, i), i;
+	let i = new Intl.DateTimeFormat(z.value, t);
+	return fa.set(n, i), i;
 }
-function ha(e) {
+function ma(e) {
 	try {
-		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames([z.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var ga = (e) => ma("time", {
+var ha = (e) => pa("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), _a = (e) => ma("clock", {
+}).format(new Date(e)), ga = (e) => pa("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), eo = (e) => ma("full", {
+}).format(new Date(e)), _a = (e) => pa("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function to(e, t) {
+function eo(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function no(e) {
-	let t = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(e, "day");
-	return t.charAt(0).toLocaleUpperCase(R.value) + t.slice(1);
+function to(e) {
+	let t = new Intl.RelativeTimeFormat(z.value, { numeric: "auto" }).format(e, "day");
+	return t.charAt(0).toLocaleUpperCase(z.value) + t.slice(1);
 }
-function ro(e, t = Date.now()) {
-	let n = to(e, t);
-	if (n === 0 || n === 1) return no(-n);
+function no(e, t = Date.now()) {
+	let n = eo(e, t);
+	if (n === 0 || n === 1) return to(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return ma(r ? "day" : "year", r ? i : {
+	return pa(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function io(e, t = Date.now()) {
+function ro(e, t = Date.now()) {
 	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
 		day: "numeric",
 		month: "short"
 	};
-	return ma(n ? "short" : "shortYear", n ? r : {
+	return pa(n ? "short" : "shortYear", n ? r : {
 		...r,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function ao(e, t = Date.now()) {
-	let n = to(t, e);
-	return n === 0 ? ga(e) : Math.abs(n) === 1 ? `${no(n)} ${ga(e)}` : `${n > 0 && n < 7 ? ma("weekday", { weekday: "short" }).format(new Date(e)) : io(e, t)} ${ga(e)}`;
+function io(e, t = Date.now()) {
+	let n = eo(t, e);
+	return n === 0 ? ha(e) : Math.abs(n) === 1 ? `${to(n)} ${ha(e)}` : `${n > 0 && n < 7 ? pa("weekday", { weekday: "short" }).format(new Date(e)) : ro(e, t)} ${ha(e)}`;
 }
-function oo(e) {
+function ao(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1238,7 +1238,7 @@ function oo(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/i18n/staff/en.ts
-var so = {
+var oo = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1355,80 +1355,46 @@ var so = {
 	"refused.onHold": "A legal hold protects this conversation.",
 	"refused.erased": "This conversation was erased.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
-}, co = ["en", "de"], B = mi(so, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
+}, so = ["en", "de"], V = pi(oo, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
-function V(e, t = e) {
+function H(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var lo = (e) => e.replace(/`([^`]*)`/g, "“$1”"), uo = import.meta.url, H = new URL("..", uo);
-function U() {
+var co = (e) => e.replace(/`([^`]*)`/g, "“$1”"), lo = import.meta.url, U = new URL("..", lo);
+function W() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var fo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), po = (e) => new Promise((t) => setTimeout(t, e)), W = {
+var uo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), fo = (e) => new Promise((t) => setTimeout(t, e)), G = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (W.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (G.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + W.skew;
+		return Date.now() + G.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - W.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - G.now()) / 1e3));
 	}
-};
-// \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function mo(e) {
-	"@babel/helpers - typeof";
-	return mo = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
-		return typeof e;
-	} : function(e) {
-		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, mo(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ho(e, t) {
-	if (mo(e) != "object" || !e) return e;
-	var n;
-	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
-		var r = n.call(e, t || "default");
-		if (mo(r) != "object") return r;
-		throw TypeError("@@toPrimitive must return a primitive value.");
-	}
-	return (t === "string" ? String : Number)(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function G(e, t, n) {
-	return (t = function(e) {
-		var t = ho(e, "string");
-		return mo(t) == "symbol" ? t : t + "";
-	}(t)) in e ? Object.defineProperty(e, t, {
-		value: n,
-		enumerable: !0,
-		configurable: !0,
-		writable: !0
-	}) : e[t] = n, e;
-}
-// src/transport/http.ts
-var go = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
+}, po = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), G(this, "status", void 0), G(this, "code", void 0), G(this, "details", void 0), G(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return go(this.status);
+		return po(this.status);
 	}
 };
-function _o(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, H);
+function mo(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, U);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function es(e, t = {}) {
+async function ho(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(_o(s, t), {
+		c = await fetch(mo(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1441,7 +1407,7 @@ async function es(e, t = {}) {
 	} catch {
 		throw new K(0);
 	}
-	W.sync(c.headers.get("Date"));
+	G.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1452,138 +1418,178 @@ async function es(e, t = {}) {
 	if (c.ok) return u;
 	throw new K(c.status, u, c.headers.get("Retry-After"));
 }
-async function ts(e, t = () => {}) {
+async function go(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
 		if (!(e instanceof K) || !e.retryable) throw e;
-		t(e), await po(Math.max(e.retryAfterMs, fo(n)));
+		t(e), await fo(Math.max(e.retryAfterMs, uo(n)));
 	}
 }
-// src/transport/socket.ts
-var ns = {
+// src/transport/watchdog.ts
+var _o = 200, es = 4e3, ts = 4, ns = 4, rs = 5e3, is = class {
+	constructor(e) {
+		this.responseTime = 0, this.backoff = 1, this.refilledAt = 0, this.silentSince = 0, this.unanswered = 0, this.timedWrite = null, this.probe = null, this.jitter = 1 + e / 4;
+	}
+	get delay() {
+		return Math.min(es, Math.max(_o, ts * this.responseTime) * this.backoff) * this.jitter;
+	}
+	connected(e, t) {
+		this.measure(e, t), this.silentSince = t, this.unanswered = 0, this.timedWrite = this.probe = null;
+	}
+	written(e) {
+		this.unanswered === 0 && (this.silentSince = this.timedWrite = e), this.unanswered += 1;
+	}
+	received(e, t) {
+		let n = e.pong ? this.probe : null;
+		this.silentSince = t, this.probe = null, (n || e.ack || e.refused) && (this.measure(n ? n.sentAt : this.timedWrite, t), this.unanswered = n ? 0 : Math.max(0, this.unanswered - 1), this.timedWrite = null, this.backoff = 1);
+	}
+	dueAt(e) {
+		return this.probe?.nextAt ?? this.silentSince + (this.unanswered ? this.delay : e);
+	}
+	poll(e, t) {
+		let { probe: n, delay: r } = this;
+		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > ns ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
+			sentAt: t,
+			nextAt: t + r,
+			tries: 0
+		}, "ping");
+	}
+	spend(e) {
+		let t = Math.max(this.refilledAt, e);
+		return t - e > 3 * rs ? !1 : (this.refilledAt = t + rs, !0);
+	}
+	measure(e, t) {
+		e !== null && (this.responseTime += (Math.min(es, t - e) - this.responseTime) / 4);
+	}
+}, as = {
 	visible: 1500,
 	hidden: 25e3
-}, rs = {
-	first: 2e3,
-	longest: 16e3
-}, is = {
+}, os = {
 	after: 15e3,
 	longest: 3e3
-}, as = class {
+}, ss = class {
 	constructor(e) {
-		G(this, "lastReceivedAt", 0), G(this, "options", void 0), G(this, "socket", null), G(this, "opened", !1), G(this, "stopped", !1), G(this, "attempt", 0), G(this, "lastActiveAt", Date.now()), G(this, "pingSentAt", 0), G(this, "pongTimeout", rs.first), G(this, "pingTimer", void 0), G(this, "connectTimer", void 0), G(this, "retryTimer", null), G(this, "wake", () => {
+		this.lastReceivedAt = 0, this.watchdog = new is(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
 			document.visibilityState === "visible" && this.probe();
-		}), this.options = e;
+		}, this.options = e;
 	}
 	start() {
-		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ns[document.visibilityState] && this.probe();
-		}, 500), this.connect();
+		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.connect();
 	}
 	stop() {
-		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), clearInterval(this.pingTimer), this.retryTimer && clearTimeout(this.retryTimer), this.stopped = !0, this.closeSocket();
+		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), this.retryTimer && clearTimeout(this.retryTimer), this.stopped = !0, this.closeSocket();
 	}
 	get open() {
 		return this.socket?.readyState === WebSocket.OPEN && this.opened;
 	}
 	send(e) {
-		return e.op !== "ping" && (this.lastActiveAt = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), !0) : (this.retryTimer && this.connect(), !1);
+		return e.op !== "ping" && (this.lastActiveAt = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), "id" in e && (this.watchdog.written(performance.now()), this.schedule()), !0) : (this.retryTimer && this.connect(), !1);
 	}
 	probe() {
-		if (this.retryTimer) return this.connect();
-		if (!this.open) return;
-		let e = Date.now(), t = this.socket;
-		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(rs.longest, this.pongTimeout * 2), this.drop());
-		}, this.pongTimeout);
+		this.retryTimer ? this.connect() : this.opened && this.check(0);
 	}
 	reconnect() {
 		this.socket && this.drop();
 	}
+	get pingAfter() {
+		return document.hidden ? as.hidden : this.options.pingAfterMs ?? as.visible;
+	}
+	schedule() {
+		clearTimeout(this.timer), this.opened && (this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now()));
+	}
+	check(e) {
+		let t = this.watchdog.poll(e, performance.now());
+		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.second = this.createSocket()), this.schedule();
+	}
+	createSocket() {
+		let e = performance.now(), t = new URL(this.options.path(), U);
+		t.protocol = t.protocol.replace("http", "ws");
+		let { token: n } = this.options, r = new WebSocket(t, ["holdfast.v1", `bearer.${typeof n == "string" ? n : n()}`]);
+		return r.onopen = () => this.onOpen(r, e), r;
+	}
 	connect() {
-		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
-		let e = new URL(this.options.path(), H);
-		e.protocol = e.protocol.replace("http", "ws");
-		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
-		this.socket = n, this.opened = !1;
-		let r = Math.min(8e3, 1e3 * 2 ** Math.max(0, this.attempt - 1));
-		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
+		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null, this.socket = this.createSocket(), this.socket.onclose = ({ code: e }) => void this.drop(e);
+		let e = Math.min(8e3, 1e3 * 2 ** Math.max(0, this.attempt - 1));
+		this.timer = setTimeout(() => void this.drop(), e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < rs.first && (this.pongTimeout = rs.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.watchdog.received(t, performance.now()), this.closeSecond(), this.schedule(), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
-		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
+		this.socket === e && (this.options.busy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
 	}
-	onOpen() {
-		clearTimeout(this.connectTimer), this.attempt = 0, this.lastReceivedAt = Date.now(), this.opened = !0, this.options.onConnect();
+	onOpen(e, t) {
+		e === this.second && (this.second = null, this.closeSocket(), this.options.onDisconnect()), this.socket = e, e.onmessage = ({ data: t }) => this.receive(e, JSON.parse(t)), e.onclose = ({ code: e }) => void this.drop(e), this.attempt = 0, this.lastReceivedAt = Date.now(), this.opened = !0, this.watchdog.connected(t, performance.now()), this.schedule(), this.options.onConnect();
+	}
+	closeSecond() {
+		this.second?.close(), this.second = null;
 	}
 	closeSocket() {
-		clearTimeout(this.connectTimer);
+		clearTimeout(this.timer), this.closeSecond();
 		let e = this.socket;
-		this.socket = null, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
-	}
-	isBusy() {
-		return this.options.busy?.() ?? !1;
+		this.socket = null, this.opened = !1, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > is.after ? Math.random() * is.longest : 0;
+		return this.attempt === 1 && Date.now() - this.lastActiveAt > os.after ? Math.random() * os.longest : 0;
 	}
 	async drop(e) {
-		let t = this.opened;
-		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), fo(this.attempt) + this.idleDelay()));
+		let t = this.opened, n = t && this.options.busy() && this.watchdog.spend(performance.now());
+		if (this.closeSocket(), t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), uo(this.attempt) + this.idleDelay()));
 	}
-}, os = 3e3, ss = (e) => `${e.seq} ${e.at} ${e.type}`, cs = 0;
-function ls() {
-	return cs = Math.max(cs + 1, Date.now() * 1e3);
+}, cs = 3e3, ls = (e) => `${e.seq} ${e.at} ${e.type}`, us = 0;
+function ds() {
+	return us = Math.max(us + 1, Date.now() * 1e3);
 }
-var us = class {
+var fs = class {
 	constructor(e) {
-		G(this, "seq", 0), G(this, "outbox", void 0), G(this, "live", !1), G(this, "options", void 0), G(this, "knownSeq", void 0), G(this, "inFlight", null), G(this, "fingerprints", new Map()), G(this, "unverified", !1), G(this, "verifyFailed", !1), G(this, "verifyTimer", void 0), G(this, "slowTimer", void 0), this.options = e;
+		this.seq = 0, this.live = !1, this.inFlight = null, this.fingerprints = new Map(), this.unverified = !1, this.verifyFailed = !1, this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
 		this.outbox = r.filter((e) => e !== null).sort((e, t) => e.n - t.n);
 	}
+	get from() {
+		return this.verifyFailed ? this.seq : Math.max(0, this.seq - 1);
+	}
 	resume() {
-		let { seq: e, verifyFailed: t } = this;
-		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
+		let { from: e } = this;
+		return this.unverified = this.seq > 0 && !this.verifyFailed, this.verifyFailed = !1, e;
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ss(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ls(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, ss(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, ls(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? U()
+			id: e.id ?? W()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: ls(),
+			n: ds(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
 		};
-		return this.outbox.push(n), this.persist(n), this.changed(), this.live || this.options.onSlow?.(), t.id;
+		return this.outbox.push(n), this.persist(n), this.changed(), this.live || this.options.onOffline?.(), t.id;
 	}
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, os), this.sendNext();
+		}, cs), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
 	}
 	disconnected() {
-		this.live = !1, this.inFlight = null, clearInterval(this.slowTimer);
+		this.live = !1, this.inFlight = null;
 	}
 	acknowledge({ id: e, seq: t }) {
 		this.clearInFlight(e);
@@ -1596,7 +1602,7 @@ var us = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		go(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		po(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1621,10 +1627,10 @@ var us = class {
 	sendNext() {
 		if (!this.live || this.inFlight) return;
 		let e = this.outbox.find((e) => e.state === "sending");
-		e && (this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e)), clearInterval(this.slowTimer), this.slowTimer = setInterval(() => this.options.onSlow?.(), 3e3), this.options.transmit(e.frame));
+		e && (this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e)), this.options.transmit(e.frame));
 	}
 	clearInFlight(e) {
-		this.inFlight === e && (this.inFlight = null, clearInterval(this.slowTimer));
+		this.inFlight === e && (this.inFlight = null);
 	}
 	persist(e) {
 		this.options.store.set(`${this.options.name}.out.${e.n}`, e);
@@ -1636,7 +1642,7 @@ var us = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function ds(e, t) {
+function ps(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1645,7 +1651,7 @@ function ds(e, t) {
 	return !0;
 }
 // src/transport/store.ts
-function fs() {
+function ms() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1657,14 +1663,14 @@ function fs() {
 		}
 	};
 }
-var ps = class {
+var hs = class {
 	constructor(e, t) {
-		G(this, "prefix", void 0), G(this, "area", void 0), this.prefix = t;
+		this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = fs();
+			n = ms();
 		}
 		this.area = n;
 	}
@@ -1686,32 +1692,32 @@ var ps = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, q = new ps("sessionStorage", "holdfast.desk."), ms = new ps("localStorage", "holdfast."), J = I(q.get("me")), hs = or(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), gs = or(() => J.value?.roles?.includes("admin") ?? !1), _s = I(), ec = (e, t) => es(e, {
+}, q = new hs("sessionStorage", "holdfast.desk."), gs = new hs("localStorage", "holdfast."), J = L(q.get("me")), _s = ar(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), ec = ar(() => J.value?.roles?.includes("admin") ?? !1), tc = L(), nc = (e, t) => ho(e, {
 	token: J.peek()?.token,
 	...t
-}), Y = ec, tc = ((e, t) => ts(() => ec(e, t)));
-function nc() {
-	let e = ms.get("device") ?? `desk-${U().slice(0, 8)}`;
-	return ms.set("device", e), e;
+}), Y = nc, rc = ((e, t) => go(() => nc(e, t)));
+function ic() {
+	let e = gs.get("device") ?? `desk-${W().slice(0, 8)}`;
+	return gs.set("device", e), e;
 }
-var rc = I(null);
-async function ic(e, t) {
+var ac = L(null);
+async function oc(e, t) {
 	let n = await Y("POST /v1/sign-in", { body: {
 		agent: e,
 		password: t,
-		device: nc()
+		device: ic()
 	} });
-	n.must_change_password ? rc.value = {
+	n.must_change_password ? ac.value = {
 		agent: n.agent,
 		token: n.token,
 		password: t
-	} : cc(n);
+	} : uc(n);
 }
-var ac = {
+var sc = {
 	done: 0,
 	pending: null
 };
-async function oc(e, t, n) {
+async function cc(e, t, n) {
 	let r = Y("POST /v1/agents/me/password", {
 		token: e,
 		body: {
@@ -1719,11 +1725,11 @@ async function oc(e, t, n) {
 			new: n
 		}
 	}).then((e) => {
-		ac.done += 1, cc(e), rc.value = null;
+		sc.done += 1, uc(e), ac.value = null;
 	});
-	ac.pending = r.catch(() => {}).then(() => ac.pending = null), await r;
+	sc.pending = r.catch(() => {}).then(() => sc.pending = null), await r;
 }
-function sc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+function lc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	let a = JSON.parse(JSON.stringify({
 		token: e,
 		agent: t,
@@ -1733,18 +1739,18 @@ function sc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	}));
 	return q.set("me", a), a;
 }
-function cc(e) {
-	let t = sc(e);
-	_s.value = void 0, J.value = t;
+function uc(e) {
+	let t = lc(e);
+	tc.value = void 0, J.value = t;
 }
-function lc(e) {
-	q.remove("me"), _s.value = e, J.value = null;
+function dc(e) {
+	q.remove("me"), tc.value = e, J.value = null;
 }
-var uc = "sign_out_unconfirmed", dc = 6;
-async function fc() {
+var fc = "sign_out_unconfirmed", pc = 6;
+async function mc() {
 	let { value: e } = J;
-	if (lc(), ms.set("signedOut", !0), e) {
-		for (let t = 0; t < dc && !J.peek(); t += 1) try {
+	if (dc(), gs.set("signedOut", !0), e) {
+		for (let t = 0; t < pc && !J.peek(); t += 1) try {
 			await Y("POST /v1/sign-out", {
 				token: e.token,
 				body: {}
@@ -1752,14 +1758,14 @@ async function fc() {
 			return;
 		} catch (e) {
 			if (e instanceof K && e.status === 401) return;
-			await po(fo(t));
+			await fo(uo(t));
 		}
-		J.peek() || (_s.value = uc);
+		J.peek() || (tc.value = fc);
 	}
 }
 // src/staff/choices.ts
-var X = I(null);
-async function pc() {
+var X = L(null);
+async function hc() {
 	try {
 		X.value = await Y("GET /v1/choices", {});
 	} catch (e) {
@@ -1767,18 +1773,18 @@ async function pc() {
 	}
 	return X.value !== null;
 }
-var mc = (e) => V(e, X.value?.queues.find((t) => t.queue === e)?.title), hc = (e) => V(e, X.value?.services.find((t) => t.service === e)?.title), gc = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, _c = (e) => V(e), el = (e) => X.value?.services.find((t) => t.service === e), tl = () => X.value?.contacts === !0, nl = (e) => X.value?.channels?.find((t) => t.channel === e), rl = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
-function il(e) {
-	let t = nl(e)?.title;
-	return V(e, t && t !== e ? t : rl.get(e));
+var gc = (e) => H(e, X.value?.queues.find((t) => t.queue === e)?.title), _c = (e) => H(e, X.value?.services.find((t) => t.service === e)?.title), el = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, tl = (e) => H(e), nl = (e) => X.value?.services.find((t) => t.service === e), rl = () => X.value?.contacts === !0, il = (e) => X.value?.channels?.find((t) => t.channel === e), al = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
+function ol(e) {
+	let t = il(e)?.title;
+	return H(e, t && t !== e ? t : al.get(e));
 }
-var al = (e, t) => V(e, el(t)?.steps?.find((t) => t.step === e)?.title), ol = (e) => V(e, X.value?.tags?.find((t) => t.tag === e)?.title), sl = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), cl = (e = {}) => Object.entries(e).map(([e, t]) => `${V(e)} ${t}`).join(", "), ll = I([]);
-function ul(e) {
+var sl = (e, t) => H(e, nl(t)?.steps?.find((t) => t.step === e)?.title), cl = (e) => H(e, X.value?.tags?.find((t) => t.tag === e)?.title), ll = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), ul = (e = {}) => Object.entries(e).map(([e, t]) => `${H(e)} ${t}`).join(", "), dl = L([]);
+function fl(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? V(e, ll.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? B("workbin.own") : B("workbin.personal", { name: gc(t) });
+	return t === void 0 ? H(e, dl.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? V("workbin.own") : V("workbin.personal", { name: el(t) });
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var dl = Symbol.for("pv"), fl = 0;
+var pl = Symbol.for("pv"), ml = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1793,30 +1799,30 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: dl,
-		__v: --fl,
+		constructor: pl,
+		__v: --ml,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var pl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
+var hl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), ml = Q(() => Z("path", {
-	d: pl,
+}), gl = Q(() => Z("path", {
+	d: hl,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), hl = Q(() => Z(S, { children: [Z("rect", {
+})), _l = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), gl = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), _l = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), eu = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), tu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), eu = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), tu = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), nu = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), ru = Q(() => Z(S, { children: [
 	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
 	Z("circle", {
 		cx: "9.8",
@@ -1828,17 +1834,17 @@ var pl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		cy: "11",
 		r: "1.8"
 	})
-] })), nu = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ru = Q(() => Z(S, { children: [Z("circle", {
+] })), iu = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), au = Q(() => Z(S, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Z("path", { d: "M10.4 10.4 14 14" })] })), iu = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), au = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), ou = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), ou = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), su = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), cu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2 6.3h12" })] })), su = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), cu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M2 6.3h12" })] })), lu = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), uu = Q(() => Z(S, { children: [
 	Z("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1852,17 +1858,17 @@ var pl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Z("path", { d: "M11.2 4.8h0" })
-] })), lu = Q(() => Z(S, { children: [Z("rect", {
+] })), du = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), uu = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), fu = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), du = Q(() => Z(S, { children: [
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), pu = Q(() => Z(S, { children: [
 	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Z("rect", {
 		x: "2",
@@ -1878,61 +1884,61 @@ var pl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), fu = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), pu = Q(() => Z("path", {
+] })), mu = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), hu = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), mu = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), hu = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), gu = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), _u = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
+})), gu = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), _u = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ed = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), td = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), ed = Q(() => Z(S, { children: [Z("rect", {
+})] })), nd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), td = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), nd = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), rd = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), id = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), rd = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), id = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ad = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), ad = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), od = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), sd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), od = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), sd = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), cd = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), ld = Q(() => Z("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), cd = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ld = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), ud = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), dd = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), ud = Q(() => Z(S, { children: [Z("circle", {
+})), fd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), dd = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), fd = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), pd = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), md = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), pd = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), hd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), md = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), hd = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), gd = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), _d = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ef = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), gd = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), _d = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ef = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), tf = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), nf = Q(() => Z(S, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), tf = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), nf = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), rf = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), af = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), rf = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), af = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), of = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), sf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), of = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), sf = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), cf = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), lf = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), uf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), cf = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), lf = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), uf = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), df = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), ff = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), df = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), ff = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), pf = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), mf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
@@ -1957,8 +1963,8 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function pf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = ht(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function hf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = mt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -2007,7 +2013,7 @@ function pf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function mf({ name: e, highlighted: t, icon: n, class: r }) {
+function gf({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -2016,21 +2022,21 @@ function mf({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/staff/time.ts
-var hf = 5e3, gf = I(W.now()), _f = I(!0), ep = I(W.now());
-function tp(e) {
+var _f = 5e3, ep = L(G.now()), tp = L(!0), np = L(G.now());
+function rp(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		_f.value = Date.now() - (n || t) < hf, n && (ep.value = n + W.skew), _f.value && (gf.value = W.now());
+		tp.value = Date.now() - (n || t) < _f, n && (np.value = n + G.skew), tp.value && (ep.value = G.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var np = (e) => Math.max(0, Math.floor((gf.value - Date.parse(e)) / 1e3));
+var ip = (e) => Math.max(0, Math.floor((ep.value - Date.parse(e)) / 1e3));
 // src/staff/parts/Dialog.tsx
-function rp({ label: e, class: t, onClose: n, children: r }) {
-	let i = dt(null), a = dt(!0);
-	return ut(() => {
+function ap({ label: e, class: t, onClose: n, children: r }) {
+	let i = ut(null), a = ut(!0);
+	return lt(() => {
 		let { current: e } = i;
 		return e?.showModal(), () => {
 			a.current = !1, e?.close();
@@ -2047,8 +2053,8 @@ function rp({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/staff/parts/FormDialog.tsx
-function ip({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
-	return Z(rp, {
+function op({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
+	return Z(ap, {
 		label: e,
 		class: "form-dialog",
 		onClose: a,
@@ -2059,12 +2065,12 @@ function ip({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: 
 			children: [
 				Z("h2", { children: e }),
 				o,
-				Z(ap, { text: r }),
+				Z(sp, { text: r }),
 				Z("div", {
 					class: "row actions",
 					children: [Z($, {
 						onClick: a,
-						children: B(t ? "form.cancel" : "form.close")
+						children: V(t ? "form.cancel" : "form.close")
 					}), t && Z($, {
 						type: "submit",
 						primary: !0,
@@ -2076,12 +2082,12 @@ function ip({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: 
 		})
 	});
 }
-var ap = ({ text: e }) => e ? Z("p", {
+var sp = ({ text: e }) => e ? Z("p", {
 	class: "error-line",
 	role: "alert",
 	children: e
 }) : null;
-function op({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+function cp({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	return Z("label", {
 		class: "option",
 		children: [
@@ -2109,7 +2115,7 @@ function op({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	});
 }
 // src/i18n/staff/errors.ts
-var sp = {
+var lp = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2147,14 +2153,14 @@ var sp = {
 	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function cp(e) {
-	let t = e.code && sp[e.code];
-	return t ? B(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || fa(e);
+function up(e) {
+	let t = e.code && lp[e.code];
+	return t ? V(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || da(e);
 }
 // src/staff/requests.ts
-var lp = (e, t = cp) => e instanceof K ? t(e.details) : String(e), up = class {
+var dp = (e, t = up) => e instanceof K ? t(e.details) : String(e), fp = class {
 	constructor(e) {
-		G(this, "data", I(null)), G(this, "problem", I(null)), G(this, "read", void 0), G(this, "generation", 0), this.read = e;
+		this.data = L(null), this.problem = L(null), this.generation = 0, this.read = e;
 	}
 	async load() {
 		this.generation += 1;
@@ -2170,19 +2176,19 @@ var lp = (e, t = cp) => e instanceof K ? t(e.details) : String(e), up = class {
 				e === this.generation && (this.problem.value = n);
 				return;
 			}
-			await po(Math.max(n.retryAfterMs, fo(t)));
+			await fo(Math.max(n.retryAfterMs, uo(t)));
 		}
 	}
 	cancel() {
 		this.generation += 1;
 	}
 };
-function dp(e, t, n = null) {
-	let r = ft(() => new up(e), [t]);
-	return M(() => (r.load(), () => r.cancel()), [r, n]), r;
+function pp(e, t, n = null) {
+	let r = dt(() => new fp(e), [t]);
+	return N(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function fp(e = cp) {
-	let t = L(!1), n = L("");
+function mp(e = up) {
+	let t = R(!1), n = R("");
 	return {
 		busy: t,
 		error: n,
@@ -2192,7 +2198,7 @@ function fp(e = cp) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = lp(t, e), !1;
+				return n.value = dp(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2200,10 +2206,10 @@ function fp(e = cp) {
 	};
 }
 // src/conversation/events.ts
-function pp(e) {
+function hp(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function mp(e) {
+function gp(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2212,15 +2218,15 @@ function mp(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), gp = {
+var _p = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), em = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, _p = ({ kind: e }) => gp[e] ?? !0, em = 4, tm = 24e4, nm = es, rm = class {
+}, tm = ({ kind: e }) => em[e] ?? !0, nm = 4, rm = 24e4, im = ho, am = class {
 	constructor(e, t, n = "") {
-		G(this, "uploads", I([])), G(this, "limits", I(null)), G(this, "through", void 0), G(this, "session", void 0), G(this, "token", void 0), G(this, "links", new Map()), G(this, "current", null), G(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		this.uploads = L([]), this.limits = L(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2228,11 +2234,11 @@ var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await nm("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await im("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: U(),
+			id: W(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2246,7 +2252,7 @@ var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: U(),
+			id: W(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2259,14 +2265,14 @@ var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: U(),
+			id: W(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = nm("GET /v1/sessions/{session}/files/{seq}", {
+		let r = im("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2275,15 +2281,15 @@ var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), H).href
+			url: new URL(e.url.slice(1), U).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + tm
+			until: Date.now() + rm
 		}), r;
 	}
 	remove(e) {
-		return nm("DELETE /v1/sessions/{session}/files/{seq}", {
+		return im("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2300,11 +2306,11 @@ var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= em && !!n?.status;
-				n && go(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= nm && !!n?.status;
+				n && po(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await po(Math.max(n.retry_ms ?? 0, fo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await fo(Math.max(n.retry_ms ?? 0, uo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2315,14 +2321,14 @@ var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, H)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, U)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...im(t),
+					...om(t),
 					status: e
 				});
 			}, this.current = {
@@ -2332,7 +2338,7 @@ var hp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		});
 	}
 };
-function im(e) {
+function om(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2340,11 +2346,11 @@ function im(e) {
 	}
 }
 // src/conversation/model.ts
-var am = 30, om = 8e3, sm = class {
+var sm = 30, cm = 8e3, lm = class {
 	constructor(e) {
-		G(this, "session", void 0), G(this, "thread", void 0), G(this, "events", I([])), G(this, "parties", I(new Map())), G(this, "outbox", I([])), G(this, "typists", I(new Map())), G(this, "answers", I(new Map())), G(this, "originals", I(new Map())), G(this, "read", I(0)), G(this, "files", void 0), G(this, "options", void 0), G(this, "mine", new Set()), G(this, "eventList", []), G(this, "partyMap", new Map()), G(this, "answerMap", new Map()), G(this, "readUpTo", 0), G(this, "flushedAt", -30), G(this, "flushTimer", void 0), G(this, "typingTimers", new Map()), G(this, "markedRead", 0);
+		this.events = L([]), this.parties = L(new Map()), this.outbox = L([]), this.typists = L(new Map()), this.answers = L(new Map()), this.originals = L(new Map()), this.read = L(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new rm(t, e.token, e.through) : null, this.thread = new us({
+		this.options = e, this.session = t, this.files = e.token ? new am(t, e.token, e.through) : null, this.thread = new fs({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2354,11 +2360,11 @@ var am = 30, om = 8e3, sm = class {
 				this.clear(), i();
 			},
 			onUnverified: i,
-			...a ? { onSlow: a } : {}
+			...a ? { onOffline: a } : {}
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : ds(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : ps(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2382,10 +2388,10 @@ var am = 30, om = 8e3, sm = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), om))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), cm))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => pp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => hp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2410,12 +2416,12 @@ var am = 30, om = 8e3, sm = class {
 			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
 				...s,
-				text: hp(s.text, t)
+				text: _p(s.text, t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), pp(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), hp(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2436,16 +2442,16 @@ var am = 30, om = 8e3, sm = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= am ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), am - e);
+		e >= sm ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), sm - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), un(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ln(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, cm = 9e5, lm = class extends sm {
+}, um = 9e5, dm = class extends lm {
 	constructor(...e) {
-		super(...e), G(this, "originalTimers", new Map());
+		super(...e), this.originalTimers = new Map();
 	}
 	receive(e) {
 		return e.original ? (this.showOriginal(e.original), e.typing && this.setTyping(e.typing), !0) : super.receive(e);
@@ -2468,20 +2474,20 @@ var am = 30, om = 8e3, sm = class {
 		super.redact(e), this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), cm);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), um);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, um = 4, dm = 8;
-function fm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = ht(), c = i ?? `menu-${s}`, l = dt(null), u = (e) => {
+}, fm = 4, pm = 8;
+function mm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + um;
-		e.style.left = `${Math.max(dm, Math.min(i, innerWidth - n - dm))}px`, e.style.top = `${a + r > innerHeight - dm ? Math.max(dm, t.top - um - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + fm;
+		e.style.left = `${Math.max(pm, Math.min(i, innerWidth - n - pm))}px`, e.style.top = `${a + r > innerHeight - pm ? Math.max(pm, t.top - fm - r) : a}px`;
 	};
 	return Z(S, { children: [Z("span", {
 		ref: l,
@@ -2506,7 +2512,7 @@ function fm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), pm(t));
+			t.matches(":popover-open") && (u(t), hm(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2519,13 +2525,13 @@ function fm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function pm(e) {
+function hm(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var mm = (e) => {
+var gm = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && pm(t);
-}, hm = {
+	t?.togglePopover() && hm(t);
+}, _m = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2534,26 +2540,26 @@ var mm = (e) => {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, gm = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => hm[e] ?? e).trim(), _m = 8;
-function eh(e) {
-	return e.code === "wrong_password" ? B("password.wrong") : e.code === "no_password" ? B("password.none") : cp(e);
+}, eh = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => _m[e] ?? e).trim(), th = 8;
+function nh(e) {
+	return e.code === "wrong_password" ? V("password.wrong") : e.code === "no_password" ? V("password.none") : up(e);
 }
-function th() {
-	let { busy: e, error: t, run: n } = fp(eh);
+function rh() {
+	let { busy: e, error: t, run: n } = mp(nh);
 	return {
 		busy: e,
 		error: t,
 		submit: async (e, r, i) => {
 			let a = String(e.get("new") ?? "");
-			if ([...a].length < _m) t.value = B("password.short", { length: _m });
-			else if (a !== e.get("again")) t.value = B("password.differs");
-			else if (a === r) t.value = B("password.same");
-			else return n(() => oc(i, r, a));
+			if ([...a].length < th) t.value = V("password.short", { length: th });
+			else if (a !== e.get("again")) t.value = V("password.differs");
+			else if (a === r) t.value = V("password.same");
+			else return n(() => cc(i, r, a));
 			return !1;
 		}
 	};
 }
-var nh = ({ agent: e }) => Z(S, { children: [
+var ih = ({ agent: e }) => Z(S, { children: [
 	Z("input", {
 		hidden: !0,
 		readOnly: !0,
@@ -2561,131 +2567,131 @@ var nh = ({ agent: e }) => Z(S, { children: [
 		autocomplete: "username",
 		value: e
 	}),
-	Z(pf, {
-		label: B("password.new"),
-		hint: B("password.hint", { length: _m }),
+	Z(hf, {
+		label: V("password.new"),
+		hint: V("password.hint", { length: th }),
 		name: "new",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	}),
-	Z(pf, {
-		label: B("password.again"),
+	Z(hf, {
+		label: V("password.again"),
 		name: "again",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	})
 ] });
-function rh({ onClose: e }) {
-	let { busy: t, error: n, submit: r } = th(), i = L(!1), a = async (e) => {
+function ah({ onClose: e }) {
+	let { busy: t, error: n, submit: r } = rh(), i = R(!1), a = async (e) => {
 		await r(e, String(e.get("current") ?? ""), J.peek()?.token ?? "") && (i.value = !0);
 	};
-	return Z(ip, {
-		title: B("password.change"),
-		action: i.value ? void 0 : B("password.save"),
+	return Z(op, {
+		title: V("password.change"),
+		action: i.value ? void 0 : V("password.save"),
 		disabled: t.value,
 		error: n.value,
 		onSubmit: (e) => void a(e),
 		onClose: e,
 		children: i.value ? Z("p", {
 			role: "status",
-			children: B("password.done")
-		}) : Z(S, { children: [Z(pf, {
-			label: B("password.current"),
+			children: V("password.done")
+		}) : Z(S, { children: [Z(hf, {
+			label: V("password.current"),
 			name: "current",
 			type: "password",
 			autocomplete: "current-password",
 			required: !0
-		}), Z(nh, { agent: J.value?.agent ?? "" })] })
+		}), Z(ih, { agent: J.value?.agent ?? "" })] })
 	}, i.value);
 }
-function ih({ signIn: { agent: e, token: t, password: n } }) {
-	let { busy: r, error: i, submit: a } = th(), o = dt(null);
-	return M(() => o.current?.querySelector("[name=new]")?.focus(), []), Z("form", {
+function oh({ signIn: { agent: e, token: t, password: n } }) {
+	let { busy: r, error: i, submit: a } = rh(), o = ut(null);
+	return N(() => o.current?.querySelector("[name=new]")?.focus(), []), Z("form", {
 		ref: o,
 		id: "sign-in",
 		onSubmit: (e) => {
 			e.preventDefault(), a(new FormData(e.currentTarget), n, t);
 		},
 		children: [
-			Z("p", { children: B("password.temporary") }),
-			Z(nh, { agent: e }),
-			Z(ap, { text: i.value }),
+			Z("p", { children: V("password.temporary") }),
+			Z(ih, { agent: e }),
+			Z(sp, { text: i.value }),
 			Z($, {
 				type: "submit",
 				primary: !0,
 				disabled: r.value,
-				children: B("password.save")
+				children: V("password.save")
 			}),
 			Z($, {
-				onClick: () => rc.value = null,
-				children: B("form.cancel")
+				onClick: () => ac.value = null,
+				children: V("form.cancel")
 			})
 		]
 	});
 }
 // src/staff/Frame.tsx
-var ah = [
+var sh = [
 	{
 		page: "",
-		icon: hl,
+		icon: _l,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: gl,
+		icon: eu,
 		word: "page.watch",
-		isShown: () => hs.value
+		isShown: () => _s.value
 	},
 	{
 		page: "history",
-		icon: _l,
+		icon: tu,
 		word: "page.history"
 	},
 	{
 		page: "reports",
-		icon: eu,
+		icon: nu,
 		word: "page.reports"
 	},
 	{
 		page: "responses",
-		icon: ad,
+		icon: sd,
 		word: "page.responses",
-		isShown: () => hs.value || gs.value
+		isShown: () => _s.value || ec.value
 	},
 	{
 		page: "admin",
-		icon: tu,
+		icon: ru,
 		word: "page.admin",
-		isShown: () => gs.value
+		isShown: () => ec.value
 	}
-], oh = (e) => new URL(e || ".", H).href, sh = "holdfast-desk", ch = "holdfast-beside", lh = (e, t) => ({
-	href: `${oh(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? ch : t === "" ? sh : void 0
+], ch = (e) => new URL(e || ".", U).href, lh = "holdfast-desk", uh = "holdfast-beside", dh = (e, t) => ({
+	href: `${ch(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? uh : t === "" ? lh : void 0
 });
-function uh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return M(() => tp(() => t.lastReceivedAt), [t]), M(() => {
-		e === "" && (window.name = sh);
+function fh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return N(() => rp(() => t.lastReceivedAt), [t]), N(() => {
+		e === "" && (window.name = lh);
 	}, [e]), Z("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
 			Z("nav", {
 				class: "rail",
-				"aria-label": B("page.all"),
+				"aria-label": V("page.all"),
 				children: [
-					Z(ml, { class: "mark" }),
-					ah.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...lh(e, t),
+					Z(gl, { class: "mark" }),
+					sh.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...dh(e, t),
 						"aria-current": t === e ? "page" : void 0,
-						children: [Z(n, { size: "large" }), Z("span", { children: B(r) })]
+						children: [Z(n, { size: "large" }), Z("span", { children: V(r) })]
 					}, t)),
-					Z(fh, {})
+					Z(mh, {})
 				]
 			}),
 			a,
 			Z("footer", {
-				class: `status ${_f.value ? "" : "lost"}`,
+				class: `status ${tp.value ? "" : "lost"}`,
 				children: [
 					n,
 					Z("span", { class: "grow" }),
@@ -2694,41 +2700,41 @@ function uh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 						class: "keys",
 						onClick: r,
 						children: [
-							B("status.keys"),
+							V("status.keys"),
 							" ",
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(dh, { state: t.state.value })
+					Z(ph, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function dh({ state: e }) {
-	let t = _a(ep.value);
+function ph({ state: e }) {
+	let t = ga(np.value);
 	return Z(S, { children: [Z("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Z("span", { class: `dot ${_f.value ? "on" : ""}` }), B(_f.value ? "status.current" : "status.lost", { time: t })]
+		children: [Z("span", { class: `dot ${tp.value ? "on" : ""}` }), V(tp.value ? "status.current" : "status.lost", { time: t })]
 	}), Z("span", {
 		class: "unseen",
 		role: "status",
-		children: _f.value ? "" : B("status.away")
+		children: tp.value ? "" : V("status.away")
 	})] });
 }
-function fh() {
-	let e = J.value?.nick ?? J.value?.agent ?? "", t = L(!1);
+function mh() {
+	let e = J.value?.nick ?? J.value?.agent ?? "", t = R(!1);
 	return Z("div", {
 		class: "self",
 		children: [
 			Z("button", {
 				type: "button",
 				popovertarget: "self",
-				"aria-label": B("self.menu", { name: e }),
+				"aria-label": V("self.menu", { name: e }),
 				title: e,
-				children: Z(mf, {
+				children: Z(gf, {
 					name: e,
 					highlighted: !0
 				})
@@ -2746,58 +2752,58 @@ function fh() {
 						small: !0,
 						popovertarget: "self",
 						onClick: () => t.value = !0,
-						children: B("password.change")
+						children: V("password.change")
 					}),
 					Z($, {
 						small: !0,
-						onClick: () => void fc(),
-						children: B("self.signOut")
+						onClick: () => void mc(),
+						children: V("self.signOut")
 					})
 				]
 			}),
-			t.value && Z(rh, { onClose: () => t.value = !1 })
+			t.value && Z(ah, { onClose: () => t.value = !1 })
 		]
 	});
 }
 // src/staff/sso/popup.ts
-var ph = "popup-", mh = 500, hh = () => window.parent !== window, gh = () => window.open("", "_blank", "popup,width=520,height=680");
-function _h(e) {
+var hh = "popup-", gh = 500, _h = () => window.parent !== window, eg = () => window.open("", "_blank", "popup,width=520,height=680");
+function tg(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), mh);
+		}, i = setInterval(() => e.closed && n(null), gh);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var eg = 45e3, tg = 1e3, ng = () => Y("GET /v1/sign-in", { timeoutMs: eg });
-async function rg(e) {
+var ng = 45e3, rg = 1e3, ig = () => Y("GET /v1/sign-in", { timeoutMs: ng });
+async function ag(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function ig(e) {
+async function og(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (hh()) return ag(e);
-	let t = await og(e, U());
+	if (_h()) return sg(e);
+	let t = await cg(e, W());
 	return "reason" in t ? t : (q.set("sso", t.pending), location.assign(t.url), null);
 }
-async function ag(e) {
-	let t = gh();
+async function sg(e) {
+	let t = eg();
 	if (!t) return { reason: "blocked" };
-	let n = await og(e, ph + U());
+	let n = await cg(e, hh + W());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await _h(t);
-	return r ? cg(r, n.pending, cc) : { reason: "denied" };
+	let r = await tg(t);
+	return r ? ug(r, n.pending, uc) : { reason: "denied" };
 }
-async function og(e, t) {
-	let n = await ng().catch(() => null);
+async function cg(e, t) {
+	let n = await ig().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
-	let [i, a] = [U(), U() + U()], o = {
+	let [i, a] = [W(), W() + W()], o = {
 		provider: e,
 		issuer: r.issuer,
 		state: t,
@@ -2807,13 +2813,13 @@ async function og(e, t) {
 	}, s = new URL(r.authorize), c = {
 		response_type: "code",
 		client_id: r.client,
-		redirect_uri: H.href,
+		redirect_uri: U.href,
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await rg(a),
+		code_challenge: await ag(a),
 		code_challenge_method: "S256",
-		...ms.get("signedOut") ? { max_age: "0" } : {}
+		...gs.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
 	return {
@@ -2821,24 +2827,24 @@ async function og(e, t) {
 		pending: o
 	};
 }
-async function sg() {
+async function lg() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
 		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
 	}(e)) return;
 	let t = q.get("sso");
-	q.remove("sso"), history.replaceState(null, "", t?.page ?? H.href);
-	let n = await cg(e, t, sc);
+	q.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
+	let n = await ug(e, t, lc);
 	n && q.set("ssoFailure", n), location.reload();
 }
-async function cg(e, t, n) {
+async function ug(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, tg)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, rg)
 	};
 	try {
 		return n(await Y("POST /v1/sign-in", {
@@ -2847,20 +2853,20 @@ async function cg(e, t, n) {
 				code: c,
 				verifier: a,
 				nonce: o,
-				redirect: H.href,
-				device: nc()
+				redirect: U.href,
+				device: ic()
 			},
-			timeoutMs: eg
-		})), ms.remove("signedOut"), null;
+			timeoutMs: ng
+		})), gs.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: lo(e.message)
+			detail: co(e.message)
 		};
 	}
 }
 // src/staff/sso/i18n.ts
-var lg = {
+var dg = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2874,7 +2880,7 @@ var lg = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, ug = {
+}, fg = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2888,47 +2894,47 @@ var lg = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, dg = mi(lg, { de: async () => ({ default: ug }) }), fg = (e) => e && {
-	text: dg(e.reason),
+}, pg = pi(dg, { de: async () => ({ default: fg }) }), mg = (e) => e && {
+	text: pg(e.reason),
 	detail: e.detail
 };
-function pg() {
-	let e = rc.value;
+function hg() {
+	let e = ac.value;
 	return Z("main", {
 		class: "sign-in",
 		children: Z("div", {
 			class: "methods",
 			children: [
-				Z(ml, { class: "mark" }),
-				Z("h1", { children: B(e ? "password.choose" : "signIn.title") }),
-				e ? Z(ih, { signIn: e }) : Z(mg, {})
+				Z(gl, { class: "mark" }),
+				Z("h1", { children: V(e ? "password.choose" : "signIn.title") }),
+				e ? Z(oh, { signIn: e }) : Z(gg, {})
 			]
 		})
 	});
 }
-function mg() {
-	let { value: e } = L(function() {
+function gg() {
+	let { value: e } = R(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
-	return M(() => {
-		e && sg();
+	return N(() => {
+		e && lg();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: dg("finishing")
-	}) : Z(hg, {});
+		children: pg("finishing")
+	}) : Z(_g, {});
 }
-function hg() {
-	let e = L(ms.get("methods")), t = L(null);
-	M(() => {
-		t.value = fg(function() {
+function _g() {
+	let e = R(gs.get("methods")), t = R(null);
+	N(() => {
+		t.value = mg(function() {
 			let e = q.get("ssoFailure");
 			return q.remove("ssoFailure"), e;
-		}()), ts(ng).then((t) => {
-			ms.set("methods", t), e.value = t;
+		}()), go(ig).then((t) => {
+			gs.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = _s.value, i = r && (r === "sign_out_unconfirmed" ? dg("unconfirmed") : cp({ code: r })), a = Z(gg, {
+	let n = e.value?.providers ?? [], r = tc.value, i = r && (r === "sign_out_unconfirmed" ? pg("unconfirmed") : up({ code: r })), a = Z(e_, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2943,27 +2949,27 @@ function hg() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = fg(await ig(e)),
-			children: dg("continue", { title: n })
+			onClick: async () => t.value = mg(await og(e)),
+			children: pg("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: dg("or")
+			children: pg("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: dg("admins")
+			children: pg("admins")
 		}), a] }) : a
 	] });
 }
-function gg({ isMain: e, onTrouble: t }) {
-	let n = L(!1), r = async (e) => {
+function e_({ isMain: e, onTrouble: t }) {
+	let n = R(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
-			await ic(i("agent").trim(), i("password"));
+			await oc(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof K) || e.status === 0 ? B("signIn.silent") : cp(e.details)), n.value = !1;
+			t(!(e instanceof K) || e.status === 0 ? V("signIn.silent") : up(e.details)), n.value = !1;
 		}
 	};
 	return Z("form", {
@@ -2972,8 +2978,8 @@ function gg({ isMain: e, onTrouble: t }) {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			Z(pf, {
-				label: B("signIn.name"),
+			Z(hf, {
+				label: V("signIn.name"),
 				id: "agent",
 				name: "agent",
 				autocomplete: "username",
@@ -2982,8 +2988,8 @@ function gg({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			Z(pf, {
-				label: B("signIn.password"),
+			Z(hf, {
+				label: V("signIn.password"),
 				id: "password",
 				name: "password",
 				type: "password",
@@ -2994,23 +3000,23 @@ function gg({ isMain: e, onTrouble: t }) {
 				type: "submit",
 				primary: e,
 				disabled: n.value,
-				children: B("signIn.go")
+				children: V("signIn.go")
 			})
 		]
 	});
 }
 // src/staff/socket.ts
-var _g = {
+var t_ = {
 	before: 18e5,
 	retry: 6e4
-}, e_ = 2 ** 31 - 1, t_ = class {
+}, n_ = 1e3, r_ = 2 ** 31 - 1, i_ = class {
 	constructor(e, t) {
-		G(this, "state", I("connecting")), G(this, "models", I(new Map())), G(this, "options", void 0), G(this, "who", void 0), G(this, "socket", void 0), G(this, "renewTimer", void 0), G(this, "passwordChangesAtConnect", 0), G(this, "resumedByServer", new Set()), G(this, "unopened", new Set()), this.options = t, this.who = e, this.socket = this.createSocket();
+		this.state = L("connecting"), this.models = L(new Map()), this.passwordChangesAtConnect = 0, this.passwordChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.socket = this.createSocket();
 	}
 	createSocket() {
-		return new as({
+		return new ss({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
-			token: () => (this.passwordChangesAtConnect = ac.done, J.value?.token ?? this.who.token),
+			token: () => (this.passwordChangesAtAttempt = sc.done, J.value?.token ?? this.who.token),
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect(),
 			onDisconnect: () => {
@@ -3019,7 +3025,8 @@ var _g = {
 			},
 			onEnd: () => this.end("token_expired"),
 			onLost: (e) => this.isStillSignedIn(e),
-			busy: () => [...this.models.value.values()].some((e) => e.thread.busy)
+			busy: () => [...this.models.value.values()].some((e) => e.thread.busy),
+			pingAfterMs: n_
 		});
 	}
 	start() {
@@ -3042,7 +3049,7 @@ var _g = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new lm({
+		let a = new dm({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === J.value?.agent,
@@ -3086,7 +3093,7 @@ var _g = {
 		n.delete(e), this.models.value = n;
 	}
 	onConnect() {
-		this.unopened.clear(), this.state.value = "connected";
+		this.passwordChangesAtConnect = this.passwordChangesAtAttempt, this.unopened.clear(), this.state.value = "connected";
 		for (let { session: e, thread: t } of this.models.value.values()) this.resumedByServer.has(e) || this.socket.send({
 			op: "watch",
 			session: e,
@@ -3096,7 +3103,7 @@ var _g = {
 		this.options.onConnect?.();
 	}
 	receive(e) {
-		e.token && J.value && (cc({
+		e.token && J.value && (uc({
 			...J.value,
 			...e.token
 		}), this.scheduleRenewal());
@@ -3113,52 +3120,52 @@ var _g = {
 		return !0;
 	}
 	end(e) {
-		ac.pending ? ac.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : ac.done === this.passwordChangesAtConnect ? (this.stop(), lc(e)) : (this.socket.stop(), this.socket = this.createSocket(), this.start());
+		sc.pending ? sc.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : sc.done === this.passwordChangesAtConnect ? (this.stop(), dc(e)) : (this.socket.stop(), this.socket = this.createSocket(), this.start());
 	}
 	scheduleRenewal() {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(e_, Math.max(0, t - Math.min(_g.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(r_, Math.max(0, t - Math.min(t_.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
 		let { value: e } = J;
 		if (e) {
 			try {
-				cc({
+				uc({
 					...e,
 					...await Y("POST /v1/agents/me/token", { body: {} })
 				});
 			} catch (e) {
 				if (!(e instanceof K) || !e.retryable) return;
-				await po(_g.retry);
+				await fo(t_.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function n_() {
+function a_() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var r_ = I(n_());
-addEventListener("popstate", () => r_.value = n_());
-function i_(e, { step: t = !1 } = {}) {
+var o_ = L(a_());
+addEventListener("popstate", () => o_.value = a_());
+function s_(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...r_.peek(),
+		...o_.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), r_.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), o_.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function a_(e, t) {
+function c_(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function o_(e) {
+function l_(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { lf as $, fc as $t, tp as A, pi as An, pl as At, ef as B, ft as Bn, _c as Bt, cp as C, ga as Cn, fu as Ct, rp as D, ca as Dn, mu as Dt, op as E, sa as En, _d as Et, pf as F, fn as Fn, il as Ft, td as G, ht as Gn, ol as Gt, fd as H, mt as Hn, hc as Ht, ud as I, un as In, X as It, hd as J, S as Jn, Y as Jt, od as K, ct as Kn, ul as Kt, uu as L, or as Ln, tl as Lt, np as M, _i as Mn, gc as Mt, mf as N, L as Nn, sl as Nt, ep as O, z as On, nf as Ot, $ as P, ui as Pn, nl as Pt, sf as Q, tc as Qt, rf as R, dr as Rn, pc as Rt, dp as S, io as Sn, of as St, ip as T, ua as Tn, ld as Tt, cu as U, dt as Un, cl as Ut, gd as V, pt as Vn, el as Vt, hu as W, ut as Wn, al as Wt, nu as X, pe as Xn, hs as Xt, ed as Y, k as Yn, gs as Yt, md as Z, b as Zn, J as Zt, _p as _, ao as _n, id as _t, t_ as a, G as an, du as at, lp as b, eo as bn, ad as bt, uh as c, H as cn, sd as ct, gm as d, V as dn, rd as dt, lc as en, _u as et, fm as f, lo as fn, uf as ft, hp as g, ro as gn, df as gt, pp as h, _a as hn, dd as ht, r_ as i, ts as in, pd as it, gf as j, R as jn, Z as jt, _f as k, mi as kn, ou as kt, oh as l, U as ln, lu as lt, lm as m, B as mn, su as mt, a_ as n, K as nn, tf as nt, pg as o, W as on, af as ot, mm as p, co as pn, iu as pt, nd as q, M as qn, ll as qt, i_ as r, es as rn, gl as rt, dh as s, fo as sn, _l as st, o_ as t, ps as tn, gu as tt, lh as u, po as un, pu as ut, mp as v, to as vn, ru as vt, ap as w, fa as wn, cf as wt, fp as x, ha as xn, au as xt, up as y, oo as yn, cd as yt, ff as z, I as zn, mc as zt };
+export { df as $, mc as $t, rp as A, z as An, hl as At, nf as B, ft as Bn, tl as Bt, up as C, da as Cn, mu as Ct, ap as D, B as Dn, gu as Dt, cp as E, sa as En, tf as Et, hf as F, ln as Fn, ol as Ft, rd as G, st as Gn, cl as Gt, md as H, ut as Hn, _c as Ht, fd as I, ar as In, X as It, _d as J, A as Jn, Y as Jt, cd as K, N as Kn, fl as Kt, fu as L, ur as Ln, rl as Lt, ip as M, R as Mn, el as Mt, gf as N, li as Nn, ll as Nt, np as O, pi as On, af as Ot, $ as P, dn as Pn, il as Pt, lf as Q, rc as Qt, of as R, L as Rn, hc as Rt, pp as S, ha as Sn, cf as St, op as T, oa as Tn, dd as Tt, uu as U, lt as Un, ul as Ut, ef as V, pt as Vn, nl as Vt, _u as W, mt as Wn, sl as Wt, iu as X, b as Xn, _s as Xt, nd as Y, fe as Yn, ec as Yt, gd as Z, J as Zt, tm as _, eo as _n, od as _t, i_ as a, G as an, pu as at, dp as b, ma as bn, sd as bt, fh as c, W as cn, ld as ct, eh as d, co as dn, ad as dt, dc as en, td as et, mm as f, so as fn, ff as ft, _p as g, io as gn, pf as gt, hp as h, no as hn, pd as ht, o_ as i, go as in, hd as it, ep as j, gi as jn, Z as jt, tp as k, fi as kn, cu as kt, ch as l, fo as ln, du as lt, dm as m, ga as mn, lu as mt, c_ as n, K as nn, rf as nt, hg as o, uo as on, sf as ot, gm as p, V as pn, ou as pt, id as q, S as qn, dl as qt, s_ as r, ho as rn, eu as rt, ph as s, U as sn, tu as st, l_ as t, hs as tn, ed as tt, dh as u, H as un, hu as ut, gp as v, ao as vn, au as vt, sp as w, la as wn, uf as wt, mp as x, ro as xn, su as xt, fp as y, _a as yn, ud as yt, mf as z, dt as zn, gc as zt };

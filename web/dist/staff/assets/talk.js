@@ -1,24 +1,24 @@
-import { An as e, B as t, Bn as n, Bt as r, Cn as i, Dn as a, Et as o, F as s, G as c, Gn as l, Gt as u, J as d, Jn as f, Jt as p, K as m, Kt as h, Ln as g, Mt as _, N as v, Nn as y, P as b, Rn as x, St as S, Tn as C, Un as w, W as T, Wn as E, Wt as D, Z as ee, Zn as O, Zt as te, _t as ne, an as k, bn as A, cn as re, d as j, f as ie, gn as ae, it as oe, jt as M, m as se, mn as N, nt as P, q as ce, qn as F, sn as le, tn as ue, tt as de, un as et, v as tt, vn as nt, wn as rt, zn as I, zt as L } from "./shared.js";
+import { B as e, Bt as t, Cn as n, En as r, Et as i, F as a, G as o, Gt as s, Hn as c, In as l, J as u, Jt as d, K as f, Kn as p, Kt as m, Ln as h, Mn as g, Mt as _, N as v, P as y, Rn as b, Sn as x, St as S, Un as C, W as w, Wn as T, Wt as ee, Xn as te, Z as ne, Zt as E, _n as re, _t as ie, d as D, f as ae, hn as oe, it as se, jt as O, kn as k, ln as ce, m as le, nt as A, on as ue, pn as j, q as de, qn as M, sn as et, tn as tt, tt as nt, v as rt, wn as it, yn as N, zn as P, zt as F } from "./shared.js";
 // src/conversation/content/answers.ts
-function it({ type: e, items: t }) {
+function at({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function at(e, { picked: t = [], values: n = {} }) {
-	let r = it(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function ot(e, { picked: t = [], values: n = {} }) {
+	let r = at(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var ot = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function R(e, { items: t }) {
+var st = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function I(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function st(e, t) {
+function ct(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -27,17 +27,17 @@ function st(e, t) {
 	return n;
 }
 // src/conversation/composer/keys.ts
-function ct(e) {
+function lt(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/conversation/composer/typing.ts
-var lt = 1e3, ut = 5e3, dt = class {
+var ut = 1e3, dt = 5e3, en = class {
 	constructor(e) {
-		k(this, "notify", void 0), k(this, "sentAt", -1e3), k(this, "isOn", !1), k(this, "idleTimer", void 0), k(this, "sendTimer", void 0), this.notify = e;
+		this.sentAt = -1e3, this.isOn = !1, this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), ut), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + lt - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), dt), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + ut - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -45,36 +45,36 @@ var lt = 1e3, ut = 5e3, dt = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, en = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function tn(e) {
-	let { draft: t, onSend: r, onTyping: i, onKey: s, before: c, after: l, focus: u } = e, d = w(null), f = w(i);
-	f.current = i;
-	let p = n(() => new dt((e, t) => f.current?.(e, t)), []), m = t.value;
-	E(() => {
+}, tn = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function nn(e) {
+	let { draft: t, onSend: n, onTyping: a, onKey: o, before: s, after: l, focus: u } = e, d = c(null), f = c(a);
+	f.current = a;
+	let m = P(() => new en((e, t) => f.current?.(e, t)), []), h = t.value;
+	C(() => {
 		let { current: e } = d;
-		e && (e.value !== m && (e.value = m), en || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [m]), F(() => (u && !document.activeElement?.closest("[popover]") && d.current?.focus(), () => p.stop()), []);
-	let h = () => {
+		e && (e.value !== h && (e.value = h), tn || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [h]), p(() => (u && !document.activeElement?.closest("[popover]") && d.current?.focus(), () => m.stop()), []);
+	let g = () => {
 		let e = d.current?.value.trimEnd() ?? "";
-		e.trim() && (t.value = "", p.stop(), r(e), d.current?.focus());
+		e.trim() && (t.value = "", m.stop(), n(e), d.current?.focus());
 	};
-	return M("form", {
+	return O("form", {
 		id: e.formId,
 		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
-			e.preventDefault(), h();
+			e.preventDefault(), g();
 		},
 		children: [
-			c,
-			M("textarea", {
+			s,
+			O("textarea", {
 				ref: d,
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? a("write.label"),
-				placeholder: e.hint ?? a("write.hint"),
+				"aria-label": e.label ?? r("write.label"),
+				placeholder: e.hint ?? r("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -82,40 +82,40 @@ function tn(e) {
 					"aria-activedescendant": e.list.row
 				} : {},
 				onInput: ({ currentTarget: e }) => {
-					t.value = e.value, p.typed(e.value);
+					t.value = e.value, m.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!s?.(e) && ct(e) && (e.preventDefault(), h());
+					!o?.(e) && lt(e) && (e.preventDefault(), g());
 				}
 			}),
-			l ?? M(b, {
+			l ?? O(y, {
 				type: "submit",
 				primary: !0,
-				iconLabel: a("write.send"),
-				icon: o,
+				iconLabel: r("write.send"),
+				icon: i,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var nn = new Map(), rn = new ue("sessionStorage", "holdfast.tab.");
-function an(e, t) {
-	let n = e.prefix + t, r = nn.get(n);
+var rn = new Map(), an = new tt("sessionStorage", "holdfast.tab.");
+function on(e, t) {
+	let n = e.prefix + t, r = rn.get(n);
 	if (r) return r;
-	let i = I(rn.get(n) ?? e.get(t) ?? "");
-	return x(() => {
-		rn.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), nn.set(n, i), i;
+	let i = b(an.get(n) ?? e.get(t) ?? "");
+	return h(() => {
+		an.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), rn.set(n, i), i;
 }
 // src/conversation/text/links.ts
-var on = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, z = String.raw`\p{sc=Latin}\d`, sn = `[${z}-]{1,63}`, cn = String.raw`[${z}][${z}._%+'-]{0,63}@(?:${sn}\.){1,8}\p{sc=Latin}{2,24}`, B = RegExp(`(${on})|${cn}`, "giu"), ln = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, un = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${ln}`, "iu"), dn = 200, er = {
+var sn = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, L = String.raw`\p{sc=Latin}\d`, cn = `[${L}-]{1,63}`, ln = String.raw`[${L}][${L}._%+'-]{0,63}@(?:${cn}\.){1,8}\p{sc=Latin}{2,24}`, R = RegExp(`(${sn})|${ln}`, "giu"), un = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, dn = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${un}`, "iu"), er = 200, tr = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function tr(e) {
-	let t = un.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function nr(e) {
+	let t = dn.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -123,12 +123,12 @@ function tr(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : er[r] && i.pop()?.bracket !== er[r] && (n = t);
+		}) : tr[r] && i.pop()?.bracket !== tr[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function V(e) {
+function z(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -140,42 +140,42 @@ function V(e) {
 		return null;
 	}
 }
-var nr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, rr = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, H = (e) => new URL(V(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function ir(e, t) {
+var rr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, ir = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, B = (e) => new URL(z(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function ar(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(cn, "gu"))?.some((e) => e !== o)) return !0;
-	let s = H(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && ar(a).some((e) => typeof e != "string" && H(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(nr) ?? []).some((e) => !rr.test(e) && !`.${s}`.endsWith(`.${H(`https://${e}`)}`));
+	if (i && a.match(new RegExp(ln, "gu"))?.some((e) => e !== o)) return !0;
+	let s = B(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && or(a).some((e) => typeof e != "string" && B(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(rr) ?? []).some((e) => !ir.test(e) && !`.${s}`.endsWith(`.${B(`https://${e}`)}`));
 }
-function ar(e) {
+function or(e) {
 	let t = [], n = 0;
-	B.lastIndex = 0;
-	for (let r = 0; r < dn; r += 1) {
-		let r = B.exec(e);
+	R.lastIndex = 0;
+	for (let r = 0; r < er; r += 1) {
+		let r = R.exec(e);
 		if (!r) break;
-		let i = r[1] ? tr(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : V(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? nr(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : z(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, B.lastIndex = n);
+		}), n = r.index + i.length, R.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var U = I(null), or = 8, sr;
-async function cr() {
-	for (let e = 0; e < or && !U.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, re).href;
+var V = b(null), sr = 8, cr;
+async function lr() {
+	for (let e = 0; e < sr && !V.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, et).href;
 		try {
-			U.value = await import(t);
+			V.value = await import(t);
 		} catch {
-			await et(le(e));
+			await ce(ue(e));
 		}
 	}
-	sr = void 0;
+	cr = void 0;
 }
-function W({ href: e, dir: t, children: n }) {
-	return M("a", {
+function H({ href: e, dir: t, children: n }) {
+	return O("a", {
 		href: e,
 		title: e,
 		dir: t,
@@ -184,173 +184,173 @@ function W({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function G({ text: e }) {
-	let t = n(() => ar(e), [e]);
-	return M(f, { children: t.map((e, t) => typeof e == "string" ? e : M(W, {
+function U({ text: e }) {
+	let t = P(() => or(e), [e]);
+	return O(M, { children: t.map((e, t) => typeof e == "string" ? e : O(H, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function lr(e, t = !1) {
-	if (typeof e == "string") return t ? e : M(G, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? V(e.href ?? "") : null;
-	if (n === "hr") return M("hr", {});
-	if (a && ir(K(e), a)) {
-		let t = M(W, {
+function ur(e, t = !1) {
+	if (typeof e == "string") return t ? e : O(U, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? z(e.href ?? "") : null;
+	if (n === "hr") return O("hr", {});
+	if (a && ar(W(e), a)) {
+		let t = O(H, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			K(e),
+			W(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => lr(e, t || a !== null));
-	return a ? M(W, {
+	let o = r.map((e) => ur(e, t || a !== null));
+	return a ? O(H, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === K(e) ? o : [o, ` (${e.href})`] : O(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === W(e) ? o : [o, ` (${e.href})`] : te(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function ur({ text: e, markdown: t }) {
-	let r = t ? U.value?.parse : void 0, i = n(() => r?.(e)?.map((e) => lr(e)) ?? M(G, { text: e }), [e, r]);
-	return M("div", {
+function dr({ text: e, markdown: t }) {
+	let n = t ? V.value?.parse : void 0, r = P(() => n?.(e)?.map((e) => ur(e)) ?? O(U, { text: e }), [e, n]);
+	return O("div", {
 		class: "text",
 		dir: "auto",
-		children: i
+		children: r
 	});
 }
-var K = (e) => typeof e == "string" ? e : e.children.map(K).join("") + ([
+var W = (e) => typeof e == "string" ? e : e.children.map(W).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), dr = (e) => U.value?.parse(e)?.map(K).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), ei = (e) => V.value?.parse(e)?.map(W).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function ei({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: o, button: s } = e, c = st(i, ({ section: e = "" }) => e), l = (e) => c.map(([t, n]) => M("div", {
-		class: `picks ${r}`,
+function ti({ content: e, given: t, pick: n }) {
+	let { type: i, items: a, multiple: o, button: s } = e, c = ct(a, ({ section: e = "" }) => e), l = (e) => c.map(([t, n]) => O("div", {
+		class: `picks ${i}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && M("b", {
+		children: [t && O("b", {
 			class: "section",
 			children: t
 		}), n.map(e)]
 	}, t));
-	return n ? o ? M("form", {
+	return n ? o ? O("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && J(() => n({ picked: t }))(e);
+			t.length && K(() => n({ picked: t }))(e);
 		},
-		children: [l((e) => M("label", {
+		children: [l((e) => O("label", {
 			class: "reply",
-			children: [M("input", {
+			children: [O("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), M(ti, { item: e })]
-		}, e.id)), M(b, {
+			}), O(ni, { item: e })]
+		}, e.id)), O(y, {
 			type: "submit",
 			primary: !0,
-			children: s || a("write.send")
+			children: s || r("write.send")
 		})]
-	}) : M("div", {
+	}) : O("div", {
 		class: "rich",
-		children: l((e) => M("button", {
+		children: l((e) => O("button", {
 			type: "button",
 			class: "reply",
-			onClick: J(() => n({ picked: [e.id ?? ""] })),
-			children: [M(ti, { item: e }), M(ne, { mirror: !0 })]
+			onClick: K(() => n({ picked: [e.id ?? ""] })),
+			children: [O(ni, { item: e }), O(ie, { mirror: !0 })]
 		}, e.id))
-	}) : M(f, { children: l((e) => M(q, {
+	}) : O(M, { children: l((e) => O(G, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var ti = ({ item: { title: e, text: t } }) => M("span", {
+var ni = ({ item: { title: e, text: t } }) => O("span", {
 	class: "grow",
 	dir: "auto",
-	children: [M("b", { children: e }), t && M("span", {
+	children: [O("b", { children: e }), t && O("span", {
 		class: "soft",
 		children: t
 	})]
 });
-function q({ item: e, isPicked: t }) {
-	return M("span", {
+function G({ item: e, isPicked: t }) {
+	return O("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && M(T, { size: "small" }), e.title]
+		children: [t && O(w, { size: "small" }), e.title]
 	});
 }
-var J = (e) => ({ currentTarget: t }) => {
+var K = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function ni({ content: e, pictures: t }) {
-	return M("div", {
+function ri({ content: e, pictures: t }) {
+	return O("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => M("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => O("div", {
 			class: "slide",
 			children: [
-				t && M(oi, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? M(ai, {
+				t && O(si, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? O(oi, {
 					url: a,
-					title: n || ii(a)
-				}) : M(ri, {
+					title: n || ai(a)
+				}) : O(ii, {
 					title: n,
 					file: o
 				}),
-				r && M("span", {
+				r && O("span", {
 					class: "soft",
 					dir: "auto",
-					children: M(G, { text: r })
+					children: O(U, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var ri = ({ title: e, file: t }) => M("span", {
+var ii = ({ title: e, file: t }) => O("span", {
 	class: "row",
 	"data-file": t,
-	children: [M(P, {}), M("b", {
+	children: [O(A, {}), O("b", {
 		dir: "auto",
 		children: e
 	})]
-}), ii = (e) => {
-	let t = V(e);
+}), ai = (e) => {
+	let t = z(e);
 	return t ? new URL(t).host : e;
 };
-function ai({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? M("a", {
+function oi({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? O("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			M(oe, { size: "small" }),
-			M("span", {
+			O(se, { size: "small" }),
+			O("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			M(ne, { mirror: !0 })
+			O(ie, { mirror: !0 })
 		]
-	}) : M("span", {
+	}) : O("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function oi({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : M("img", {
+function si({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : O("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -361,34 +361,34 @@ function oi({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var si = {
+var ci = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, ci = {
+}, li = {
 	email: "email",
 	phone: "tel"
-}, li = ({ at: e = "", minutes: t }) => t ? `${i(e)} – ${i(Date.parse(e) + t * 6e4)}` : i(e), ui = {
-	quick_replies: ei,
-	list: ei,
+}, ui = ({ at: e = "", minutes: t }) => t ? `${x(e)} – ${x(Date.parse(e) + t * 6e4)}` : x(e), di = {
+	quick_replies: ti,
+	list: ti,
 	time: function({ content: e, given: t, pick: n }) {
-		return M("div", {
+		return O("div", {
 			class: "rich",
-			children: st(e.items, ({ at: e = "" }) => ae(e)).map(([e, r]) => M("div", {
+			children: ct(e.items, ({ at: e = "" }) => oe(e)).map(([e, r]) => O("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [M("b", {
+				children: [O("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? M("button", {
+				}), r.map((e) => n ? O("button", {
 					type: "button",
 					class: "reply",
-					title: A(e.at ?? ""),
-					onClick: J(() => n({ picked: [e.id ?? ""] })),
-					children: li(e)
-				}, e.id) : M(q, {
-					item: { title: li(e) },
+					title: N(e.at ?? ""),
+					onClick: K(() => n({ picked: [e.id ?? ""] })),
+					children: ui(e)
+				}, e.id) : O(G, {
+					item: { title: ui(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -397,30 +397,30 @@ var si = {
 	cards: 
 	// src/conversation/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
-		return M("ul", {
+		return O("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => M("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => O("li", {
 				class: "slide",
 				children: [
-					r && M(oi, { url: a }),
-					M("b", {
+					r && O(si, { url: a }),
+					O("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && M("span", {
+					i && O("span", {
 						class: "soft",
 						dir: "auto",
-						children: M(G, { text: i })
+						children: O(U, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? M(ai, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? O(oi, {
 						url: i,
 						title: r
-					}, r) : n ? M("button", {
+					}, r) : n ? O("button", {
 						type: "button",
 						class: "reply",
-						onClick: J(() => n({ picked: [e] })),
+						onClick: K(() => n({ picked: [e] })),
 						children: r
-					}, e) : M(q, {
+					}, e) : O(G, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -429,49 +429,49 @@ var si = {
 		});
 	},
 	form: function({ content: e, given: t, pick: n }) {
-		let { items: r, button: i } = e;
-		return n ? M("form", {
+		let { items: i, button: o } = e;
+		return n ? O("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && J(() => n({ values: r }))(e);
+				Object.keys(r).length && K(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: o }) => M(s, {
+			children: [i.map(({ id: e = "", title: t, text: n, input: i = "text", required: o = !1, choices: s }) => O(a, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : a("form.optional")),
-				required: i,
-				type: si[r] ?? "text",
-				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: ci[r] ?? "on",
-				choices: r === "choice" ? o?.map((e) => ({
+				hint: n ?? (o ? void 0 : r("form.optional")),
+				required: o,
+				type: ci[i] ?? "text",
+				inputMode: i === "number" ? "decimal" : void 0,
+				autocomplete: li[i] ?? "on",
+				choices: i === "choice" ? s?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: a("form.choose")
-			}, e)), M(b, {
+				emptyLabel: r("form.choose")
+			}, e)), O(y, {
 				type: "submit",
 				primary: !0,
-				children: i || a("write.send")
+				children: o || r("write.send")
 			})]
-		}) : M("dl", {
+		}) : O("dl", {
 			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => M("div", { children: [M("dt", {
+			children: i.map(({ id: e = "", title: n }) => O("div", { children: [O("dt", {
 				dir: "auto",
 				children: n
-			}), M("dd", {
+			}), O("dd", {
 				dir: "auto",
 				children: t?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
-	link: ni,
-	media: ni
+	link: ri,
+	media: ri
 };
-function di({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = ui[e.type];
-	return i ? M(i, {
+function q({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = di[e.type];
+	return i ? O(i, {
 		content: e,
 		given: t,
 		pick: n,
@@ -482,7 +482,7 @@ function ea({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return M(di, {
+	if (!n) return O(q, {
 		content: r,
 		given: o
 	});
@@ -491,10 +491,10 @@ function ea({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : M(di, {
+	].includes(r.type) ? null : O(q, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(at(r, e), {
+		pick: s ? void 0 : (e) => n(ot(r, e), {
 			to: i,
 			...e
 		}),
@@ -503,26 +503,26 @@ function ea({ event: e, model: t, customer: n }) {
 }
 // src/conversation/files/Attach.tsx
 function ta({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = w(null), o = !!r?.limits.value?.allowed, s = w(t);
-	return s.current = t, F(() => void r?.loadLimits(), [r]), F(() => {
-		let e = i.current?.closest("section");
-		if (r && e && o) return ra(e, (e) => r.add(e, s.current));
-	}, [r, o]), !r || !o ? null : M(f, { children: [M("input", {
-		ref: i,
+	let { files: i } = e, a = c(null), o = !!i?.limits.value?.allowed, s = c(t);
+	return s.current = t, p(() => void i?.loadLimits(), [i]), p(() => {
+		let e = a.current?.closest("section");
+		if (i && e && o) return ra(e, (e) => i.add(e, s.current));
+	}, [i, o]), !i || !o ? null : O(M, { children: [O("input", {
+		ref: a,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
-		accept: r.limits.value?.types.join(","),
+		accept: i.limits.value?.types.join(","),
 		onChange: ({ currentTarget: e }) => {
-			r.add(e.files ?? [], t), e.value = "";
+			i.add(e.files ?? [], t), e.value = "";
 		}
-	}), M(b, {
+	}), O(y, {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: a("file.send"),
-		icon: m,
-		onClick: () => i.current?.click()
+		iconLabel: r("file.send"),
+		icon: f,
+		onClick: () => a.current?.click()
 	})] });
 }
 var na = (e) => [...e?.files ?? []];
@@ -552,121 +552,121 @@ var ia = [
 ];
 function aa({ model: e }) {
 	let { files: t } = e;
-	return t?.uploads.value.length ? M("div", {
+	return t?.uploads.value.length ? O("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": a("file.pending"),
-		children: t.uploads.value.map((t) => M(oa, {
+		"aria-label": r("file.pending"),
+		children: t.uploads.value.map((t) => O(oa, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function oa({ upload: { id: t, file: n, sent: r, audience: i, error: o }, model: s }) {
-	let c = e(n.name), l = () => s.files?.cancel(t);
-	return M("div", {
-		class: `message mine last ${o ? "refused" : "sending"} ${i === "all" ? "" : "hushed"}`,
-		children: [M("div", {
+function oa({ upload: { id: e, file: t, sent: i, audience: a, error: o }, model: s }) {
+	let c = k(t.name), l = () => s.files?.cancel(e);
+	return O("div", {
+		class: `message mine last ${o ? "refused" : "sending"} ${a === "all" ? "" : "hushed"}`,
+		children: [O("div", {
 			class: "what file",
 			children: [
-				M(P, { size: "large" }),
-				M("span", {
+				O(A, { size: "large" }),
+				O("span", {
 					class: "cut grow",
 					dir: "auto",
-					children: n.name
+					children: t.name
 				}),
-				!o && M(b, {
+				!o && O(y, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: a("file.cancel", { file: c }),
-					icon: d,
+					iconLabel: r("file.cancel", { file: c }),
+					icon: u,
 					onClick: l
 				}),
-				!o && M("progress", {
-					max: n.size || 1,
-					value: r,
-					"aria-label": a("file.progress", { file: c })
+				!o && O("progress", {
+					max: t.size || 1,
+					value: i,
+					"aria-label": r("file.progress", { file: c })
 				})
 			]
-		}), o ? M("div", {
+		}), o ? O("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				M("p", { children: rt(o) }),
-				!ia.includes(o.status ?? 0) && M(b, {
-					onClick: () => s.files?.retry(t),
-					children: a("file.again")
+				O("p", { children: n(o) }),
+				!ia.includes(o.status ?? 0) && O(y, {
+					onClick: () => s.files?.retry(e),
+					children: r("file.again")
 				}),
-				M(b, {
+				O(y, {
 					bare: !0,
 					onClick: l,
-					children: a("talk.throwAway")
+					children: r("talk.throwAway")
 				})
 			]
-		}) : M("span", {
+		}) : O("span", {
 			class: "at",
-			children: n.size > 0 && a("file.sent", {
-				sent: C(r),
-				all: C(n.size)
+			children: t.size > 0 && r("file.sent", {
+				sent: it(i),
+				all: it(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/Pending.tsx
-function sa({ model: e, onEdit: t, explain: n = rt, describeWrite: r = () => "", actions: i, id: o }) {
-	let s = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return M("div", {
+function sa({ model: e, onEdit: t, explain: i = n, describeWrite: a = () => "", actions: o, id: s }) {
+	let c = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
+	return O("div", {
 		class: "pending",
-		id: o,
+		id: s,
 		role: "group",
-		"aria-label": a("talk.pending"),
-		children: s.map((o) => {
-			let s = o.frame.text ?? r(o), c = o.state === "refused";
-			return M("div", {
-				class: `message mine last ${o.state}`,
-				"data-id": o.frame.id,
+		"aria-label": r("talk.pending"),
+		children: c.map((n) => {
+			let s = n.frame.text ?? a(n), c = n.state === "refused";
+			return O("div", {
+				class: `message mine last ${n.state}`,
+				"data-id": n.frame.id,
 				children: [
-					M("div", {
+					O("div", {
 						class: "what",
 						...c ? { tabIndex: 0 } : {},
-						children: M("p", {
+						children: O("p", {
 							class: "text",
 							dir: "auto",
-							children: M(G, { text: o.frame.content ? R(s, o.frame.content) : s })
+							children: O(U, { text: n.frame.content ? I(s, n.frame.content) : s })
 						})
 					}),
-					c ? M(ca, {
-						entry: o,
-						reason: n(o.refusal ?? {}, o),
+					c ? O(ca, {
+						entry: n,
+						reason: i(n.refusal ?? {}, n),
 						model: e,
 						onEdit: t
-					}) : M("span", {
+					}) : O("span", {
 						class: "at state",
-						children: [M(ce, { size: "small" }), a("talk.sending")]
+						children: [O(de, { size: "small" }), r("talk.sending")]
 					}),
-					i?.(o)
+					o?.(n)
 				]
-			}, o.frame.id);
+			}, n.frame.id);
 		})
 	});
 }
-function ca({ entry: e, reason: t, model: n, onEdit: r }) {
-	return M("div", {
+function ca({ entry: e, reason: t, model: n, onEdit: i }) {
+	return O("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			M("p", { children: t }),
-			e.frame.text !== void 0 && M(b, {
+			O("p", { children: t }),
+			e.frame.text !== void 0 && O(y, {
 				class: "take-back",
-				onClick: () => r(n.withdraw(e), e),
-				children: a("talk.takeBack")
+				onClick: () => i(n.withdraw(e), e),
+				children: r("talk.takeBack")
 			}),
-			M(b, {
+			O(y, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: a("talk.throwAway")
+				children: r("talk.throwAway")
 			})
 		]
 	});
@@ -677,55 +677,55 @@ var la = {
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function Y(t) {
-	return e(t?.nick || a("talk.someone"));
+function J(e) {
+	return k(e?.nick || r("talk.someone"));
 }
-var ua = (t, n) => {
-	let r = (e, t) => {
-		let r = n.party(t);
-		return n.isMine(t) || !r || r.role === "flow" ? null : a(e, { name: Y(r) });
+var ua = (e, t) => {
+	let n = (e, n) => {
+		let i = t.party(n);
+		return t.isMine(n) || !i || i.role === "flow" ? null : r(e, { name: J(i) });
 	};
-	switch (t.type) {
-		case "joined": return r("talk.joined", t.party.party);
-		case "left": return t.reason === "closed" ? null : r("talk.left", t.party);
-		case "away": return r("talk.away", t.party);
-		case "back": return r("talk.back", t.party);
-		case "message_deleted": return a("talk.retracted");
-		case "closed": return a(la[t.why] ?? "talk.ended");
-		case "notice": return t.kind === "nick" ? a("talk.renamed", { name: e(t.nick) }) : t.kind === "file" ? a("talk.file", {
-			name: Y(n.party(t.by)),
-			file: e(t.name)
-		}) : (t.kind, null);
-		default: return t.type, null;
+	switch (e.type) {
+		case "joined": return n("talk.joined", e.party.party);
+		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
+		case "away": return n("talk.away", e.party);
+		case "back": return n("talk.back", e.party);
+		case "message_deleted": return r("talk.retracted");
+		case "closed": return r(la[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? r("talk.renamed", { name: k(e.nick) }) : e.kind === "file" ? r("talk.file", {
+			name: J(t.party(e.by)),
+			file: k(e.name)
+		}) : (e.kind, null);
+		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
 function da({ model: e }) {
-	return M("div", {
+	return O("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
-			let r = e.parties.value.get(t);
-			return M("div", {
+			let i = e.parties.value.get(t);
+			return O("div", {
 				class: "message theirs last",
-				children: [M(v, {
-					name: r?.nick ?? "",
-					highlighted: r?.role !== "customer"
-				}), M("div", {
+				children: [O(v, {
+					name: i?.nick ?? "",
+					highlighted: i?.role !== "customer"
+				}), O("div", {
 					class: "what",
-					children: [M("span", {
+					children: [O("span", {
 						class: "unseen",
-						children: a("talk.typing", { name: Y(r) })
-					}), n ? M("span", {
+						children: r("talk.typing", { name: J(i) })
+					}), n ? O("span", {
 						class: "preview",
 						dir: "auto",
 						children: n
-					}) : M("span", {
+					}) : O("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							M("i", {}),
-							M("i", {}),
-							M("i", {})
+							O("i", {}),
+							O("i", {}),
+							O("i", {})
 						]
 					})]
 				})]
@@ -735,12 +735,12 @@ function da({ model: e }) {
 }
 // src/conversation/timeline/Author.tsx
 function eo({ label: e, by: t, model: n }) {
-	return e ? M("p", {
+	return e ? O("p", {
 		class: "author",
 		children: e
-	}) : M("span", {
+	}) : O("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? a("talk.you") : Y(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? r("talk.you") : J(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
@@ -750,251 +750,251 @@ var to = [
 	"image/gif",
 	"image/webp"
 ];
-function no({ event: t, model: n, isGone: r, whisper: o, author: s, isStaff: c, children: l }) {
-	let { name: u, bytes: d, mime: f, seq: p, by: m, at: h } = t, g = n.isMine(m), _ = y(!1), b = () => n.files?.link(p, !0).then(({ url: e }) => {
-		_.value = !1, location.assign(`${e}?download=1`);
-	}, () => _.value = !0), x = to.includes(f) && !!n.files && !_.value;
-	return M("div", {
-		class: `message shared last ${o ? "whisper" : g ? "mine" : `theirs ${n.party(m)?.role ?? ""}`}`,
-		"data-seq": p,
-		"data-id": t.id,
+function no({ event: e, model: t, isGone: n, whisper: i, author: a, isStaff: o, children: s }) {
+	let { name: c, bytes: l, mime: u, seq: d, by: f, at: p } = e, m = t.isMine(f), h = g(!1), _ = () => t.files?.link(d, !0).then(({ url: e }) => {
+		h.value = !1, location.assign(`${e}?download=1`);
+	}, () => h.value = !0), y = to.includes(u) && !!t.files && !h.value;
+	return O("div", {
+		class: `message shared last ${i ? "whisper" : m ? "mine" : `theirs ${t.party(f)?.role ?? ""}`}`,
+		"data-seq": d,
+		"data-id": e.id,
 		children: [
-			o && M(de, {}),
-			!o && !g && M(v, {
-				name: n.party(m)?.nick ?? "",
+			i && O(nt, {}),
+			!i && !m && O(v, {
+				name: t.party(f)?.nick ?? "",
 				highlighted: !0
 			}),
-			M("div", {
-				class: `what ${x && !r ? "picture" : "file"}`,
+			O("div", {
+				class: `what ${y && !n ? "picture" : "file"}`,
 				children: [
-					o ? M("b", { children: o }) : M(eo, {
-						label: s,
-						by: m,
-						model: n
+					i ? O("b", { children: i }) : O(eo, {
+						label: a,
+						by: f,
+						model: t
 					}),
-					r ? M("p", {
+					n ? O("p", {
 						class: "soft",
-						children: a("file.gone", { file: e(u) })
-					}) : x ? M(ro, {
-						seq: p,
-						name: u,
-						model: n,
-						onError: () => _.value = !0
-					}) : M("button", {
+						children: r("file.gone", { file: k(c) })
+					}) : y ? O(ro, {
+						seq: d,
+						name: c,
+						model: t,
+						onError: () => h.value = !0
+					}) : O("button", {
 						type: "button",
 						class: "open",
-						onClick: b,
-						disabled: !n.files,
+						onClick: _,
+						disabled: !t.files,
 						children: [
-							M(P, { size: "large" }),
-							M("span", {
+							O(A, { size: "large" }),
+							O("span", {
 								class: "cut",
 								dir: "auto",
-								children: u
+								children: c
 							}),
-							M("span", {
+							O("span", {
 								class: "soft",
-								children: C(d)
+								children: it(l)
 							}),
-							n.files && M(ee, {}),
-							n.files && M("span", {
+							t.files && O(ne, {}),
+							t.files && O("span", {
 								class: "unseen",
-								children: a("file.save")
+								children: r("file.save")
 							})
 						]
 					}),
-					l,
-					_.value && !r && M("p", {
+					s,
+					h.value && !n && O("p", {
 						class: "trouble",
-						children: a("file.trouble")
+						children: r("file.trouble")
 					})
 				]
 			}),
-			M("span", {
+			O("span", {
 				class: "at",
-				children: [!r && n.files?.through === "" && (g || c) && M(io, {
-					seq: p,
-					name: u,
-					model: n
-				}), M("time", {
-					dateTime: h,
-					title: A(h),
-					children: i(h)
+				children: [!n && t.files?.through === "" && (m || o) && O(io, {
+					seq: d,
+					name: c,
+					model: t
+				}), O("time", {
+					dateTime: p,
+					title: N(p),
+					children: x(p)
 				})]
 			})
 		]
 	});
 }
-function ro({ seq: t, name: n, model: r, onError: i }) {
-	let o = y(""), s = y(0), c = (e) => r.files?.link(t, e).then((e) => o.value = e.url, i);
-	F(() => void c(!1), [t]);
-	let l = (e) => {
-		if (e.button > 1) return;
-		e.preventDefault();
-		let n = window.open("about:blank");
-		n && (n.opener = null), r.files?.link(t, !0).then((e) => n ? n.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
-			n?.close(), i();
+function ro({ seq: e, name: t, model: n, onError: i }) {
+	let a = g(""), o = g(0), s = (t) => n.files?.link(e, t).then((e) => a.value = e.url, i);
+	p(() => void s(!1), [e]);
+	let c = (t) => {
+		if (t.button > 1) return;
+		t.preventDefault();
+		let r = window.open("about:blank");
+		r && (r.opener = null), n.files?.link(e, !0).then((e) => r ? r.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
+			r?.close(), i();
 		});
-	}, u = () => r.files?.link(t).then((e) => o.value = e.url, () => {});
-	return M("a", {
-		href: o.value || void 0,
+	}, l = () => n.files?.link(e).then((e) => a.value = e.url, () => {});
+	return O("a", {
+		href: a.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
-		onClick: l,
-		onAuxClick: l,
-		onPointerEnter: u,
-		onFocus: u,
-		"aria-label": a("file.open", { file: e(n) }),
-		children: M("img", {
-			src: o.value || void 0,
-			alt: n,
-			onLoad: () => s.value = 0,
+		onClick: c,
+		onAuxClick: c,
+		onPointerEnter: l,
+		onFocus: l,
+		"aria-label": r("file.open", { file: k(t) }),
+		children: O("img", {
+			src: a.value || void 0,
+			alt: t,
+			onLoad: () => o.value = 0,
 			onError: () => {
-				o.value && (s.value += 1, s.value > 1 ? i() : c(!0));
+				a.value && (o.value += 1, o.value > 1 ? i() : s(!0));
 			}
 		})
 	});
 }
-function io({ seq: t, name: n, model: r }) {
-	let i = y(!1), o = () => {
-		i.value && r.files?.remove(t).catch(() => i.value = !1), i.value = !0;
+function io({ seq: e, name: t, model: n }) {
+	let i = g(!1), a = () => {
+		i.value && n.files?.remove(e).catch(() => i.value = !1), i.value = !0;
 	};
-	return i.value ? M(b, {
+	return i.value ? O(y, {
 		small: !0,
 		class: "remove",
-		onClick: o,
+		onClick: a,
 		onBlur: () => i.value = !1,
-		children: a("file.sure")
-	}) : M(b, {
+		children: r("file.sure")
+	}) : O(y, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: a("file.remove", { file: e(n) }),
-		icon: d,
-		onClick: o
+		iconLabel: r("file.remove", { file: k(t) }),
+		icon: u,
+		onClick: a
 	});
 }
 // src/conversation/timeline/Day.tsx
-var ao = I(Date.now());
+var Y = b(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(ao.value).getDate() && (ao.value = Date.now());
+	new Date().getDate() !== new Date(Y.value).getDate() && (Y.value = Date.now());
 }, 3e4);
-function oo({ at: e }) {
-	return M("p", {
+function ao({ at: e }) {
+	return O("p", {
 		class: "day",
-		children: ae(e, ao.value)
+		children: oe(e, Y.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function so({ event: e, model: t, original: n, shown: r = e.text }) {
+function oo({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return M(f, { children: [M(ur, {
+	return O(M, { children: [O(dr, {
 		text: i ? i.text : r,
 		markdown: o
-	}), i && M("p", {
+	}), i && O("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var co = ({ at: e }) => M("time", {
+var so = ({ at: e }) => O("time", {
 	dateTime: e,
-	title: A(e),
-	children: i(e)
+	title: N(e),
+	children: x(e)
 });
-function lo({ row: e, model: n, customer: r, whisper: i, author: a, original: o }) {
-	let { event: s, mine: c, last: l } = e;
-	if (i !== null) return M(es, {
+function co({ row: t, model: n, customer: r, whisper: i, author: a, original: o }) {
+	let { event: s, mine: c, last: l } = t;
+	if (i !== null) return O(uo, {
 		event: s,
 		to: i,
 		model: n,
 		original: o
 	});
-	let u = n.parties.value.get(s.by ?? 0), d = s.type === "message" ? s.content : void 0, f = s.type === "message" && M(ea, {
+	let u = n.parties.value.get(s.by ?? 0), d = s.type === "message" ? s.content : void 0, f = s.type === "message" && O(ea, {
 		event: s,
 		model: n,
 		customer: r
 	}), p = !u || u.role === "bot" || u.role === "flow", m = c ? "mine" : `theirs ${!u || u.role === "flow" ? "system" : u.role}`;
-	return M("div", {
+	return O("div", {
 		class: `message ${m} ${l ? "last" : ""}`,
 		"data-seq": s.seq,
 		"data-id": s.id,
 		children: [
-			!c && (l ? M(v, {
+			!c && (l ? O(v, {
 				name: u?.nick ?? "",
 				highlighted: !p,
-				...p ? { icon: t } : {}
-			}) : M("span", { class: "face none" })),
-			M("div", {
+				...p ? { icon: e } : {}
+			}) : O("span", { class: "face none" })),
+			O("div", {
 				class: "what",
 				children: [
-					M(eo, {
+					O(eo, {
 						label: a,
 						by: s.by,
 						model: n
 					}),
-					M(so, {
+					O(oo, {
 						event: s,
 						model: n,
 						original: o,
-						shown: d ? R(s.text, d) : s.text
+						shown: d ? I(s.text, d) : s.text
 					}),
 					!r && f
 				]
 			}),
 			r && f,
-			M("span", {
+			O("span", {
 				class: "at",
-				children: [c && M(uo, {
+				children: [c && O(lo, {
 					seq: s.seq,
 					model: n
-				}), M(co, { at: s.at })]
+				}), O(so, { at: s.at })]
 			})
 		]
 	});
 }
-function uo({ seq: e, model: t }) {
+function lo({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return M(f, { children: [M(n ? c : T, { size: "small" }), M("span", {
+	return O(M, { children: [O(n ? o : w, { size: "small" }), O("span", {
 		class: "mark",
-		children: a(n ? "talk.read" : "talk.sent")
+		children: r(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function es({ event: e, to: t, ...n }) {
-	return M("div", {
+function uo({ event: e, to: t, ...n }) {
+	return O("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			M(de, {}),
-			M("div", {
+			O(nt, {}),
+			O("div", {
 				class: "what",
-				children: [M("b", { children: t }), M(so, {
+				children: [O("b", { children: t }), O(oo, {
 					event: e,
 					...n
 				})]
 			}),
-			M("span", {
+			O("span", {
 				class: "at",
-				children: M(co, { at: e.at })
+				children: O(so, { at: e.at })
 			})
 		]
 	});
 }
-function ts({ event: e, model: t }) {
+function es({ event: e, model: t }) {
 	let { url: n } = e;
-	return M("p", {
+	return O("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			a("talk.shared", { name: t.isMine(e.by) ? a("talk.you") : Y(t.parties.value.get(e.by ?? 0)) }),
+			r("talk.shared", { name: t.isMine(e.by) ? r("talk.you") : J(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? M("a", {
+			/^https?:\/\//i.test(n) ? O("a", {
 				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
 				children: n
-			}) : M("span", {
+			}) : O("span", {
 				dir: "auto",
 				children: n
 			})
@@ -1003,22 +1003,22 @@ function ts({ event: e, model: t }) {
 }
 // src/conversation/timeline/rows.ts
 var X = (e) => `e${e.seq}`;
-function ns(e, { model: t, describe: n, unread: r }) {
+function ts(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = rs(s, t, n, a);
-		e && (o && nt(o.at, s.at) === 0 || i.push({
+		let e = ns(s, t, n, a);
+		e && (o && re(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), is(i.at(-1), e), i.push(e), o = s);
+		}), rs(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function rs(e, t, n, r) {
+function ns(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
 		key: X(e),
@@ -1045,203 +1045,203 @@ function rs(e, t, n, r) {
 		text: i
 	};
 }
-function is(e, t) {
+function rs(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var Z = 120, as = 80;
-function os({ model: e, events: t = e.events, Row: r = ss, describe: i = ua, whisper: o, author: s, original: c, customer: l, unread: u, pinned: d = 0, id: f, children: p }) {
-	let m = w(null), h = w(!0), _ = w(0), v = w(0), b = y(Z), x = !!l, S = n(() => g(() => (e.parties.value, ns(x ? tt(t.value) : t.value, {
+var Z = 120, is = 80;
+function as({ model: e, events: t = e.events, Row: n = os, describe: i = ua, whisper: a, author: o, original: s, customer: u, unread: d, pinned: f = 0, id: m, children: h }) {
+	let _ = c(null), v = c(!0), y = c(0), b = c(0), x = g(Z), S = !!u, w = P(() => l(() => (e.parties.value, ts(S ? rt(t.value) : t.value, {
 		model: e,
 		describe: (t) => i(t, e),
-		unread: u
+		unread: d
 	}))), [
 		e,
 		t,
 		i,
-		u,
-		x
-	]), C = n(() => g(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, T = S.value.slice(-b.value - d), D = T.length < S.value.length, ee = () => {
-		let { current: e } = m;
-		e && h.current && !d && (e.scrollTop = e.scrollHeight);
-	}, O = () => {
-		let { current: e } = m;
-		e && D && (v.current = e.scrollHeight - e.scrollTop, b.value += Z);
+		d,
+		S
+	]), T = P(() => l(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, ee = w.value.slice(-x.value - f), te = ee.length < w.value.length, ne = () => {
+		let { current: e } = _;
+		e && v.current && !f && (e.scrollTop = e.scrollHeight);
+	}, E = () => {
+		let { current: e } = _;
+		e && te && (b.current = e.scrollHeight - e.scrollTop, x.value += Z);
 	};
-	return E(() => {
-		m.current && v.current && (m.current.scrollTop = m.current.scrollHeight - v.current), v.current = 0;
-	}, [b.value]), E(() => {
-		C && (h.current = !0);
-	}, [C]), E(ee), E(() => void (U.peek() ? Promise.resolve() : sr ??= cr()), []), F(() => {
-		let { current: e } = m;
+	return C(() => {
+		_.current && b.current && (_.current.scrollTop = _.current.scrollHeight - b.current), b.current = 0;
+	}, [x.value]), C(() => {
+		T && (v.current = !0);
+	}, [T]), C(ne), C(() => void (V.peek() ? Promise.resolve() : cr ??= lr()), []), p(() => {
+		let { current: e } = _;
 		if (!e) return;
-		let t = new ResizeObserver(ee);
+		let t = new ResizeObserver(ne);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, [d]), M("section", {
+	}, [f]), O("section", {
 		class: "roll",
-		ref: m,
+		ref: _,
 		onScroll: () => {
-			let { current: e } = m;
+			let { current: e } = _;
 			if (!e) return;
-			let t = e.scrollTop < _.current;
-			_.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < as;
-			h.current = n || h.current && !t, e.scrollTop < as ? O() : h.current && b.value > Z && (b.value = Z);
+			let t = e.scrollTop < y.current;
+			y.current = e.scrollTop;
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < is;
+			v.current = n || v.current && !t, e.scrollTop < is ? E() : v.current && x.value > Z && (x.value = Z);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": a("talk.messages"),
-		children: M("div", {
-			class: s ? "flow authored" : "flow",
+		"aria-label": r("talk.messages"),
+		children: O("div", {
+			class: o ? "flow authored" : "flow",
 			children: [
-				D && M("button", {
+				te && O("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: O,
-					children: a("talk.earlier")
+					onClick: E,
+					children: r("talk.earlier")
 				}),
-				M("div", {
+				O("div", {
 					class: "log",
-					id: f,
+					id: m,
 					role: "log",
-					"aria-label": a("talk.messages"),
+					"aria-label": r("talk.messages"),
 					"aria-relevant": "additions",
-					children: T.map((t) => M(r, {
+					children: ee.map((t) => O(n, {
 						row: t,
 						model: e,
-						whisper: o,
-						author: s,
-						original: c,
-						customer: l
+						whisper: a,
+						author: o,
+						original: s,
+						customer: u
 					}, t.key))
 				}),
-				p
+				h
 			]
 		})
 	});
 }
-function ss({ row: e, model: t, whisper: n, author: r, original: i, customer: o }) {
+function os({ row: e, model: t, whisper: n, author: i, original: a, customer: o }) {
 	switch (e.kind) {
-		case "day": return M(oo, { at: e.at });
-		case "new": return M("p", {
+		case "day": return O(ao, { at: e.at });
+		case "new": return O("p", {
 			class: "fresh",
-			children: a("talk.new")
+			children: r("talk.new")
 		});
-		case "line": return M("p", {
+		case "line": return O("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return M(ts, {
+		case "link": return O(es, {
 			event: e.event,
 			model: t
 		});
-		case "file": return M(no, {
+		case "file": return O(no, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
 			isStaff: !!n,
-			author: r?.(e.event, t),
+			author: i?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return M(lo, {
+		case "message": return O(co, {
 			row: e,
 			model: t,
 			customer: o,
 			whisper: n?.(e, t) ?? null,
-			author: r?.(e.event, t),
-			original: i
+			author: i?.(e.event, t),
+			original: a
 		});
 	}
 }
 // src/conversation/staff.ts
-var cs = (e, t) => {
+var ss = (e, t) => {
 	switch (e.type) {
-		case "queued": return N("event.queued", { queue: e.queue });
-		case "offered": return N("event.offered", { agent: e.agent });
-		case "assigned": return N("event.assigned", { agent: e.agent });
-		case "concluded": return N("event.concluded", { agent: e.agent });
-		case "transferred": return N("event.transferred", { to: Object.values(e.to).join() });
-		case "disposition": return N("event.disposition", { code: e.code });
-		case "data": return N("event.data", { data: ls(e.set) });
-		case "idle_alert": return N("event.idle");
-		case "stopped": return N("event.stopped");
+		case "queued": return j("event.queued", { queue: e.queue });
+		case "offered": return j("event.offered", { agent: e.agent });
+		case "assigned": return j("event.assigned", { agent: e.agent });
+		case "concluded": return j("event.concluded", { agent: e.agent });
+		case "transferred": return j("event.transferred", { to: Object.values(e.to).join() });
+		case "disposition": return j("event.disposition", { code: e.code });
+		case "data": return j("event.data", { data: cs(e.set) });
+		case "idle_alert": return j("event.idle");
+		case "stopped": return j("event.stopped");
 		default: return e.type, ua(e, t);
 	}
-}, ls = (t = {}) => Object.entries(t).map(([t, n]) => `${t} = ${e(String(n))}`).join(", "), us = (e) => N("talk.original", { time: i(e) });
-function ds(t, n) {
-	let r = n.party(t.by), i = t.by_staff ?? t.by_integration, a = !r && i ? e(i) : Y(r);
-	return t.type === "note" ? r || i ? N("event.noteFrom", { name: a }) : N("event.note") : typeof t.audience == "object" ? N("event.toOne", {
-		name: a,
-		only: Y(n.party(t.audience.only))
-	}) : t.audience === "staff" ? N("event.toColleagues", { name: a }) : t.audience === "supervisors" ? N("event.toSupervisors", { name: a }) : null;
+}, cs = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${k(String(t))}`).join(", "), ls = (e) => j("talk.original", { time: x(e) });
+function us(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? k(r) : J(n);
+	return e.type === "note" ? n || r ? j("event.noteFrom", { name: i }) : j("event.note") : typeof e.audience == "object" ? j("event.toOne", {
+		name: i,
+		only: J(t.party(e.audience.only))
+	}) : e.audience === "staff" ? j("event.toColleagues", { name: i }) : e.audience === "supervisors" ? j("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describeCenter.ts
-function ec(t, n) {
-	switch (t.type) {
-		case "identified": return sc(t, n);
+function ds(e, t) {
+	switch (e.type) {
+		case "identified": return oc(e, t);
 		case "consult_requested": {
-			let r = rc(t, n), i = N(`event.invited.${t.mode}`, {
-				from: r,
-				to: nc(t.target)
+			let n = nc(e, t), r = j(`event.invited.${e.mode}`, {
+				from: n,
+				to: tc(e.target)
 			});
-			return t.note ? `${i}: ${e(t.note)}` : i;
+			return e.note ? `${r}: ${k(e.note)}` : r;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return ic(t, n)?.mode === "consult" ? N("event.consultBegan", { name: _(t.agent) }) : null;
-		case "consult_ended": return lc(t, n);
+		case "consult_accepted": return rc(e, t)?.mode === "consult" ? j("event.consultBegan", { name: _(e.agent) }) : null;
+		case "consult_ended": return cc(e, t);
 		case "parked": {
-			let e = N(t.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: A(t.due) });
-			return t.workbin ? `${e} (${h(t.workbin)})` : e;
+			let t = j(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: N(e.due) });
+			return e.workbin ? `${t} (${m(e.workbin)})` : t;
 		}
-		case "unparked": return t.why === "pull" ? null : N(t.why === "message" || t.why === "due" ? `event.unparked.${t.why}` : "event.unparked");
+		case "unparked": return e.why === "pull" ? null : j(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
 		case "tags_changed": {
-			let e = [...t.added.map((e) => `+${u(e)}`), ...t.removed.map((e) => `−${u(e)}`)];
-			return N(t.of === "contact" ? "event.contactTags" : "event.tags", { changes: e.join(", ") });
+			let t = [...e.added.map((e) => `+${s(e)}`), ...e.removed.map((e) => `−${s(e)}`)];
+			return j(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
 		}
-		case "reply_deadline_missed": return N(t.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		default: return t.type, tc(t, n);
+		case "reply_deadline_missed": return j(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		default: return e.type, ec(e, t);
 	}
 }
-function tc(e, t) {
-	if (e.type === "assigned" && e.via) return N(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: _(e.agent) });
-	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && ac(e, t)) || e.type === "joined" && oc(e.party, t) || e.type === "left" && oc(t.party(e.party), t)) return null;
+function ec(e, t) {
+	if (e.type === "assigned" && e.via) return j(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: _(e.agent) });
+	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && ic(e, t)) || e.type === "joined" && ac(e.party, t) || e.type === "left" && ac(t.party(e.party), t)) return null;
 }
-var nc = (t) => e("agent" in t ? _(t.agent) : L(t.queue));
-function rc({ by: t, by_staff: n, by_integration: r }, i) {
-	return e(i.party(t)?.nick || (n ? _(n) : r) || N("role.system"));
+var tc = (e) => k("agent" in e ? _(e.agent) : F(e.queue));
+function nc({ by: e, by_staff: t, by_integration: n }, r) {
+	return k(r.party(e)?.nick || (t ? _(t) : n) || j("role.system"));
 }
 function Q(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
 }
-var ic = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), ac = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, oc = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
-function sc(e, t) {
+var rc = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), ic = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, ac = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
+function oc(e, t) {
 	let n = Q(t, "identified", ({ seq: t }) => t < e.seq);
-	return n ? n.contact_id === e.contact_id ? null : N("event.relinked") : N(e.verified ? "event.identifiedVerified" : "event.identified");
+	return n ? n.contact_id === e.contact_id ? null : j("event.relinked") : j(e.verified ? "event.identifiedVerified" : "event.identified");
 }
-var cc = {
+var sc = {
 	declined: "event.invitationDeclined",
 	timed_out: "event.invitationTimedOut",
 	unavailable: "event.invitationUnavailable"
 };
-function lc(e, t) {
-	let n = ic(e, t);
+function cc(e, t) {
+	let n = rc(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
 	let r = Q(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? N("event.consultEnded", { name: _(r.agent) }) : null : N(cc[e.why] ?? "event.invitationCancelled", { name: nc(n.target) });
+	return r ? n.mode === "consult" ? j("event.consultEnded", { name: _(r.agent) }) : null : j(sc[e.why] ?? "event.invitationCancelled", { name: tc(n.target) });
 }
 // src/staff/describe.ts
-var uc = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
-function dc(e, t) {
+var lc = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
+function uc(e, n) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: L(e.queue)
+			queue: F(e.queue)
 		};
 		case "offered":
 		case "assigned":
@@ -1250,50 +1250,50 @@ function dc(e, t) {
 			agent: _(e.agent)
 		};
 		case "transferred": {
-			let { to: n } = e;
-			return "step" in n ? {
+			let { to: t } = e;
+			return "step" in t ? {
 				...e,
-				to: { step: D(n.step, uc(t)) }
+				to: { step: ee(t.step, lc(n)) }
 			} : {
 				...e,
-				to: "agent" in n ? { agent: _(n.agent) } : { queue: L(n.queue) }
+				to: "agent" in t ? { agent: _(t.agent) } : { queue: F(t.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: r(e.code)
+			code: t(e.code)
 		};
 		default: return e;
 	}
 }
-var el = ["offered", "assigned"], tl = (e, t) => {
-	let n = ec(e, t);
-	return n === void 0 ? el.includes(e.type) ? null : cs(dc(e, t), t) : n;
+var dc = ["offered", "assigned"], el = (e, t) => {
+	let n = ds(e, t);
+	return n === void 0 ? dc.includes(e.type) ? null : ss(uc(e, t), t) : n;
 };
-function nl({ by: t, by_staff: n, by_integration: r }, i) {
-	let a = i.parties.value.get(t ?? 0), o = a?.role ?? (n ? "agent" : r ? "integration" : "flow"), s = a?.nick || (n ? _(n) : r);
-	return [o !== "flow" && (o !== "customer" || s !== "Customer") && s && e(s), N(`role.${o}`)].filter(Boolean).join(" · ");
+function tl({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? _(t) : n);
+	return [a !== "flow" && (a !== "customer" || o !== "Customer") && o && k(o), j(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/parts/Choose.tsx
-var rl = 50;
+var nl = 50;
 function $(e, t) {
-	let n = j(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = j(`${e} ${t} ${r}`);
+	let n = D(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = D(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = j(t), o = ({ label: e }) => j(e) === a ? 0 : 1, s = ({ label: e }) => +!j(e).startsWith(i);
+	}), [i = ""] = n, a = D(t), o = ({ label: e }) => D(e) === a ? 0 : 1, s = ({ label: e }) => +!D(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var il = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => j(e) === j(t)));
-function al({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = l(), c = w(null), u = w(null), d = y(!1), f = y(0), p = y(!1), m = !p.value && il(n, r) !== void 0, h = $(n, m ? "" : r).slice(0, rl), g = (e) => {
+var rl = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => D(e) === D(t)));
+function il({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = T(), l = c(null), u = c(null), d = g(!1), f = g(0), p = g(!1), m = !p.value && rl(n, r) !== void 0, h = $(n, m ? "" : r).slice(0, nl), _ = (e) => {
 		d.value = e && n.length > 0, f.value = Math.max(0, m ? h.findIndex(({ label: e }) => e === r) : 0);
-	}, _ = (e) => e === r ? h[f.value] : $(n, e)[0], v = (e) => {
+	}, v = (e) => e === r ? h[f.value] : $(n, e)[0], y = (e) => {
 		e && i(e.label), p.value = !1, d.value = !1;
 	};
-	return E(() => {
-		c.current && c.current.value !== r && (c.current.value = r);
-	}, [r]), E(() => {
-		let { current: e } = u, { current: t } = c;
+	return C(() => {
+		l.current && l.current.value !== r && (l.current.value = r);
+	}, [r]), C(() => {
+		let { current: e } = u, { current: t } = l;
 		if (!e || !t || (e.togglePopover(d.value), !d.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
 		Object.assign(e.style, {
@@ -1301,16 +1301,16 @@ function al({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), M("div", {
+	}), O("div", {
 		class: "labelled choose",
 		children: [
-			M("label", {
+			O("label", {
 				class: "label",
 				for: s,
 				children: t
 			}),
-			M("input", {
-				ref: c,
+			O("input", {
+				ref: l,
 				id: s,
 				name: e,
 				class: "field",
@@ -1325,57 +1325,57 @@ function al({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 				"aria-invalid": o ? !0 : void 0,
 				"aria-describedby": o ? `${s}-trouble` : void 0,
 				onInput: ({ currentTarget: e }) => {
-					p.value = !0, i(e.value), g(!0), f.value = 0;
+					p.value = !0, i(e.value), _(!0), f.value = 0;
 				},
 				onClick: () => {
-					p.value = !1, g(!0);
+					p.value = !1, _(!0);
 				},
-				onBlur: () => g(!1),
+				onBlur: () => _(!1),
 				onKeyDown: (e) => {
 					let t = {
 						ArrowDown: 1,
 						ArrowUp: -1
 					}[e.key];
-					if (t) d.value ? f.value = (f.value + t + h.length) % Math.max(1, h.length) : g(!0);
-					else if (e.key === "Enter" && d.value && _(e.currentTarget.value)) v(_(e.currentTarget.value));
+					if (t) d.value ? f.value = (f.value + t + h.length) % Math.max(1, h.length) : _(!0);
+					else if (e.key === "Enter" && d.value && v(e.currentTarget.value)) y(v(e.currentTarget.value));
 					else if (e.key === "Escape" && d.value) d.value = !1;
 					else return;
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			M("div", {
+			O("div", {
 				id: `${s}-list`,
 				ref: u,
 				popover: "manual",
 				role: "listbox",
 				"aria-label": t,
 				class: "menu choices",
-				children: [h.map((e, t) => M("div", {
+				children: [h.map((e, t) => O("div", {
 					id: `${s}-${t}`,
 					role: "option",
 					tabIndex: -1,
 					"aria-selected": t === f.value,
 					"data-value": e.value,
 					onPointerDown: (e) => e.preventDefault(),
-					onClick: () => v(e),
-					children: [M("span", {
+					onClick: () => y(e),
+					children: [O("span", {
 						class: "cut",
 						dir: "auto",
 						children: e.label
-					}), M("span", {
+					}), O("span", {
 						class: "soft small-text cut",
 						children: e.hint ?? e.group
 					})]
-				}, e.value + e.group)), h.length === 0 && M("div", {
+				}, e.value + e.group)), h.length === 0 && O("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: N("choose.none")
+					children: j("choose.none")
 				})]
 			}),
-			o && M("p", {
+			o && O("p", {
 				class: "trouble",
 				id: `${s}-trouble`,
 				role: "alert",
@@ -1385,69 +1385,69 @@ function al({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 	});
 }
 // src/staff/parts/Tags.tsx
-var ol = 12;
-function sl({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }) {
-	let o = y(""), s = r.filter((e) => !n.includes(e)).map((e) => ({
+var al = 12;
+function ol({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }) {
+	let o = g(""), c = r.filter((e) => !n.includes(e)).map((e) => ({
 		value: e,
-		label: u(e)
-	})), c = i && s.length > 0;
-	if (n.length === 0 && !c) return null;
-	let l = $(s, o.value).slice(0, ol), f = (e, t) => {
+		label: s(e)
+	})), l = i && c.length > 0;
+	if (n.length === 0 && !l) return null;
+	let d = $(c, o.value).slice(0, al), f = (e, t) => {
 		e && (t.closest("[popover]")?.hidePopover(), o.value = "", i?.({ add: [e] }));
 	};
-	return M("div", {
+	return O("div", {
 		class: "tags",
 		role: "group",
 		"aria-label": e,
-		children: [n.map((e) => M("span", {
+		children: [n.map((e) => O("span", {
 			class: "chip",
-			children: [u(e), i && M("button", {
+			children: [s(e), i && O("button", {
 				type: "button",
-				"aria-label": N("tags.remove", { tag: u(e) }),
+				"aria-label": j("tags.remove", { tag: s(e) }),
 				onClick: () => i({ remove: [e] }),
-				children: M(d, { size: "small" })
+				children: O(u, { size: "small" })
 			})]
-		}, e)), c && M(ie, {
+		}, e)), l && O(ae, {
 			...a ? { id: a } : {},
 			label: t,
 			icon: S,
 			worded: !0,
 			children: [
-				M("input", {
+				O("input", {
 					class: "field",
-					"aria-label": N("tags.find"),
-					placeholder: N("tags.find"),
+					"aria-label": j("tags.find"),
+					placeholder: j("tags.find"),
 					value: o.value,
 					onInput: ({ currentTarget: e }) => o.value = e.value,
 					onKeyDown: (e) => {
-						e.key !== "Enter" || e.isComposing || (e.preventDefault(), f($(s, e.currentTarget.value)[0]?.value, e.currentTarget));
+						e.key !== "Enter" || e.isComposing || (e.preventDefault(), f($(c, e.currentTarget.value)[0]?.value, e.currentTarget));
 					}
 				}),
-				l.map(({ value: e, label: t }) => M(b, {
+				d.map(({ value: e, label: t }) => O(y, {
 					bare: !0,
 					small: !0,
 					onClick: ({ currentTarget: t }) => f(e, t),
 					children: t
 				}, e)),
-				l.length === 0 && M("p", {
+				d.length === 0 && O("p", {
 					class: "soft",
-					children: N("choose.none")
+					children: j("choose.none")
 				})
 			]
 		})]
 	});
 }
 // src/staff/record.ts
-async function cl(e, t = "") {
-	let { events: n } = await p("GET /v1/records/{session}/transcript", {
+async function sl(e, t = "") {
+	let { events: n } = await d("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new se({
+	}), r = new le({
 		session: e,
-		store: new ue("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === te.peek()?.agent,
-		token: () => te.peek()?.token ?? "",
+		store: new tt("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === E.peek()?.agent,
+		token: () => E.peek()?.token ?? "",
 		through: t,
 		transmit: () => {},
 		reconnect: () => {}
@@ -1455,4 +1455,4 @@ async function cl(e, t = "") {
 	for (let e of n) r.receive({ event: e });
 	return r;
 }
-export { an as C, ot as D, R as E, dr as S, ct as T, aa as _, il as a, G as b, nc as c, os as d, ss as f, sa as g, Y as h, $ as i, us as l, da as m, sl as n, nl as o, no as p, al as r, tl as s, cl as t, ds as u, ta as v, tn as w, ur as x, di as y };
+export { on as C, st as D, I as E, ei as S, lt as T, aa as _, rl as a, U as b, tc as c, as as d, os as f, sa as g, J as h, $ as i, ls as l, da as m, ol as n, tl as o, no as p, il as r, el as s, sl as t, us as u, ta as v, nn as w, dr as x, q as y };

@@ -1,4 +1,4 @@
-import { A as e, Bn as t, It as n, Jn as r, Jt as i, Mn as a, Nn as o, Ot as s, Rt as c, S as l, Yn as u, Zt as d, a as f, i as p, jn as m, jt as h, k as g, ln as _, n as v, o as y, pn as b, qn as x, s as S, t as C, tn as w, yn as T, zt as E } from "./shared.js";
+import { A as e, An as t, It as n, Jn as r, Jt as i, Kn as a, Mn as o, Ot as s, Rt as c, S as l, Zt as u, a as d, cn as f, fn as p, i as m, jn as h, jt as g, k as _, n as v, o as y, qn as b, s as x, t as S, tn as C, vn as w, zn as T, zt as E } from "./shared.js";
 import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
 // src/watch/wall/nightly.ts
 var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
@@ -10,45 +10,45 @@ function F(e) {
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: C(r.map((e) => e.service_level_target / 100)),
+		target: S(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var I = (e, t) => e.toLocaleString(m.value, {
+var I = (e, n) => e.toLocaleString(t.value, {
 	style: "percent",
-	minimumFractionDigits: t
+	minimumFractionDigits: n
 });
 function L({ queues: e }) {
-	let t = F(e), { target: n, asaMs: r } = t, a = l(() => i("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => h("div", {
+	let n = F(e), { target: r, asaMs: a } = n, o = l(() => i("GET /v1/statistics/metrics", {}), "").data.value, s = (e) => g("div", {
 		"data-metric": e,
-		children: [h("dt", { children: O(`today.${e}`) }), h("dd", { children: t[e].toLocaleString(m.value) })]
+		children: [g("dt", { children: O(`today.${e}`) }), g("dd", { children: n[e].toLocaleString(t.value) })]
 	});
-	return h("section", {
+	return g("section", {
 		class: "card today",
-		children: [h("h2", { children: [O("today.title"), a?.sample && h("small", { children: O("today.sample") })] }), h("dl", { children: [
-			o("offered"),
-			o("answered"),
-			o("abandoned"),
-			h("div", {
+		children: [g("h2", { children: [O("today.title"), o?.sample && g("small", { children: O("today.sample") })] }), g("dl", { children: [
+			s("offered"),
+			s("answered"),
+			s("abandoned"),
+			g("div", {
 				"data-metric": "service_level",
-				children: [h("dt", { children: n === null ? O("today.level") : O("today.levelTarget", { target: I(n, 0) }) }), h("dd", { children: h(R, { queues: e }) })]
+				children: [g("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), g("dd", { children: g(R, { queues: e }) })]
 			}),
-			h("div", {
+			g("div", {
 				"data-metric": "asa",
-				children: [h("dt", { children: O("today.asa") }), h("dd", { children: r === null ? "–" : T(Math.round(r / 1e3)) })]
+				children: [g("dt", { children: O("today.asa") }), g("dd", { children: a === null ? "–" : w(Math.round(a / 1e3)) })]
 			})
 		] })]
 	});
 }
 function R({ queues: e }) {
 	let { serviceLevel: t, target: n } = F(e), r = v(t, n);
-	return h("span", {
+	return g("span", {
 		class: `time ${r}`,
 		children: [
-			r && h(s, {}),
+			r && g(s, {}),
 			t === null ? "–" : I(t, 1),
-			r && h("span", {
+			r && g("span", {
 				class: "unseen",
 				children: [", ", O("today.missed")]
 			})
@@ -57,24 +57,24 @@ function R({ queues: e }) {
 }
 // src/watch/wall/Wall.tsx
 var z = 8;
-function B({ who: r }) {
-	let a = o(null), s = t(() => {
-		let e = new f(r, {
-			store: new w("sessionStorage", "holdfast.wall."),
+function B({ who: t }) {
+	let r = o(null), s = T(() => {
+		let e = new d(t, {
+			store: new C("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (a.value = e.board);
+				e.board && (r.value = e.board);
 			},
 			onConnect: () => {
 				c(), e.send({
 					op: "follow",
-					id: _(),
+					id: f(),
 					what: "board"
 				});
 			}
 		});
 		return e;
 	}, []);
-	x(() => {
+	a(() => {
 		s.start();
 		let t = [
 			e(() => s.lastReceivedAt),
@@ -96,112 +96,112 @@ function B({ who: r }) {
 			for (let e of t) e();
 		};
 	}, []);
-	let l = p.value.unit ?? "", u = n.value?.units.find((e) => e.unit === l)?.title || l;
-	return h("main", {
-		class: `wall ${g.value ? "" : "lost"}`,
+	let l = m.value.unit ?? "", u = n.value?.units.find((e) => e.unit === l)?.title || l;
+	return g("main", {
+		class: `wall ${_.value ? "" : "lost"}`,
 		children: [
-			h("h1", {
+			g("h1", {
 				class: "unseen",
 				children: O("wall.title")
 			}),
-			a.value ? h(V, { board: j(a.value, l) }) : h("p", {
+			r.value ? g(V, { board: j(r.value, l) }) : g("p", {
 				role: "status",
 				children: O("board.waits")
 			}),
-			h("footer", { children: [
-				h(S, {}),
-				h("span", { class: "grow" }),
-				h("span", { children: u || O("wall.everything") })
+			g("footer", { children: [
+				g(x, {}),
+				g("span", { class: "grow" }),
+				g("span", { children: u || O("wall.everything") })
 			] })
 		]
 	});
 }
 function V({ board: e }) {
 	let t = e.today?.queues;
-	return h(r, { children: [
-		h(k, {
+	return g(b, { children: [
+		g(k, {
 			board: e,
 			trend: {}
 		}),
-		t && h(L, { queues: t }),
-		h("section", {
+		t && g(L, { queues: t }),
+		g("section", {
 			class: "card",
-			children: h("table", { children: [h("thead", { children: h("tr", { children: [
-				h("th", {
+			children: g("table", { children: [g("thead", { children: g("tr", { children: [
+				g("th", {
 					scope: "col",
 					children: O("queues.name")
 				}),
-				h("th", {
+				g("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.line")
 				}),
-				h("th", {
+				g("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.longest")
 				}),
-				h("th", {
+				g("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.room")
 				}),
-				t && h(r, { children: [h("th", {
+				t && g(b, { children: [g("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueOffered")
-				}), h("th", {
+				}), g("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueLevel")
 				})] })
-			] }) }), h("tbody", { children: A(e.queues).slice(0, z).map((e) => h(H, {
+			] }) }), g("tbody", { children: A(e.queues).slice(0, z).map((e) => g(H, {
 				row: e,
 				today: t?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function H({ row: { queue: e, waiting: t, longest_since: n, ready: i }, today: a }) {
-	let o = D(n);
-	return h("tr", {
-		class: o.heat,
+function H({ row: { queue: e, waiting: t, longest_since: n, ready: r }, today: i }) {
+	let a = D(n);
+	return g("tr", {
+		class: a.heat,
 		children: [
-			h("th", {
+			g("th", {
 				scope: "row",
-				children: [h("span", {
-					class: `tide ${o.heat}`,
-					style: { "--t": o.part }
-				}), h("span", {
+				children: [g("span", {
+					class: `tide ${a.heat}`,
+					style: { "--t": a.part }
+				}), g("span", {
 					dir: "auto",
 					children: E(e)
 				})]
 			}),
-			h("td", {
+			g("td", {
 				class: "n",
 				children: t
 			}),
-			h("td", {
+			g("td", {
 				class: "n time",
-				children: n ? T(o.seconds) : "–"
+				children: n ? w(a.seconds) : "–"
 			}),
-			h("td", {
-				class: `n ${t > 0 && i === 0 ? "bad" : ""}`,
-				children: i
+			g("td", {
+				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
+				children: r
 			}),
-			a && h(r, { children: [h("td", {
+			i && g(b, { children: [g("td", {
 				class: "n",
-				children: a[0]?.offered ?? 0
-			}), h("td", {
+				children: i[0]?.offered ?? 0
+			}), g("td", {
 				class: "n",
-				children: h(R, { queues: a })
+				children: g(R, { queues: i })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var U = document.getElementById("page");
-await a(navigator.languages, b), U && u(h(function() {
-	let e = d.value;
-	return e ? h(B, { who: e }, e.agent) : h(y, {});
+await h(navigator.languages, p), U && r(g(function() {
+	let e = u.value;
+	return e ? g(B, { who: e }, e.agent) : g(y, {});
 }, {}), U);

@@ -1,73 +1,73 @@
-import { An as e, Bn as t, C as n, D as r, Dn as i, F as a, Ht as o, It as s, J as c, Jn as l, Jt as u, Ln as d, Lt as f, M as ee, Mn as p, Mt as m, Nn as h, Ot as te, P as g, Pn as _, Qt as v, Rn as y, Rt as b, S as ne, T as re, Un as x, Ut as S, Xt as ie, Yn as ae, Zt as oe, a as se, an as C, b as w, c as ce, et as le, f as T, hn as ue, i as E, j as D, jt as O, l as de, ln as k, nn as et, o as tt, pn as nt, qn as rt, r as A, rt as it, tn as at, tt as ot, u as j, ut as M, vt as st, yn as N, yt as P, zn as F, zt as I } from "./shared.js";
-import { C as ct, a as lt, g as ut, m as dt, r as en, w as tn } from "./talk.js";
-import { a as nn, c as L, d as rn, f as R, i as an, l as on, m as z, n as sn, o as B, p as cn, r as ln, s as un, t as dn, u as er } from "./board.js";
-import { n as tr, t as nr, y as V } from "./channels.js";
+import { C as e, D as t, En as n, F as r, Hn as i, Ht as a, In as o, It as s, J as c, Jn as l, Jt as u, Kn as d, Ln as f, Lt as p, M as ee, Mn as m, Mt as h, Nn as g, Ot as te, P as _, Qt as v, Rn as y, Rt as b, S as ne, T as re, Ut as x, Xt as ie, Zt as ae, a as oe, b as se, c as ce, cn as S, et as le, f as C, fn as ue, i as w, j as T, jn as de, jt as E, kn as D, l as et, mn as tt, nn as nt, o as rt, qn as O, r as k, rt as it, tn as at, tt as ot, u as A, ut as j, vn as M, vt as N, yt as P, zn as F, zt as I } from "./shared.js";
+import { C as st, a as ct, g as lt, m as ut, r as dt, w as en } from "./talk.js";
+import { a as tn, c as L, d as nn, f as R, i as rn, l as an, m as z, n as on, o as B, p as sn, r as cn, s as ln, t as un, u as dn } from "./board.js";
+import { n as er, t as tr, y as V } from "./channels.js";
 // src/watch/board/Routing.tsx
-var rr = 3e3;
-function ir({ session: t, name: n, onClose: r }) {
-	let { data: i, problem: a } = ne(() => u("GET /v1/sessions/{session}/routing", { path: { session: t } }), t, Math.floor(D.value / rr)), { value: o } = i, s = a.value ? w(a.value) : "";
-	return O(re, {
-		title: z("routing.title", { name: e(n) }),
-		error: s,
-		onClose: r,
+var nr = 3e3;
+function rr({ session: e, name: t, onClose: n }) {
+	let { data: r, problem: i } = ne(() => u("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(T.value / nr)), { value: a } = r, o = i.value ? se(i.value) : "";
+	return E(re, {
+		title: z("routing.title", { name: D(t) }),
+		error: o,
+		onClose: n,
 		children: [
-			!o && !s && O("p", {
+			!a && !o && E("p", {
 				class: "soft",
 				children: z("board.waits")
 			}),
-			o?.waiting && O(ar, { wait: o.waiting }),
-			o && o.decisions.length > 0 && O("section", {
+			a?.waiting && E(ir, { wait: a.waiting }),
+			a && a.decisions.length > 0 && E("section", {
 				class: "routing",
-				children: [O("h3", { children: z("routing.whyAgent") }), o.decisions.toReversed().map((e) => O(or, { decision: e }, e.seq))]
+				children: [E("h3", { children: z("routing.whyAgent") }), a.decisions.toReversed().map((e) => E(ar, { decision: e }, e.seq))]
 			}),
-			o && !o.waiting && o.decisions.length === 0 && O("p", { children: z("routing.none") })
+			a && !a.waiting && a.decisions.length === 0 && E("p", { children: z("routing.none") })
 		]
 	});
 }
-var H = ({ queue: t, skills: n }) => {
-	let r = S(n);
-	return e(r ? `${I(t)} (${r})` : I(t));
+var H = ({ queue: e, skills: t }) => {
+	let n = x(t);
+	return D(n ? `${I(e)} (${n})` : I(e));
 };
-function ar({ wait: t }) {
-	let { position: n, queue: r, wait_s: i, prefer: a, next_tier: o, signed_in: s } = t, c = [...new Map(t.tiers.map((e) => [e.queue, e])).values()];
-	return O("section", {
+function ir({ wait: e }) {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return E("section", {
 		class: "routing",
 		children: [
-			O("h3", { children: z("routing.whyWaiting") }),
-			O("p", { children: [
+			E("h3", { children: z("routing.whyWaiting") }),
+			E("p", { children: [
 				z("routing.position", {
-					position: n,
-					queue: e(I(r))
+					position: t,
+					queue: D(I(n))
 				}),
 				" ",
-				i !== null && z("routing.estimate", { time: N(i) })
+				r !== null && z("routing.estimate", { time: M(r) })
 			] }),
-			a?.agent && O("p", { children: z("routing.prefers", {
-				name: e(m(a.agent)),
-				time: N(a.remaining_s)
+			i?.agent && E("p", { children: z("routing.prefers", {
+				name: D(h(i.agent)),
+				time: M(i.remaining_s)
 			}) }),
-			O("p", { children: [
-				z("routing.targets", { targets: c.map(H).join(", ") }),
+			E("p", { children: [
+				z("routing.targets", { targets: s.map(H).join(", ") }),
 				" ",
-				o && z("routing.next", {
-					target: H(o.tier),
-					time: N(o.in_s)
+				a && z("routing.next", {
+					target: H(a.tier),
+					time: M(a.in_s)
 				})
 			] }),
-			O("p", { children: O("b", { children: s ? z("routing.eligible", {
-				eligible: t.eligible,
-				signedIn: s
+			E("p", { children: E("b", { children: o ? z("routing.eligible", {
+				eligible: e.eligible,
+				signedIn: o
 			}) : z("routing.nobody") }) }),
-			t.excluded.map(({ cause: e, agents: t }) => O("p", {
+			e.excluded.map(({ cause: e, agents: t }) => E("p", {
 				class: "row",
 				children: [
-					O("span", {
+					E("span", {
 						class: "grow",
 						children: z(`cause.${e}`)
 					}),
-					O("span", {
+					E("span", {
 						class: "full",
-						style: { "--t": t / s }
+						style: { "--t": t / o }
 					}),
 					t
 				]
@@ -75,64 +75,64 @@ function ar({ wait: t }) {
 		]
 	});
 }
-function or({ decision: t }) {
-	let { at: n, agent: r, queue: i, outcome: a, reasons: o, runner_up: s, skipped: c } = t, l = S(o?.levels), u = o?.tier ? [
+function ar({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = x(a?.levels), l = a?.tier ? [
 		z("routing.chosen", {
-			count: o.eligible,
-			idle: N(o.idle_s)
+			count: a.eligible,
+			idle: M(a.idle_s)
 		}),
-		l && z("routing.skills", { skills: l }),
+		c && z("routing.skills", { skills: c }),
 		z("routing.tier", {
-			tier: o.tier,
-			queue: e(I(i)),
-			ahead: o.ahead
+			tier: a.tier,
+			queue: D(I(r)),
+			ahead: a.ahead
 		}),
-		s && z("routing.runnerUp", { name: e(m(s)) })
-	] : [z(o ? "routing.preferred" : "routing.unknown")];
-	return O("div", {
+		o && z("routing.runnerUp", { name: D(h(o)) })
+	] : [z(a ? "routing.preferred" : "routing.unknown")];
+	return E("div", {
 		class: "decision",
 		children: [
-			O("p", {
+			E("p", {
 				class: "row",
-				children: [O("b", {
+				children: [E("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: m(r ?? "")
-				}), O("span", {
+					children: h(n ?? "")
+				}), E("span", {
 					class: "soft",
 					children: [
-						z(`outcome.${a}`),
+						z(`outcome.${i}`),
 						", ",
-						ue(Date.parse(n))
+						tt(Date.parse(t))
 					]
 				})]
 			}),
-			O("p", { children: u.filter(Boolean).join(" ") }),
-			c.map((t) => O("p", {
+			E("p", { children: l.filter(Boolean).join(" ") }),
+			s.map((e) => E("p", {
 				class: "soft",
 				children: z("routing.skipped", {
-					name: e(m(t.agent ?? "")),
-					cause: z(`cause.${t.cause}`)
+					name: D(h(e.agent ?? "")),
+					cause: z(`cause.${e.cause}`)
 				})
-			}, t.agent))
+			}, e.agent))
 		]
 	});
 }
 // src/watch/Asks.tsx
-function sr({ supervisor: e }) {
+function or({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? O(ir, {
+	return t ? t.what === "routing" ? E(rr, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? O(lr, {
+	}) : t.what === "hand" ? E(cr, {
 		asks: t,
 		supervisor: e
-	}, t.session) : O(ur, {
+	}, t.session) : E(lr, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
-function cr() {
+function sr() {
 	let e = s.value?.queues ?? [], t = s.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
@@ -145,49 +145,49 @@ function cr() {
 		group: z("hand.colleague")
 	}))];
 }
-function lr({ asks: { session: t, name: n }, supervisor: i }) {
-	let o = h(""), s = h(""), c = cr(), l = () => i.dialog.value = null, u = (n) => {
-		let r = new FormData(n), a = String(r.get("target") ?? "").trim(), o = lt(c, a);
-		if (!o) {
-			s.value = z("hand.unknown", { name: e(a) });
+function cr({ asks: { session: e, name: n }, supervisor: i }) {
+	let a = m(""), o = m(""), s = sr(), c = () => i.dialog.value = null, l = (t) => {
+		let n = new FormData(t), r = String(n.get("target") ?? "").trim(), a = ct(s, r);
+		if (!a) {
+			o.value = z("hand.unknown", { name: D(r) });
 			return;
 		}
-		let [u = "", d = ""] = o.value.split(/ (.*)/s);
-		l(), i.transfer(t, u === "agent" ? { agent: d } : { queue: d }, o.label, String(r.get("word") ?? "").trim());
-	}, d = z("hand.title", { name: e(n) });
-	return O(r, {
-		label: d,
+		let [l = "", u = ""] = a.value.split(/ (.*)/s);
+		c(), i.transfer(e, l === "agent" ? { agent: u } : { queue: u }, a.label, String(n.get("word") ?? "").trim());
+	}, u = z("hand.title", { name: D(n) });
+	return E(t, {
+		label: u,
 		class: "ask",
-		onClose: l,
-		children: O("form", {
+		onClose: c,
+		children: E("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), u(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				O("h2", { children: d }),
-				O(en, {
+				E("h2", { children: u }),
+				E(dt, {
 					name: "target",
 					label: z("hand.to"),
-					choices: c,
-					text: o.value,
+					choices: s,
+					text: a.value,
 					onText: (e) => {
-						o.value = e, s.value = "";
+						a.value = e, o.value = "";
 					},
-					trouble: s.value
+					trouble: o.value
 				}),
-				O(a, {
+				E(r, {
 					label: z("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				O("div", {
+				E("div", {
 					class: "row",
-					children: [O(g, {
+					children: [E(_, {
 						type: "submit",
 						primary: !0,
 						children: z("hand.go")
-					}), O(g, {
-						onClick: l,
+					}), E(_, {
+						onClick: c,
 						children: z("dialog.cancel")
 					})]
 				})
@@ -195,27 +195,27 @@ function lr({ asks: { session: t, name: n }, supervisor: i }) {
 		})
 	});
 }
-function ur({ asks: { session: t, name: n }, supervisor: i }) {
-	let a = () => i.dialog.value = null, o = z("close.title", { name: e(n) });
-	return O(r, {
-		label: o,
+function lr({ asks: { session: e, name: n }, supervisor: r }) {
+	let i = () => r.dialog.value = null, a = z("close.title", { name: D(n) });
+	return E(t, {
+		label: a,
 		class: "ask",
-		onClose: a,
-		children: O("form", {
-			onSubmit: (e) => {
-				e.preventDefault(), a(), i.close(t);
+		onClose: i,
+		children: E("form", {
+			onSubmit: (t) => {
+				t.preventDefault(), i(), r.close(e);
 			},
 			children: [
-				O("h2", { children: o }),
-				O("p", { children: z("close.what") }),
-				O("div", {
+				E("h2", { children: a }),
+				E("p", { children: z("close.what") }),
+				E("div", {
 					class: "row",
-					children: [O(g, {
+					children: [E(_, {
 						type: "submit",
 						primary: !0,
 						children: z("act.close")
-					}), O(g, {
-						onClick: a,
+					}), E(_, {
+						onClick: i,
 						children: z("dialog.cancel")
 					})]
 				})
@@ -225,32 +225,32 @@ function ur({ asks: { session: t, name: n }, supervisor: i }) {
 }
 // src/watch/board/Agents.tsx
 function U({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...er(e)].filter(([, e]) => e.length > 0);
-	return O("section", {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...dn(e)].filter(([, e]) => e.length > 0);
+	return E("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			O("h2", {
+			E("h2", {
 				id: "agents",
 				children: [
 					z("agents.title"),
 					" ",
-					O("span", { children: z("agents.signedIn", { count: n }) })
+					E("span", { children: z("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && O("p", {
+			r.length === 0 && E("p", {
 				class: "none",
 				children: z("agents.none")
 			}),
-			r.map(([e, n]) => O("div", {
+			r.map(([e, n]) => E("div", {
 				class: "group",
-				children: [O("h3", { children: [
+				children: [E("h3", { children: [
 					z(`agents.${e}`),
 					" ",
-					O("span", { children: n.length })
-				] }), O("ul", {
+					E("span", { children: n.length })
+				] }), E("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => O(dr, {
+					children: n.map((n) => E(ur, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -260,71 +260,71 @@ function U({ agents: e, supervisor: t }) {
 		]
 	});
 }
-function dr({ row: t, group: n, supervisor: r }) {
-	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: l } = t, u = r.followed.value.includes(i), d = e(a), p = rn(t), m = t.state === "ready" ? "not_ready" : "ready", h = S(t.skills);
-	return O("li", { children: [
-		O("button", {
+function ur({ row: e, group: t, supervisor: n }) {
+	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = D(i), d = nn(e), f = e.state === "ready" ? "not_ready" : "ready", m = x(e.skills);
+	return E("li", { children: [
+		E("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": u,
-			title: z(u ? "agents.unfollow" : "agents.follow", { name: d }),
-			onClick: () => u ? r.unfollow(i) : r.follow(i),
-			children: [O("span", {
+			"aria-pressed": l,
+			title: z(l ? "agents.unfollow" : "agents.follow", { name: u }),
+			onClick: () => l ? n.unfollow(r) : n.follow(r),
+			children: [E("span", {
 				class: "cut",
 				dir: "auto",
-				children: a
-			}), O(le, { size: "small" })]
+				children: i
+			}), E(le, { size: "small" })]
 		}),
-		n === "look" && O("span", {
+		t === "look" && E("span", {
 			class: "soft cut grow",
-			children: z("agents.lost", { count: o })
+			children: z("agents.lost", { count: a })
 		}),
-		n === "away" && O("span", {
+		t === "away" && E("span", {
 			class: "soft cut grow",
-			children: c === "no_answer" ? z("agents.noAnswer") : c
+			children: s === "no_answer" ? z("agents.noAnswer") : s
 		}),
-		n === "away" && p === 0 ? O("span", {
+		t === "away" && d === 0 ? E("span", {
 			class: "end soft",
-			children: l ? N(ee(l)) : ""
-		}) : O("button", {
+			children: c ? M(ee(c)) : ""
+		}) : E("button", {
 			type: "button",
 			class: "load end",
-			title: z("agents.listOf", { name: d }),
-			onClick: () => A({ agent: i }),
-			children: [O("span", {
+			title: z("agents.listOf", { name: u }),
+			onClick: () => k({ agent: r }),
+			children: [E("span", {
 				class: "full",
-				style: { "--t": s ? Math.min(1, p / s) : 1 }
+				style: { "--t": o ? Math.min(1, d / o) : 1 }
 			}), z("agents.load", {
-				busy: p,
-				capacity: s
+				busy: d,
+				capacity: o
 			})]
 		}),
-		n !== "look" && f() && O(T, {
-			label: z("agents.actions", { name: d }),
-			icon: M,
-			children: [h && O("p", {
+		t !== "look" && p() && E(C, {
+			label: z("agents.actions", { name: u }),
+			icon: j,
+			children: [m && E("p", {
 				class: "soft",
-				children: z("routing.skills", { skills: h })
-			}), O(g, {
+				children: z("routing.skills", { skills: m })
+			}), E(_, {
 				bare: !0,
-				onClick: () => void r.setAgentState(i, d, m),
-				children: z(`agents.${m}`)
+				onClick: () => void n.setAgentState(r, u, f),
+				children: z(`agents.${f}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function ei({ board: e }) {
+function dr({ board: e }) {
 	let t = R(e).filter(({ overdue: e }) => e).length;
-	return O("div", {
+	return E("div", {
 		role: "alert",
 		class: t ? "news bad" : "news",
-		children: [t > 0 && O("span", {
+		children: [t > 0 && E("span", {
 			class: "grow",
 			children: z("overdue.count", { count: t })
-		}), t > 0 && E.value.state !== "overdue" && O(g, {
+		}), t > 0 && w.value.state !== "overdue" && E(_, {
 			small: !0,
-			onClick: () => A({
+			onClick: () => k({
 				state: "overdue",
 				queue: "",
 				service: "",
@@ -336,7 +336,7 @@ function ei({ board: e }) {
 	});
 }
 // src/watch/board/still.ts
-function ti(e, t, n) {
+function ei(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -350,19 +350,19 @@ function ti(e, t, n) {
 	}))];
 }
 function W(e, t, n = "") {
-	let r = h(!1), i = x(e), a = x(n), o = a.current === n;
-	a.current = n;
-	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
+	let r = m(!1), a = i(e), o = i(n), s = o.current === n;
+	o.current = n;
+	let c = r.value && s ? ei(a.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
-	i.current = s.map(({ row: e }) => e);
-	let c = (e) => () => r.value = e;
+	a.current = c.map(({ row: e }) => e);
+	let l = (e) => () => r.value = e;
 	return {
-		list: s,
+		list: c,
 		hands: {
-			onPointerEnter: c(!0),
-			onPointerLeave: c(!1),
+			onPointerEnter: l(!0),
+			onPointerLeave: l(!1),
 			onFocusIn: ({ target: e }) => {
 				e.matches(":focus-visible") && (r.value = !0);
 			},
@@ -374,7 +374,7 @@ function W(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var G = 50, ni = [
+var G = 50, ti = [
 	"",
 	"late",
 	"overdue",
@@ -382,11 +382,11 @@ var G = 50, ni = [
 	"open",
 	"after"
 ];
-function ri({ supervisor: e, board: t }) {
-	let n = h(G), r = E.value, i = on(R(t), r, {
-		late: D.value - B.value * 1e3,
+function ni({ supervisor: e, board: t }) {
+	let n = m(G), r = w.value, i = an(R(t), r, {
+		late: T.value - B.value * 1e3,
 		unitOf: (e) => s.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: m
+		nameOf: h
 	}), { list: a, hands: o } = W(i, ({ session: e }) => e, JSON.stringify(r)), c = [
 		"state",
 		"queue",
@@ -394,31 +394,31 @@ function ri({ supervisor: e, board: t }) {
 		"agent",
 		"text"
 	].some((e) => r[e]), l = t.more.waiting + t.more.open;
-	return O("section", {
+	return E("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			O("h2", {
+			E("h2", {
 				id: "people",
 				children: [
 					z("people.title"),
 					" ",
-					O("span", { children: [
+					E("span", { children: [
 						z("people.count", { count: i.length }),
 						" ",
 						l > 0 && z("people.more", { count: l })
 					] })
 				]
 			}),
-			O(ii, { board: t }),
-			a.length === 0 ? O("p", {
+			E(ri, { board: t }),
+			a.length === 0 ? E("p", {
 				class: "none",
 				children: [
 					z(c ? "people.noneFound" : "people.none"),
 					" ",
-					c && O(g, {
+					c && E(_, {
 						small: !0,
-						onClick: () => A({
+						onClick: () => k({
 							state: "",
 							queue: "",
 							service: "",
@@ -428,28 +428,28 @@ function ri({ supervisor: e, board: t }) {
 						children: z("people.clear")
 					})
 				]
-			}) : O("table", {
+			}) : E("table", {
 				class: "waits",
 				...o,
-				children: [O("thead", { children: O("tr", { children: [
+				children: [E("thead", { children: E("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => O("th", {
+				].map((e) => E("th", {
 					scope: "col",
 					class: e,
-					children: O("span", {
+					children: E("span", {
 						class: "unseen",
 						children: z(`people.${e}`)
 					})
-				}, e)) }) }), O("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => O(oi, {
+				}, e)) }) }), E("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => E(ai, {
 					row: t,
 					gone: n,
 					supervisor: e
 				}, t.session)) })]
 			}),
-			a.length > n.value && O(g, {
+			a.length > n.value && E(_, {
 				bare: !0,
 				small: !0,
 				class: "rest",
@@ -459,40 +459,40 @@ function ri({ supervisor: e, board: t }) {
 		]
 	});
 }
-function ii({ board: e }) {
-	let t = (e) => e === "late" ? z("people.late", { time: N(B.value) }) : z(e ? `people.${e}` : "people.all"), n = s.value?.services ?? [];
-	return O("div", {
+function ri({ board: e }) {
+	let t = (e) => e === "late" ? z("people.late", { time: M(B.value) }) : z(e ? `people.${e}` : "people.all"), n = s.value?.services ?? [];
+	return E("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": z("people.title"),
 		children: [
-			O("label", {
+			E("label", {
 				class: "find",
-				children: [O(st, {}), O("input", {
+				children: [E(N, {}), E("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: z("people.find"),
 					"aria-label": z("people.find"),
-					value: E.value.text ?? "",
-					onInput: ({ currentTarget: e }) => A({ text: e.value })
+					value: w.value.text ?? "",
+					onInput: ({ currentTarget: e }) => k({ text: e.value })
 				})]
 			}),
-			O(K, {
+			E(K, {
 				name: "state",
 				label: z("people.state"),
-				all: ni.map((e) => [e, t(e)])
+				all: ti.map((e) => [e, t(e)])
 			}),
-			O(K, {
+			E(K, {
 				name: "queue",
 				label: z("people.queue"),
 				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, I(e)])]
 			}),
-			n.length > 1 && O(K, {
+			n.length > 1 && E(K, {
 				name: "service",
 				label: z("people.service"),
-				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, o(e)])]
+				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, a(e)])]
 			}),
-			O(K, {
+			E(K, {
 				name: "agent",
 				label: z("people.agent"),
 				all: [["", z("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -501,88 +501,88 @@ function ii({ board: e }) {
 	});
 }
 function K({ name: e, label: t, all: n }) {
-	let r = E.value[e] ?? "";
-	return O("select", {
+	let r = w.value[e] ?? "";
+	return E("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => A({ [e]: t.value }),
-		children: n.map(([e, t]) => O("option", {
+		onChange: ({ currentTarget: t }) => k({ [e]: t.value }),
+		children: n.map(([e, t]) => E("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function ai({ state: t, queue: n, agent: r }) {
-	return t === "waiting" ? z("people.inLine", { queue: e(I(n ?? "")) }) : r ? z(t === "after" ? "people.finishing" : "people.with", { agent: e(m(r)) }) : z("people.alone");
+function ii({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? z("people.inLine", { queue: D(I(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: D(h(n)) }) : z("people.alone");
 }
-function oi({ row: t, gone: n, supervisor: r }) {
-	let { session: i, nick: a, service: s, state: c, since: l } = t, u = a || z("people.customer"), d = c === "waiting" ? L(l) : null, f = d?.seconds ?? (D.value - Date.parse(l)) / 1e3;
-	return O("tr", {
-		class: n ? "gone" : "",
+function ai({ row: e, gone: t, supervisor: n }) {
+	let { session: r, nick: i, service: o, state: s, since: c } = e, l = i || z("people.customer"), u = s === "waiting" ? L(c) : null, d = u?.seconds ?? (T.value - Date.parse(c)) / 1e3;
+	return E("tr", {
+		class: t ? "gone" : "",
 		children: [
-			O("th", {
+			E("th", {
 				scope: "row",
-				children: O("button", {
+				children: E("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("act.lookAt", { name: e(u) }),
-					disabled: n,
-					onClick: () => r.monitor(i),
-					children: u
+					title: z("act.lookAt", { name: D(l) }),
+					disabled: t,
+					onClick: () => n.monitor(r),
+					children: l
 				})
 			}),
-			O("td", {
+			E("td", {
 				class: "middle",
-				children: [O("span", {
+				children: [E("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						O(V, { channel: t.channel }),
+						E(V, { channel: e.channel }),
 						" ",
-						o(s)
+						a(o)
 					]
-				}), !n && O(si, {
-					row: t,
-					name: u,
-					supervisor: r
+				}), !t && E(oi, {
+					row: e,
+					name: l,
+					supervisor: n
 				})]
 			}),
-			O("td", {
+			E("td", {
 				class: "cut",
-				title: t.overdue ? z("people.overdue") : void 0,
+				title: e.overdue ? z("people.overdue") : void 0,
 				children: [
-					t.overdue && !n && O(te, {
+					e.overdue && !t && E(te, {
 						size: "small",
 						class: "overdue"
 					}),
-					t.overdue && !n && O("span", {
+					e.overdue && !t && E("span", {
 						class: "unseen",
 						children: z("people.overdue")
 					}),
-					n ? z("people.gone") : ai(t)
+					t ? z("people.gone") : ii(e)
 				]
 			}),
-			O("td", {
-				class: `n time ${d?.heat ?? ""}`,
-				children: n ? "–" : N(f)
+			E("td", {
+				class: `n time ${u?.heat ?? ""}`,
+				children: t ? "–" : M(d)
 			})
 		]
 	});
 }
-function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
+function oi({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return O("span", {
+	return E("span", {
 		class: "acts",
 		children: [
-			O(g, {
+			E(_, {
 				small: !0,
 				onClick: () => i.monitor(e),
 				children: z("act.look")
 			}),
-			O(g, {
+			E(_, {
 				small: !0,
 				title: z("act.routingLong"),
 				onClick: () => i.dialog.value = {
@@ -592,7 +592,7 @@ function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 				},
 				children: z("act.routing")
 			}),
-			t !== "after" && O(g, {
+			t !== "after" && E(_, {
 				small: !0,
 				onClick: () => i.dialog.value = {
 					what: "hand",
@@ -601,7 +601,7 @@ function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 				},
 				children: z("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && O(g, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && E(_, {
 				small: !0,
 				disabled: o,
 				onClick: () => void a.go(e, n),
@@ -611,226 +611,226 @@ function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 	});
 }
 // src/watch/board/Queues.tsx
-function ci({ queues: e, trend: t }) {
-	let { list: n, hands: r } = W(cn(e), ({ queue: e }) => e);
-	return O("section", {
+function si({ queues: e, trend: t }) {
+	let { list: n, hands: r } = W(sn(e), ({ queue: e }) => e);
+	return E("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [O("h2", {
+		children: [E("h2", {
 			id: "queues",
 			children: [
 				z("queues.title"),
 				" ",
-				O("span", { children: z("queues.order") })
+				E("span", { children: z("queues.order") })
 			]
-		}), e.length === 0 ? O("p", {
+		}), e.length === 0 ? E("p", {
 			class: "none",
 			children: z("queues.none")
-		}) : O("table", {
+		}) : E("table", {
 			class: "queues",
 			...r,
-			children: [O("thead", { children: O("tr", { children: [
-				O("th", {
+			children: [E("thead", { children: E("tr", { children: [
+				E("th", {
 					scope: "col",
-					children: O("span", {
+					children: E("span", {
 						class: "unseen",
 						children: z("queues.name")
 					})
 				}),
-				O("th", {
+				E("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.line")
 				}),
-				O("th", {
+				E("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.longest")
 				}),
-				O("th", {
+				E("th", {
 					scope: "col",
 					class: "n estimate",
 					children: z("queues.estimate")
 				}),
-				O("th", {
+				E("th", {
 					scope: "col",
 					class: "hour",
 					children: z("queues.hour")
 				}),
-				O("th", {
+				E("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.room")
 				}),
-				O("th", {
+				E("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.staffed")
 				})
-			] }) }), O("tbody", { children: n.map(({ row: e }) => O(li, {
+			] }) }), E("tbody", { children: n.map(({ row: e }) => E(ci, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function li({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), c = I(n), l = E.value.queue === n;
-	return O("tr", {
+function ci({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), c = I(n), l = w.value.queue === n;
+	return E("tr", {
 		class: s.heat,
 		children: [
-			O("th", {
+			E("th", {
 				scope: "row",
-				children: [O("span", {
+				children: [E("span", {
 					class: `tide ${s.heat}`,
 					style: { "--t": s.part }
-				}), O("button", {
+				}), E("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
 					title: z("queues.show", { queue: c }),
 					"aria-pressed": l,
-					onClick: () => A({ queue: l ? "" : n }),
+					onClick: () => k({ queue: l ? "" : n }),
 					children: c
 				})]
 			}),
-			O("td", {
+			E("td", {
 				class: "n",
 				children: r
 			}),
-			O("td", {
+			E("td", {
 				class: "n time",
-				children: i ? N(s.seconds) : "–"
+				children: i ? M(s.seconds) : "–"
 			}),
-			O("td", {
+			E("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? N(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? M(e.wait_s) : "–"
 			}),
-			O("td", {
+			E("td", {
 				class: "hour",
-				children: O(di, { counts: an(t, n, D.value) })
+				children: E(ui, { counts: rn(t, n, T.value) })
 			}),
-			O("td", {
+			E("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
 				children: a
 			}),
-			O("td", {
+			E("td", {
 				class: "n",
 				children: o
 			})
 		]
 	});
 }
-var q = 110, ui = 20;
-function di({ counts: e }) {
+var q = 110, li = 20;
+function ui({ counts: e }) {
 	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return O("svg", {
+	return E("svg", {
 		class: "spark",
-		viewBox: `0 0 ${q} ${ui}`,
+		viewBox: `0 0 ${q} ${li}`,
 		role: "img",
 		"aria-label": z("queues.hourIs", { most: t }),
-		children: O("path", { d: i })
+		children: E("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ea({ chat: t, socket: n, name: r }) {
-	let a = t.summary.value.mode === "open", o = h("all"), s = a ? o.value : "staff", c = e(r);
-	return O(tn, {
-		class: s === "staff" ? "whispers" : "",
-		draft: t.draft(s),
-		label: s === "staff" ? z("write.coach", { name: c }) : i("write.label"),
-		hint: s === "staff" ? z("write.coach", { name: c }) : i("write.hint"),
-		onSend: (e) => t.model.send(e, { audience: s }),
-		onTyping: (e) => {
-			s === "all" && n.send({
+function di({ chat: e, socket: t, name: r }) {
+	let i = e.summary.value.mode === "open", a = m("all"), o = i ? a.value : "staff", s = D(r);
+	return E(en, {
+		class: o === "staff" ? "whispers" : "",
+		draft: e.draft(o),
+		label: o === "staff" ? z("write.coach", { name: s }) : n("write.label"),
+		hint: o === "staff" ? z("write.coach", { name: s }) : n("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: o }),
+		onTyping: (n) => {
+			o === "all" && t.send({
 				op: "typing",
-				session: t.session,
-				on: e
+				session: e.session,
+				on: n
 			});
 		},
-		before: a && O("fieldset", {
+		before: i && E("fieldset", {
 			class: "switch",
-			children: [O("legend", {
+			children: [E("legend", {
 				class: "unseen",
 				children: z("write.to")
-			}), ["all", "staff"].map((e) => O("label", { children: [
-				O("input", {
+			}), ["all", "staff"].map((t) => E("label", { children: [
+				E("input", {
 					type: "radio",
-					name: `to-${t.session}`,
-					checked: s === e,
-					onChange: () => o.value = e
+					name: `to-${e.session}`,
+					checked: o === t,
+					onChange: () => a.value = t
 				}),
-				e === "staff" && O(ot, { size: "small" }),
-				O("span", {
+				t === "staff" && E(ot, { size: "small" }),
+				E("span", {
 					class: "cut",
-					children: e === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: c })
+					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: s })
 				})
-			] }, e))]
+			] }, t))]
 		}),
-		after: O(g, {
+		after: E(_, {
 			type: "submit",
 			primary: !0,
-			iconLabel: i("write.send"),
+			iconLabel: n("write.send"),
 			icon: P,
 			class: "send"
 		})
-	}, s);
+	}, o);
 }
 // src/watch/monitored/ChatCard.tsx
-var ta = [
+var ea = [
 	"unseen",
 	"coach",
 	"open"
-], na = {
+], ta = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ra({ chat: t, supervisor: r }) {
-	let { model: i } = t, a = t.summary.value, s = a.nick || z("people.customer"), l = L(a.waitingSince), u = i.events.value.length === 0, d = a.queue ? I(a.queue) : a.service && o(a.service), f = a.agent === r.me;
-	return O("article", {
+function na({ chat: t, supervisor: n }) {
+	let { model: r } = t, i = t.summary.value, o = i.nick || z("people.customer"), s = L(i.waitingSince), l = r.events.value.length === 0, u = i.queue ? I(i.queue) : i.service && a(i.service), d = i.agent === n.me;
+	return E("article", {
 		class: "seat",
-		"aria-label": z("seat.title", { name: e(s) }),
+		"aria-label": z("seat.title", { name: D(o) }),
 		children: [
-			O("header", {
-				class: `tide ${l.heat}`,
-				style: { "--t": l.part },
+			E("header", {
+				class: `tide ${s.heat}`,
+				style: { "--t": s.part },
 				children: [
-					O("h3", {
+					E("h3", {
 						class: "cut",
 						dir: "auto",
-						children: u ? z("seat.loads") : s
+						children: l ? z("seat.loads") : o
 					}),
-					O(V, { channel: a.channel }),
-					O("span", {
+					E(V, { channel: i.channel }),
+					E("span", {
 						class: "soft cut grow small-text",
-						children: [d, a.agent && z("people.with", { agent: e(m(a.agent)) })].filter(Boolean).join(" · ")
+						children: [u, i.agent && z("people.with", { agent: D(h(i.agent)) })].filter(Boolean).join(" · ")
 					}),
-					a.waitingSince && O("span", {
+					i.waitingSince && E("span", {
 						class: "time",
-						title: z("seat.waits", { time: N(l.seconds) }),
-						children: N(l.seconds)
+						title: z("seat.waits", { time: M(s.seconds) }),
+						children: M(s.seconds)
 					}),
-					!a.isClosed && !u && O(aa, {
+					!i.isClosed && !l && E(ia, {
 						chat: t,
-						name: s,
-						supervisor: r
+						name: o,
+						supervisor: n
 					}),
-					O(g, {
+					E(_, {
 						bare: !0,
 						small: !0,
 						iconLabel: z("seat.leave"),
 						icon: c,
-						onClick: () => r.leave(t)
+						onClick: () => n.leave(t)
 					})
 				]
 			}),
-			O(nr, {
-				model: i,
-				canWrite: a.mode === "open" && !a.isClosed,
-				children: [O(dt, { model: i }), O(ut, {
-					model: i,
-					explain: n,
-					describeWrite: (e) => tr(e) ?? z(na[e.frame.op] ?? "seat.more"),
+			E(tr, {
+				model: r,
+				canWrite: i.mode === "open" && !i.isClosed,
+				children: [E(ut, { model: r }), E(lt, {
+					model: r,
+					explain: e,
+					describeWrite: (e) => er(e) ?? z(ta[e.frame.op] ?? "seat.more"),
 					onEdit: (e, { frame: n }) => {
 						let r = t.draft(n.audience === "staff" ? "staff" : "all");
 						r.value = r.value ? `${e}
@@ -838,38 +838,38 @@ ${r.value}` : e;
 					}
 				})]
 			}),
-			a.isClosed ? O("p", {
+			i.isClosed ? E("p", {
 				class: "under",
 				children: z("seat.over")
-			}) : O("footer", { children: [f ? O("p", {
+			}) : E("footer", { children: [d ? E("p", {
 				class: "under",
 				children: [
 					z("seat.yours"),
 					" ",
-					O("a", {
-						...j("watch", ""),
+					E("a", {
+						...A("watch", ""),
 						children: z("seat.desk")
 					})
 				]
-			}) : O(ia, {
+			}) : E(ra, {
 				chat: t,
-				supervisor: r
-			}), (a.mode === "coach" || a.mode === "open") && O(ea, {
+				supervisor: n
+			}), (i.mode === "coach" || i.mode === "open") && E(di, {
 				chat: t,
-				socket: r.socket,
-				name: s
+				socket: n.socket,
+				name: o
 			})] })
 		]
 	});
 }
-function ia({ chat: e, supervisor: t }) {
+function ra({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
-	return O("fieldset", {
+	return E("fieldset", {
 		class: "switch",
-		children: [O("legend", {
+		children: [E("legend", {
 			class: "unseen",
 			children: z("seat.part")
-		}), ta.map((r) => O("label", { children: [O("input", {
+		}), ea.map((r) => E("label", { children: [E("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
@@ -877,13 +877,13 @@ function ia({ chat: e, supervisor: t }) {
 		}), z(`seat.${r}`)] }, r))]
 	});
 }
-function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+function ia({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	let { take: i } = r, a = i.wanted.value.has(e);
-	return O(T, {
+	return E(C, {
 		label: z("seat.more"),
-		icon: M,
+		icon: j,
 		children: [
-			O(g, {
+			E(_, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "hand",
@@ -892,13 +892,13 @@ function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 				},
 				children: z("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && O(g, {
+			t.value.agent !== r.me && (a || i.isPossible) && E(_, {
 				bare: !0,
 				disabled: a,
 				onClick: () => void i.go(e, t.value.agent || null),
 				children: z(a ? "act.taking" : "act.take")
 			}),
-			O(g, {
+			E(_, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "routing",
@@ -907,7 +907,7 @@ function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 				},
 				children: z("act.routingLong")
 			}),
-			O(g, {
+			E(_, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "close",
@@ -920,38 +920,38 @@ function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function oa({ supervisor: t }) {
-	let n = t.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = t.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
-	return O("section", {
+function aa({ supervisor: e }) {
+	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
+	return E("section", {
 		class: "seats",
 		"aria-label": z("seats.title"),
-		children: [(t.followed.value.length > 0 || r > 0) && O("header", { children: [
-			t.followed.value.map((n) => O("span", {
+		children: [(e.followed.value.length > 0 || n > 0) && E("header", { children: [
+			e.followed.value.map((t) => E("span", {
 				class: "chip",
-				children: [z("seats.of", { name: e(m(n)) }), O("button", {
+				children: [z("seats.of", { name: D(h(t)) }), E("button", {
 					type: "button",
 					class: "link",
-					"aria-label": z("agents.unfollow", { name: m(n) }),
-					onClick: () => t.unfollow(n),
+					"aria-label": z("agents.unfollow", { name: h(t) }),
+					onClick: () => e.unfollow(t),
 					children: z("seats.stop")
 				})]
-			}, n)),
-			O("span", { class: "grow" }),
-			r > 0 && O(g, {
+			}, t)),
+			E("span", { class: "grow" }),
+			n > 0 && E(_, {
 				bare: !0,
 				small: !0,
-				onClick: () => t.dismissEnded(),
-				children: z("seats.clear", { count: r })
+				onClick: () => e.dismissEnded(),
+				children: z("seats.clear", { count: n })
 			})
-		] }), O("div", {
+		] }), E("div", {
 			class: "grid",
-			children: [n.map((e) => O(ra, {
-				chat: e,
-				supervisor: t
-			}, e.session)), i.map((t) => O("p", {
+			children: [t.map((t) => E(na, {
+				chat: t,
+				supervisor: e
+			}, t.session)), r.map((e) => E("p", {
 				class: "seat none",
-				children: z("seats.quiet", { name: e(m(t)) })
-			}, t))]
+				children: z("seats.quiet", { name: D(h(e)) })
+			}, e))]
 		})]
 	});
 }
@@ -968,12 +968,12 @@ var J = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, sa = {
+}, oa = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function ca(e, t, n) {
+function sa(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -989,7 +989,7 @@ function ca(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: sa[String(s)] ?? "open"
+				mode: oa[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1041,15 +1041,15 @@ function ca(e, t, n) {
 // src/watch/monitored/chat.ts
 var Y = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		C(this, "session", void 0), C(this, "model", void 0), C(this, "summary", void 0), C(this, "followed", void 0), C(this, "store", void 0), C(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		this.next = J, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = ca(this.next, e, r);
+				this.next = sa(this.next, e, r);
 			}
-		}), this.summary = d(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = o(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
-		return ct(this.store, `session.${this.session}.draft.${e}`);
+		return st(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1066,21 +1066,21 @@ var Y = class {
 			}[e]
 		});
 	}
-}, la = 3e4, ua = class {
+}, ca = 3e4, la = class {
 	constructor(e) {
-		C(this, "own", F(null)), C(this, "wanted", F(new Set())), C(this, "supervisor", void 0), C(this, "before", null), this.supervisor = e;
+		this.own = y(null), this.wanted = y(new Set()), this.before = null, this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (f() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (p() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
 		await this.supervisor.report(z("take.done"), async () => {
 			let n = {
-				id: k(),
+				id: S(),
 				...t ? { from: t } : {}
 			};
 			await v("POST /v1/sessions/{session}/pull", {
@@ -1093,7 +1093,7 @@ var Y = class {
 		await this.supervisor.report(z("take.comes"), async () => {
 			try {
 				let t = {
-					id: k(),
+					id: S(),
 					agent: this.supervisor.me
 				};
 				await v("POST /v1/sessions/{session}/transfer", {
@@ -1103,11 +1103,11 @@ var Y = class {
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), la);
+			setTimeout(() => this.givesUp(e), ca);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !f() && this.answer(t);
+		e && (this.own.value = e), t && !p() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,7 +1115,7 @@ var Y = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: k(),
+				id: S(),
 				session: t
 			}
 		};
@@ -1135,29 +1135,29 @@ var Y = class {
 	async ready() {
 		let { value: e } = this.own;
 		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await v("POST /v1/agents/me/state", { body: {
-			id: k(),
+			id: S(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
 		this.before = null, e && await v("POST /v1/agents/me/state", { body: {
-			id: k(),
+			id: S(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, X = 200, Z = new at("sessionStorage", "holdfast.watch."), da = class {
+}, X = 200, Z = new at("sessionStorage", "holdfast.watch."), ua = class {
 	constructor(e) {
-		C(this, "socket", void 0), C(this, "board", F(null)), C(this, "chats", F([])), C(this, "followed", F(Z.get("followed") ?? [])), C(this, "feedback", F(null)), C(this, "dialog", F(null)), C(this, "trends", new ln(Z)), C(this, "take", void 0), C(this, "me", void 0), C(this, "isUnsupported", F(!1)), C(this, "stopTrends", () => {}), C(this, "boardRequestId", ""), C(this, "followRequests", new Map()), this.me = e.agent, this.socket = new se(e, {
+		this.board = y(null), this.chats = y([]), this.followed = y(Z.get("followed") ?? []), this.feedback = y(null), this.dialog = y(null), this.trends = new cn(Z), this.isUnsupported = y(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new oe(e, {
 			store: Z,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new ua(this);
+		}), this.take = new la(this);
 	}
 	start() {
-		let e = d(() => Math.floor(D.value / 6e4));
-		this.stopTrends = y(() => {
+		let e = o(() => Math.floor(T.value / 6e4));
+		this.stopTrends = f(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.monitor(e);
@@ -1174,7 +1174,7 @@ var Y = class {
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = y(() => {
+		let n = f(() => {
 			t.model.events.value.length && setTimeout(() => this.enter(t, n), X);
 		});
 	}
@@ -1190,7 +1190,7 @@ var Y = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: k(),
+			id: S(),
 			then: "keep"
 		};
 		v("POST /v1/sessions/{session}/leave", {
@@ -1202,7 +1202,7 @@ var Y = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = k();
+		let t = S();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Y = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: k(),
+			id: S(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1220,20 +1220,20 @@ var Y = class {
 	dismissEnded() {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
-	async transfer(t, n, r, i = "") {
-		await this.report(z("done.handed", { name: e(r) }), async () => {
-			let e = { session: t };
-			i && await v("POST /v1/sessions/{session}/notes", {
-				path: e,
+	async transfer(e, t, n, r = "") {
+		await this.report(z("done.handed", { name: D(n) }), async () => {
+			let n = { session: e };
+			r && await v("POST /v1/sessions/{session}/notes", {
+				path: n,
 				body: {
-					id: k(),
-					text: i
+					id: S(),
+					text: r
 				}
 			}), await v("POST /v1/sessions/{session}/transfer", {
-				path: e,
+				path: n,
 				body: {
-					id: k(),
-					...n
+					id: S(),
+					...t
 				}
 			});
 		});
@@ -1241,7 +1241,7 @@ var Y = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: k() }
+			body: { id: S() }
 		};
 		await this.report(z("done.closed"), () => v("POST /v1/sessions/{session}/close", t));
 	}
@@ -1249,28 +1249,28 @@ var Y = class {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: k(),
+				id: S(),
 				state: n
 			}
 		};
 		await this.report(z(`done.${n}`, { name: t }), () => v("POST /v1/agents/{agent}/state", r));
 	}
-	async report(e, t) {
+	async report(t, n) {
 		try {
-			await t(), this.feedback.value = {
-				text: e,
+			await n(), this.feedback.value = {
+				text: t,
 				isError: !1
 			};
-		} catch (e) {
-			if (!(e instanceof et)) throw e;
+		} catch (t) {
+			if (!(t instanceof nt)) throw t;
 			this.feedback.value = {
-				text: n(e.details),
+				text: e(t.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		b(), this.boardRequestId = k(), this.socket.send({
+		b(), this.boardRequestId = S(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1286,10 +1286,10 @@ var Y = class {
 			followed: n.agent
 		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
 	}
-	onRejected(e) {
-		let t = this.followRequests.get(e.id ?? "");
-		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: n(e),
+	onRejected(t) {
+		let n = this.followRequests.get(t.id ?? "");
+		n && this.setFollowed(this.followed.value.filter((e) => e !== n)), this.feedback.value = {
+			text: e(t),
 			isError: !0
 		};
 	}
@@ -1316,131 +1316,131 @@ var Y = class {
 		this.followed.value = e, Z.set("followed", e);
 	}
 };
-function eo({ who: e }) {
-	let n = t(() => new da(e), []);
-	rt(() => (n.start(), () => n.stop()), []);
-	let r = n.board.value, i = n.chats.value.length > 0 || n.followed.value.length > 0;
-	return O(ce, {
+function da({ who: e }) {
+	let t = F(() => new ua(e), []);
+	d(() => (t.start(), () => t.stop()), []);
+	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
+	return E(ce, {
 		page: "watch",
-		socket: n.socket,
-		status: O(io, { supervisor: n }),
-		children: [O("main", {
-			class: `page ${i ? "watching" : ""}`,
+		socket: t.socket,
+		status: E(ro, { supervisor: t }),
+		children: [E("main", {
+			class: `page ${r ? "watching" : ""}`,
 			children: [
-				O("header", { children: [
-					O("h1", { children: z("title") }),
-					O(no, {}),
-					O(Q, {}),
-					O("span", { class: "grow" }),
-					O("a", {
+				E("header", { children: [
+					E("h1", { children: z("title") }),
+					E(to, {}),
+					E(no, {}),
+					E("span", { class: "grow" }),
+					E("a", {
 						class: "button bare low",
 						href: function() {
-							let e = E.value.unit;
-							return `${de("watch/wall")}?${new URLSearchParams({
+							let e = w.value.unit;
+							return `${et("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [O(it, {}), z("wall.open")]
+						children: [E(it, {}), z("wall.open")]
 					})
 				] }),
-				O(ro, { supervisor: n }),
-				ie.value ? r ? O(to, {
-					supervisor: n,
-					board: r
-				}) : O(ao, { isOld: n.isUnsupported.value }) : O(oo, {})
+				E(Q, { supervisor: t }),
+				ie.value ? n ? E(eo, {
+					supervisor: t,
+					board: n
+				}) : E(io, { isOld: t.isUnsupported.value }) : E(ao, {})
 			]
-		}), O(sr, { supervisor: n })]
+		}), E(or, { supervisor: t })]
 	});
 }
-function to({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = dn(t, E.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return O(l, { children: [
-		t.partial && O("p", {
+function eo({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = un(t, w.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return E(O, { children: [
+		t.partial && E("p", {
 			class: "notice",
 			role: "status",
 			children: z("board.partial")
 		}),
-		O(ei, { board: t }),
-		O(sn, {
+		E(dr, { board: t }),
+		E(on, {
 			board: r,
 			trend: n
 		}),
-		O("div", {
+		E("div", {
 			class: "split",
-			children: [O("div", {
+			children: [E("div", {
 				class: "stack",
 				children: [
-					O(ci, {
+					E(si, {
 						queues: r.queues,
 						trend: n
 					}),
-					O(ri, {
+					E(ni, {
 						supervisor: e,
 						board: t
 					}),
-					i && O(U, {
+					i && E(U, {
 						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), i ? O(oa, { supervisor: e }) : O(U, {
+			}), i ? E(aa, { supervisor: e }) : E(U, {
 				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function no() {
+function to() {
 	let e = s.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = z("filter.unit");
-	return O("select", {
+	return E("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: E.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => A({ unit: e.value }),
-		children: [O("option", {
+		value: w.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => k({ unit: e.value }),
+		children: [E("option", {
 			value: "",
 			children: z("filter.units")
-		}), e.map(({ unit: e, title: t }) => O("option", {
+		}), e.map(({ unit: e, title: t }) => E("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function Q() {
-	let e = z("filter.limit"), t = [...new Set([...nn, B.value])].sort((e, t) => e - t);
-	return O("select", {
+function no() {
+	let e = z("filter.limit"), t = [...new Set([...tn, B.value])].sort((e, t) => e - t);
+	return E("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			un(Number(e.value)), A({ limit: "" });
+			ln(Number(e.value)), k({ limit: "" });
 		},
-		children: t.map((e) => O("option", {
+		children: t.map((e) => E("option", {
 			value: e,
-			children: z("filter.limitIs", { time: N(e) })
+			children: z("filter.limitIs", { time: M(e) })
 		}, e))
 	});
 }
-function ro({ supervisor: e }) {
-	let t = e.feedback.value, n = h(0);
-	return _(() => {
-		e.feedback.value && (n.value = D.peek());
-	}), _(() => {
-		D.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), O("div", {
+function Q({ supervisor: e }) {
+	let t = e.feedback.value, n = m(0);
+	return g(() => {
+		e.feedback.value && (n.value = T.peek());
+	}), g(() => {
+		T.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), E("div", {
 		role: t?.isError ? "alert" : "status",
 		class: `news ${t?.isError ? "bad" : ""}`,
-		children: t && O(l, { children: [O("span", {
+		children: t && E(O, { children: [E("span", {
 			class: "grow",
 			children: t.text
-		}), O(g, {
+		}), E(_, {
 			bare: !0,
 			small: !0,
 			iconLabel: z("news.away"),
@@ -1449,30 +1449,30 @@ function ro({ supervisor: e }) {
 		})] })
 	});
 }
-function io({ supervisor: e }) {
+function ro({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return O("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
+	return E("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
 }
-var ao = ({ isOld: e }) => O("p", {
+var io = ({ isOld: e }) => E("p", {
 	class: "empty",
 	role: "status",
 	children: z(e ? "board.old" : "board.waits")
-}), oo = () => O("div", {
+}), ao = () => E("div", {
 	class: "empty",
 	children: [
-		O("h2", { children: z("need.supervisor") }),
-		O("p", { children: z("need.how") }),
-		O("a", {
-			...j("watch", ""),
+		E("h2", { children: z("need.supervisor") }),
+		E("p", { children: z("need.how") }),
+		E("a", {
+			...A("watch", ""),
 			children: z("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await p(navigator.languages, nt), $ && ae(O(
+await de(navigator.languages, ue), $ && l(E(
 	// src/watch/Watch.tsx
 	function() {
-		let e = oe.value;
-		return e ? O(eo, { who: e }, e.agent) : O(tt, {});
+		let e = ae.value;
+		return e ? E(da, { who: e }, e.agent) : E(rt, {});
 	},
 	{}
 ), $);
