@@ -5,7 +5,10 @@ use std::sync::atomic::Ordering::SeqCst;
 use holdfast_core::agent::event::AgentAct;
 use holdfast_core::center::{Source, parse};
 use holdfast_core::runtime::Runtime;
+use holdfast_core::store::journal::record::index_partition;
+use holdfast_core::store::monthly::{BUSY_AFTER, ListWriter};
 use holdfast_core::store::reading::Proof;
+use holdfast_core::store::rows::{Mutation, Table};
 use holdfast_core::types::{AgentId, JournalId, MessageId};
 use holdfast_privacy::api::{RetentionEstimate, RetentionKind};
 use holdfast_privacy::{JobEvent, PrivacyError};
@@ -129,6 +132,36 @@ async fn a_finished_month_is_skipped_until_an_import_or_a_release() {
 
     world.privacy.release_hold(&hold.id).await.unwrap();
     assert_eq!(world.run_pass().await.conversations, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_busy_list_is_estimated_and_erased_with_its_buckets() {
+    let (world, mut sessions) = (World::new().await, Vec::new());
+    for name in ["ada", "bob", "cy"] {
+        sessions.push(world.chat("support", name).await);
+        world.clock.skip(HOUR);
+    }
+    // The two newest entries move to buckets, as if another node had found the list busy.
+    let (table, list, writer) =
+        (Table::RecordIndex, index_partition("service:support", "2026-03"), ListWriter::default());
+    let entries = world.store.table(table).into_iter().filter(|((partition, _), _)| *partition == list);
+    for (key, (timestamp, value)) in entries.take(2) {
+        world.store.damage(table, &key, None);
+        let entry = Mutation::Put { table, partition: key.0, clustering: key.1, value, timestamp };
+        writer.place(vec![entry.clone(); BUSY_AFTER as usize]);
+        writer.place([entry]).into_iter().for_each(|row| world.store.apply(row));
+    }
+    assert_eq!(
+        world.store.table(table).keys().filter(|(partition, _)| partition.starts_with(&list)).count(),
+        5
+    );
+    let text = center("keep = '1m'", AT_ONCE);
+    let new = parse(&[Source { name: "center.toml", text: &text }]).unwrap();
+    assert_eq!(world.privacy.estimate(&world.router.center(), &new).await.unwrap()[0].count, 3);
+    world.configure(text).await;
+    let _job = world.start_job();
+    assert_eq!(world.finished_pass().await.conversations, 3);
+    assert_eq!(world.erased(sessions.try_into().unwrap()).await, [true; 3]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -3,6 +3,7 @@
 mod erasure;
 mod export;
 mod interrupted;
+mod partitions;
 mod ports;
 mod repair;
 mod store;

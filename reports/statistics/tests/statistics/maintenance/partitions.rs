@@ -1,0 +1,225 @@
+//! The largest partitions of an installation with 10,000 agents and a million conversations a day.
+//!
+//! Keys and values come from the product's own encoders. Each encoded row stands for many, and the test sums
+//! them by partition key. `--nocapture` prints the table in `docs/runbook/capacity.md`.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use holdfast_audit::{Class, Entry, Outcome, restore};
+use holdfast_core::contact::{Conversation, Profile};
+use holdfast_core::shard::{record_month, workbin_rows};
+use holdfast_core::store::changes::{Change, ChangeState, Subject};
+use holdfast_core::store::contacts::{Hasher, rows as contact_rows};
+use holdfast_core::store::journal::{lists, record};
+use holdfast_core::store::monthly::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
+use holdfast_core::store::rows::{Mutation, Table};
+use holdfast_core::types::{ContactId, JournalId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
+use holdfast_reports::{Dimension, Quarter};
+use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation, read_intervals};
+
+use super::store::Memory;
+use super::world::{END, History};
+
+const LIMIT: u64 = 100_000_000;
+/// What an uncompressed SSTable adds to a row: flags, lengths and a timestamp of up to nine bytes.
+const ROW_OVERHEAD: u64 = 18;
+
+const AGENTS: u64 = 10_000;
+/// Conversations a day.
+const DAILY: u64 = 1_000_000;
+const CONTACTS: u64 = 200_000_000;
+const PARKED: u64 = 7 * DAILY;
+/// Starts of a node in one month.
+const STARTS: u64 = 50;
+/// Writes to monthly lists for one conversation.
+const LIST_WRITES: u64 = 30;
+
+/// 2026-03-01 at 00:00 UTC.
+const MARCH: Time = Time(1_772_323_200_000);
+const SESSION: JournalId = JournalId::Session(SessionId([7; 16]));
+const UNIT: &str = "customer-service";
+
+/// Bytes by partition.
+#[derive(Default)]
+struct Sizes(BTreeMap<Bytes, u64>);
+
+impl Sizes {
+    fn add(&mut self, row: &Mutation, count: u64) {
+        let Mutation::Put { partition, clustering, value, .. } = row else { panic!("{row:?} is no row") };
+        let bytes = (clustering.len() + value.len()) as u64 + ROW_OVERHEAD;
+        *self.0.entry(partition.clone()).or_default() += bytes * count;
+    }
+
+    fn largest(&self) -> u64 {
+        self.0.values().copied().max().expect("rows were added")
+    }
+}
+
+fn largest(rows: impl IntoIterator<Item = (Mutation, u64)>) -> u64 {
+    let mut sizes = Sizes::default();
+    rows.into_iter().for_each(|(row, count)| sizes.add(&row, count));
+    sizes.largest()
+}
+
+/// The quarter hours of a month, each with its share of a daily number. One hour has three times the mean.
+fn month(daily: u64) -> impl Iterator<Item = (Time, u64)> {
+    (0..31 * 96).map(move |quarter| {
+        let share = if quarter % 96 / 4 == 12 { daily * 3 / 96 } else { daily * 21 / 23 / 96 };
+        (MARCH.plus(quarter * Quarter::MILLIS), share)
+    })
+}
+
+/// Ids with every value of a byte, each with its share of a total.
+fn ids(total: u64) -> impl Iterator<Item = ([u8; 16], u64)> {
+    (0..=u8::MAX).map(move |byte| ([byte; 16], total / 256))
+}
+
+fn list_entry(at: Time) -> Mutation {
+    record::index("all", &record_month(at), at, &SESSION, 1)
+}
+
+/// The month's own partition and the largest bucket of a list that holds every conversation.
+fn record_list() -> (u64, u64) {
+    let (writer, mut own, mut buckets) = (ListWriter::default(), Sizes::default(), Sizes::default());
+    for row in writer.place(vec![list_entry(MARCH); BUSY_AFTER as usize]) {
+        own.add(&row, STARTS);
+    }
+    // The writes that the writers may fail to count.
+    own.add(&list_entry(MARCH), 31 * DAILY * LIST_WRITES / TRACKED_LISTS as u64);
+    for (at, count) in month(DAILY) {
+        let mut rows = writer.place([list_entry(at)]);
+        buckets.add(&rows.pop().expect("the entry"), count);
+        rows.iter().for_each(|pointer| own.add(pointer, 1));
+    }
+    (own.largest(), buckets.largest())
+}
+
+/// Twelve rows for each conversation, and one for each agent every five minutes.
+fn change_feed() -> u64 {
+    largest(month(12 * DAILY).map(|(at, count)| {
+        let (subject, state) = (Subject::Journal(SESSION), ChangeState::Open);
+        (Change { at, subject, seq: Seq(1), state, unit: UNIT.into() }.put(), count + 3 * AGENTS)
+    }))
+}
+
+async fn audit(class: Class, daily: u64) -> u64 {
+    let mut sizes = Sizes::default();
+    for (at, count) in month(daily) {
+        let entry = Entry {
+            class,
+            at,
+            id: u64::MAX,
+            node: "holdfast-0".into(),
+            actor: "agent:firstname.lastname".into(),
+            address: "192.168.100.100".into(),
+            action: "transcript_read".into(),
+            object: SessionId([7; 16]).to_string(),
+            detail: String::new(),
+            outcome: Outcome::Done,
+            request_id: "0".repeat(32),
+            count: 1,
+        };
+        let store = Memory::default();
+        restore(&store, &[entry]).await.unwrap();
+        for ((partition, clustering), (timestamp, value)) in store.table(Table::Audit) {
+            // The others are the copy under the conversation's id, and the row that lists the period.
+            if !partition.starts_with(b"object") && !value.is_empty() {
+                sizes.add(
+                    &Mutation::Put { table: Table::Audit, partition, clustering, value, timestamp },
+                    count,
+                );
+            }
+        }
+    }
+    sizes.largest()
+}
+
+/// The list of all contacts, and that of a name which one in ten has.
+fn contacts() -> (u64, u64) {
+    let (hasher, mut all, mut named) = (Hasher::new(&[7; 32]), Sizes::default(), Sizes::default());
+    let (session, name) = (SessionId([7; 16]), Some("Kim".to_owned()));
+    let first = Conversation { session, unit: UNIT.into(), started: MARCH, identifiers: Vec::new(), name };
+    for (id, count) in ids(CONTACTS) {
+        let profile = Profile { id: ContactId(id), ..Profile::of_conversation(&first) };
+        all.add(&contact_rows::put_listed(&profile, MARCH), count);
+        for term in hasher.terms(&profile) {
+            named.add(&contact_rows::put_term(term, &profile), count / 10);
+        }
+    }
+    (all.largest(), named.largest())
+}
+
+fn workbin() -> u64 {
+    let entry =
+        WorkbinEntry { workbin: WorkbinId::Group("all".into()), due: MARCH, seq: Seq(9), unread: false };
+    largest(ids(PARKED).map(|(id, count)| (workbin_rows(SessionId(id), None, Some(&entry)).remove(0), count)))
+}
+
+/// Each parked conversation has a current wake-up and an outdated one.
+fn wakeups() -> u64 {
+    largest(ids(2 * PARKED).map(|(id, count)| (lists::wake_at(id[0].into(), MARCH, &SESSION, 1), count)))
+}
+
+/// Interval rows, and the agents' quarter-hour and daily rollups. All are as long as the longest in a
+/// generated history. A conversation has rows in three quarter hours, and an agent in all of them.
+async fn statistics() -> (u64, u64, u64) {
+    let world = History::generate().await.world();
+    let _task = world.start(1);
+    world.catch_up().await;
+    let (store, day) = (&*world.store, Quarter::containing(END.0).day());
+    let (quarters, mut bodies) = (day.quarters().collect::<Vec<_>>(), Vec::new());
+    for quarter in &quarters {
+        bodies.extend(read_intervals(store, *quarter).await.unwrap().into_iter().map(|(_, body)| body));
+    }
+    let body = bodies.into_iter().max_by_key(Bytes::len).expect("interval rows");
+    let intervals = largest(month(3 * DAILY).map(|(at, count)| {
+        (interval_mutation(Quarter::containing(at.0), &SESSION, body.clone(), 1), count + AGENTS)
+    }));
+    let mut rollups = DayRollups::empty(day);
+    rollups.refresh(store, &quarters).await.unwrap();
+    let rollups = rollups.take_changes();
+    // The generated agents have few conversations. A busy one has all of a day's measures in each of the 40
+    // quarter hours of a shift.
+    let daily = rollups.into_iter().filter(|row| row.key.dimension == Dimension::Agent);
+    let daily = daily.filter(|row| row.resolution == Resolution::Daily);
+    let daily = daily.max_by_key(|row| largest([(row.mutation(1), 1)])).expect("an agent's rollup");
+    let of_agents = |resolution: Resolution, days: u32, count: u64| {
+        let agents = (0..AGENTS).step_by(10).map(|agent| format!("firstname.lastname{agent}"));
+        largest(agents.flat_map(|agent| {
+            let mut row: RollupChange = daily.clone();
+            (row.key.value, row.resolution) = (agent, resolution);
+            (0..days).map(move |_| {
+                row.day.0 += 1;
+                (row.mutation(1), 10 * count)
+            })
+        }))
+    };
+    (intervals, of_agents(Resolution::QuarterHour, 2, 40), of_agents(Resolution::Daily, 14, 1))
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_partition_passes_100_mb_at_a_million_conversations_a_day() {
+    let ((own, bucket), (all_contacts, name)) = (record_list(), contacts());
+    let (intervals, quarter_rollups, daily_rollups) = statistics().await;
+    let sizes = [
+        ("record list, month", own),
+        ("record list, bucket", bucket),
+        ("change feed", change_feed()),
+        ("interval rows", intervals),
+        ("agents' quarter-hour rollups", quarter_rollups),
+        ("agents' daily rollups", daily_rollups),
+        ("audit log, access", audit(Class::Access, 5 * DAILY).await),
+        ("audit log, changes", audit(Class::Change, DAILY / 10).await),
+        ("list of all contacts", all_contacts),
+        ("contacts with one name", name),
+        ("group workbin", workbin()),
+        ("wake-ups", wakeups()),
+    ];
+    let without_buckets = largest(month(DAILY).map(|(at, count)| (list_entry(at), count)));
+    for (kind, bytes) in sizes.into_iter().chain([("record list below level 3", without_buckets)]) {
+        println!("{kind}: {:.1} MB", bytes as f64 / 1e6);
+    }
+    assert!(sizes.iter().all(|(_, bytes)| *bytes <= LIMIT), "{sizes:#?}");
+    assert!(without_buckets > LIMIT);
+}
