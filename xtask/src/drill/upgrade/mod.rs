@@ -30,7 +30,7 @@ const NODES: u8 = 3;
 /// The agents of `holdfast load`.
 const LOAD_AGENTS: u32 = 4;
 /// The time between the starts of two scripted conversations under load.
-const SPACING: Duration = Duration::from_millis(500);
+const SPACING: Duration = Duration::from_secs(1);
 /// How long the cluster runs undisturbed after each step.
 const CALM: Duration = Duration::from_secs(4);
 

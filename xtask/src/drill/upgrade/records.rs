@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use serde_json::Value;
 
 use super::operator::Release;
@@ -17,6 +17,10 @@ use crate::drill::reports::traffic::{Record, Tally};
 
 /// The longest wait for what is written in the background.
 const CATCH_UP: Duration = Duration::from_secs(90);
+/// The time between two progress lines of such a wait.
+const SHOW_EVERY: Duration = Duration::from_secs(5);
+/// Concurrent reads. Conversations keep ending during a check, so a slow one makes the next one longer.
+const READERS: usize = 12;
 
 pub struct Records {
     /// Each request goes to the next node.
@@ -41,8 +45,9 @@ impl Records {
         eprintln!("--- {phase}: read the lists and transcripts of {} conversations", records.len());
         expect_none(report, &format!("record lists {phase}"), &eventually(|| self.unlisted(records))?);
         let mut changed = Vec::new();
-        for Record { session, .. } in records {
-            changed.extend(self.compare_transcript(session, release)?);
+        let transcripts = in_parallel(records, |record| self.transcript(&record.session))?;
+        for (record, events) in records.iter().zip(&transcripts) {
+            changed.extend(self.compare(&record.session, events, release));
         }
         expect_none(report, &format!("transcripts {phase}"), &changed);
         Ok(())
@@ -59,33 +64,40 @@ impl Records {
             ];
             all.into_iter().chain(is_answered.then(|| format!("&agent=agent-{lane}"))).collect()
         });
-        let mut found = Vec::new();
-        for (filter, expected) in lists {
-            let listed = self.staff.sessions(&filter)?;
-            for session in expected {
-                let count = listed.iter().filter(|listed| *listed == session).count();
-                found.extend((count != 1).then(|| format!("{filter} has {session} {count} times")));
-            }
-        }
-        Ok(found)
+        let found = in_parallel(&Vec::from_iter(lists), |(filter, expected)| {
+            let listed = self.staff.sessions(filter)?;
+            let wrong = expected.iter().filter_map(|session| {
+                let count = listed.iter().filter(|listed| listed == session).count();
+                (count != 1).then(|| format!("{filter} has {session} {count} times"))
+            });
+            Ok(wrong.collect::<Vec<_>>())
+        })?;
+        Ok(found.concat())
     }
 
-    fn compare_transcript(&mut self, session: &str, release: Release) -> anyhow::Result<Option<String>> {
+    /// The events of a conversation, once it has stopped.
+    fn transcript(&self, session: &str) -> anyhow::Result<Value> {
         let mut events = Value::Null;
         let open = eventually(|| {
             events = self.staff.get(&format!("/v1/records/{session}/transcript"))?["events"].take();
             let is_stopped = items(&events).last().is_some_and(|event| event["type"] == "stopped");
-            Ok((!is_stopped).then(|| format!("{session} has not stopped")).into_iter().collect())
+            Ok(Vec::from_iter((!is_stopped).then(|| format!("{session} has not stopped"))))
         })?;
+        ensure!(open.is_empty(), "{session} has not stopped within {CATCH_UP:?}: {events}");
+        Ok(events)
+    }
+
+    fn compare(&mut self, session: &str, events: &Value, release: Release) -> Option<String> {
         let (first, first_release) =
             self.transcripts.entry(session.to_owned()).or_insert_with(|| (events.clone(), release));
         let is_same = match (*first_release, release) {
-            (Release::Previous, Release::Current) => extends(&events, first),
-            (Release::Current, Release::Previous) => extends(first, &events),
-            (Release::Previous, Release::Previous) | (Release::Current, Release::Current) => *first == events,
+            (Release::Previous, Release::Current) => extends(events, first),
+            (Release::Current, Release::Previous) => extends(first, events),
+            (Release::Previous, Release::Previous) | (Release::Current, Release::Current) => {
+                *first == *events
+            }
         };
-        let changed = (!is_same).then(|| format!("{session} has {events} instead of {first}"));
-        Ok(open.into_iter().next().or(changed))
+        (!is_same).then(|| format!("{session} has {events} instead of {first}"))
     }
 
     /// Each email address must have one contact, whose history is exactly that address's conversations.
@@ -157,13 +169,35 @@ fn group(records: &[Record], keys: impl Fn(&Record) -> Vec<String>) -> BTreeMap<
     groups
 }
 
+/// The result of `read` for each item, in order.
+fn in_parallel<T: Sync, R: Send>(
+    all: &[T],
+    read: impl Fn(&T) -> anyhow::Result<R> + Sync,
+) -> anyhow::Result<Vec<R>> {
+    std::thread::scope(|scope| {
+        let chunks = all.chunks(all.len() / READERS + 1);
+        let threads: Vec<_> = chunks
+            .map(|chunk| scope.spawn(|| chunk.iter().map(&read).collect::<Result<Vec<_>, _>>()))
+            .collect();
+        let mut results = Vec::new();
+        for thread in threads {
+            results.extend(thread.join().ok().context("a thread of the drill panicked")??);
+        }
+        Ok(results)
+    })
+}
+
 /// Repeats a check until it finds no difference, and returns the last differences.
 fn eventually(mut check: impl FnMut() -> anyhow::Result<Vec<String>>) -> anyhow::Result<Vec<String>> {
-    let began = now();
+    let (began, mut shown) = (now(), now());
     loop {
         let differences = check()?;
         if differences.is_empty() || began.elapsed() > CATCH_UP {
             return Ok(differences);
+        }
+        if shown.elapsed() > SHOW_EVERY {
+            shown = now();
+            eprintln!("    {} differences, such as: {:.200}", differences.len(), differences[0]);
         }
         pause(Duration::from_millis(500));
     }
