@@ -47,7 +47,10 @@ async fn record() {
     let second = requests.play(other.addresses(), &mut names()).await;
     story(&folder, "requests.jsonl", &first.both(&second, false));
     write(&folder, "metrics.txt", lists::metrics(&other).await);
-    write(&folder, "log-fields.txt", lists::log_fields(&other.log()));
+    // Warnings depend on the machine, such as on its open-file limit.
+    let log = other.log();
+    let log: Vec<_> = log.lines().filter(|line| line.contains(r#""level":"INFO""#)).collect();
+    write(&folder, "log-fields.txt", lists::log_fields(&log.join("\n")));
 
     Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await;
     // As a power cut leaves it: some of it is in the log only.

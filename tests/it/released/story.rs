@@ -294,8 +294,8 @@ fn blur(answer: &mut Value) {
     match answer {
         Value::Object(fields) => fields.iter_mut().for_each(|(name, value)| match name.as_str() {
             "seq" | "next" if value.is_number() => *value = "~number".into(),
-            // It counts the directory's writes.
-            "contact_stamp" if value.is_string() => *value = "~string".into(),
+            // These are derived from such numbers.
+            "contact_stamp" | "reservation" if value.is_string() => *value = "~string".into(),
             _ => blur(value),
         }),
         Value::Array(items) => items.iter_mut().for_each(blur),
