@@ -94,7 +94,9 @@ impl Chat {
 
     /// Whether an answer is waited for on this connection.
     pub fn waits(&self) -> bool {
-        self.part.waits_since().is_some() || !self.part.open || self.aside.waits()
+        // An offer that is not accepted yet comes again on the next connection.
+        let is_joining = !self.part.open && self.answer_at.is_none();
+        self.part.waits_since().is_some() || is_joining || self.aside.waits()
     }
 
     /// The agent has joined.

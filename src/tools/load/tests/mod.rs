@@ -118,6 +118,13 @@ async fn nodes_that_say_they_stop_are_left_before_anything_is_lost() {
 }
 
 #[tokio::test]
+async fn an_agent_with_an_unaccepted_offer_leaves_a_stopping_node() {
+    let faults = Faults { leave_every: 2, ..Faults::NONE };
+    let report = ok(faults, |options| options.hesitation = Duration::from_millis(100)).await;
+    assert_eq!((report.verdict.typed, report.verdict.retried), (TYPED, 0));
+}
+
+#[tokio::test]
 async fn lost_answers_and_connections_are_survived_by_repeating() {
     let faults = Faults { lose_answer_every: 7, lose_send_every: 5, busy_every: 11, ..Faults::NONE };
     let report = ok(faults, |_| {}).await;
