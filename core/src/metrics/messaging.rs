@@ -47,6 +47,10 @@ impl Messaging {
     #[must_use]
     pub fn enter_backlog(&self, kind: &'static str, name: &str, since: i64) -> BacklogEntry {
         let create = || {
+            // Prometheus sees no increase in a series that begins at 1.
+            for outcome in ["sent", "possibly_duplicated", "failed"] {
+                self.deliveries.with_label_values(&[kind, name, outcome]);
+            }
             let gauge = |gauges: &IntGaugeVec| gauges.with_label_values(&[kind, name]);
             Arc::new(Backlog::new(gauge(&self.pending), gauge(&self.oldest)))
         };

@@ -99,7 +99,8 @@ pub const BOARD: Board = Board {
                     ("Needs attention", "none"),
                     "1 while a destination is failing or its credentials are about to expire.",
                     &[("max by (name, reason) (holdfast_delivery_failing)", "{{name}} {{reason}}")],
-                ),
+                )
+                .quiet("no destination has needed attention"),
             ],
         },
     ],
