@@ -2,6 +2,7 @@
 //! only what is unanswered and how far each stream is.
 
 use std::collections::VecDeque;
+use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
@@ -133,6 +134,28 @@ enum Turn {
     Stopping,
 }
 
+/// The sources of the turns that a busy connection seldom takes.
+struct RareTurns<'a> {
+    leaving: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
+    stopping: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
+    timer: Wait<()>,
+    lapsed: Wait<Lapse>,
+}
+
+impl RareTurns<'_> {
+    fn poll(&mut self, cx: &mut Context<'_>, leaving: Leaving) -> Poll<Turn> {
+        if leaving == Leaving::No && self.leaving.as_mut().poll(cx).is_ready() {
+            Poll::Ready(Turn::Leaving)
+        } else if leaving < Leaving::Stopping && self.stopping.as_mut().poll(cx).is_ready() {
+            Poll::Ready(Turn::Stopping)
+        } else if self.timer.as_mut().poll(cx).is_ready() {
+            Poll::Ready(Turn::Timer)
+        } else {
+            self.lapsed.as_mut().poll(cx).map(Turn::Lapsed)
+        }
+    }
+}
+
 /// Serves a socket until either side ends it. `first` is where a customer's stream begins.
 /// The socket is boxed, for a future holds its arguments twice.
 pub async fn serve(mut socket: Box<WebSocket>, shared: Arc<ApiState>, peer: Peer, first: Seq) {
@@ -189,30 +212,19 @@ impl Connection {
 
     async fn run(&mut self, socket: &mut WebSocket, inbox: &mut mpsc::Receiver<Delivery>) -> End {
         let (runtime, shared) = (Arc::clone(&self.shared.runtime), Arc::clone(&self.shared));
-        let mut leaving = std::pin::pin!(shared.streams.sockets.draining());
-        let mut stopping = std::pin::pin!(shared.streams.ended());
+        let leaving = std::pin::pin!(shared.streams.sockets.draining());
+        let stopping = std::pin::pin!(shared.streams.ended());
         let mut heard = runtime.monotonic();
-        let mut timer = runtime.sleep(self.pause());
-        let mut lapsed = self.lapsed();
+        let mut rare =
+            RareTurns { leaving, stopping, timer: runtime.sleep(self.pause()), lapsed: self.lapsed() };
         let seldom = Seldom::default();
         loop {
             let (reading, was) = (self.reads(), self.leaving);
-            let mut poll_rare = |cx: &mut Context<'_>| {
-                if was == Leaving::No && leaving.as_mut().poll(cx).is_ready() {
-                    Poll::Ready(Turn::Leaving)
-                } else if was < Leaving::Stopping && stopping.as_mut().poll(cx).is_ready() {
-                    Poll::Ready(Turn::Stopping)
-                } else if timer.as_mut().poll(cx).is_ready() {
-                    Poll::Ready(Turn::Timer)
-                } else {
-                    lapsed.as_mut().poll(cx).map(Turn::Lapsed)
-                }
-            };
             let turn = tokio::select! {
                 Some(delivery) = inbox.recv() => Turn::Delivery(delivery),
                 Some(done) = self.jobs.next(), if !self.jobs.is_empty() => Turn::Done(Box::new(done)),
                 frame = socket.next(), if reading => Turn::Frame(frame),
-                turn = std::future::poll_fn(|cx| seldom.poll(cx, &mut poll_rare)) => turn,
+                turn = std::future::poll_fn(|cx| seldom.poll(cx, |cx| rare.poll(cx, was))) => turn,
             };
             if matches!(turn, Turn::Delivery(_)) && self.watches.are_several() && inbox.is_empty() {
                 // The other shards of the same commit publish first, so that their events share one write.
@@ -225,7 +237,7 @@ impl Connection {
             let silent = if is_tick { runtime.monotonic().saturating_sub(heard) / 1_000_000 } else { 0 };
             let result = self.take(turn, inbox, silent);
             if self.leaving != was || is_tick {
-                timer = runtime.sleep(self.pause());
+                rare.timer = runtime.sleep(self.pause());
             }
             let written = self.write(socket).await;
             if let Err(end) = written.and(result).and_then(|()| self.goes_on()) {
