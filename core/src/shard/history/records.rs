@@ -8,7 +8,7 @@ use jiff::civil::Date;
 
 use crate::limits;
 use crate::session::event::Actor;
-use crate::session::{Head, Undelivered};
+use crate::session::{Head, RecordState, Undelivered};
 use crate::shard::api::{Principal, RecordPage, RecordQuery};
 use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::erasure::ERASED;
@@ -77,7 +77,12 @@ pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Resu
     };
     let list = index_partition(&undelivered_list(name), &month(head.started));
     let entry = index_key(head.started, &JournalId::Session(head.id));
-    monthly::deletes(rows, (list, None), entry, failure_timestamp(failure) + 1).await
+    let timestamp = failure_timestamp(failure) + 1;
+    if head.state == RecordState::Closed {
+        return monthly::deletes(rows, (list, None), entry, timestamp).await;
+    }
+    // Every later head lists the failure again.
+    Ok(monthly::lasting_deletes(list, &entry, timestamp))
 }
 
 /// The index of an attribute value below level 3.

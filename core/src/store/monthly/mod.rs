@@ -130,6 +130,15 @@ pub async fn deletes(
     Ok(partitions.into_iter().map(delete).collect())
 }
 
+/// The deletes of an entry that may be written again with an older timestamp. The next writer may choose
+/// either partition, so both get a tombstone.
+#[must_use]
+pub fn lasting_deletes(month: Bytes, key: &Bytes, timestamp: i64) -> Vec<Mutation> {
+    let table = Table::RecordIndex;
+    let delete = |partition| Mutation::Delete { table, partition, clustering: key.clone(), timestamp };
+    [bucket(&month, pointer(key)), month].map(delete).into()
+}
+
 async fn exists(rows: &dyn Rows, partition: &Bytes, key: &[u8]) -> Result<bool, ReadError> {
     let slice = Slice {
         table: Table::RecordIndex,

@@ -64,11 +64,20 @@ fn the_keys_of_a_pointer_and_its_bucket_never_change() {
 #[test]
 fn a_busy_list_is_detected_among_many_rare_ones_which_get_no_pointers() {
     let (writer, mut is_busy) = (ListWriter::default(), false);
-    for number in 0..BUSY_AFTER + 10 {
+    for number in 0..3 * TRACKED_LISTS {
         assert_eq!(writer.place([entry(&format!("contact#{number}"), START)]).len(), 1);
         is_busy = writer.place([entry("all", START)]).len() == 2;
     }
-    assert!(is_busy && BUSY_AFTER as usize > 2 * TRACKED_LISTS);
+    assert!(is_busy);
+}
+
+#[test]
+fn a_list_that_is_quiet_on_every_day_gets_no_buckets() {
+    let writer = ListWriter::default();
+    for day in 0..4 {
+        let entries = vec![entry("all", START.plus(day * 96 * BUCKET)); BUSY_AFTER as usize];
+        assert_eq!(writer.place(entries.clone()), entries);
+    }
 }
 
 #[tokio::test]
@@ -111,5 +120,18 @@ async fn a_busy_month_gets_tombstones_only_for_the_entries_that_it_holds() {
         assert_eq!(mutations.len(), count);
         rows.write(Batch { mutations }).await.unwrap();
         assert_eq!(keys(&*rows, (Bytes::new(), None), 1).await.len(), left);
+    }
+}
+
+#[test]
+fn a_lasting_delete_covers_the_entry_wherever_it_is_written_next() {
+    let deletes = super::lasting_deletes(index_partition("all", MONTH), &index_key(START, &ID), 2);
+    for writer in [busy(), ListWriter::default()] {
+        let Some(Mutation::Put { table, partition, clustering, .. }) =
+            writer.place([entry("all", START)]).pop()
+        else {
+            panic!("the entry is the last mutation")
+        };
+        assert!(deletes.contains(&Mutation::Delete { table, partition, clustering, timestamp: 2 }));
     }
 }

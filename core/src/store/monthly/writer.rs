@@ -8,10 +8,13 @@ use parking_lot::Mutex;
 use super::{bucket, pointer};
 use crate::store::rows::{Mutation, Table};
 
-/// The writes to one month of a list after which a process uses buckets.
-pub const BUSY_AFTER: u32 = 10_000;
+/// The writes to one day of a list after which a process uses buckets for that day. Counting by day keeps
+/// nearly empty buckets, each of which costs a read, out of small installations.
+pub const BUSY_AFTER: u32 = 4_000;
 
-/// The most months of lists whose writes are counted at once.
+const DAY: u64 = 86_400_000;
+
+/// The most days of lists whose writes are counted at once.
 pub const TRACKED_LISTS: usize = 4_096;
 
 /// One process's counts of list writes. It may be used only from level 3 on.
@@ -21,7 +24,7 @@ pub const TRACKED_LISTS: usize = 4_096;
 /// [`TRACKED_LISTS`] of all writes.
 #[derive(Debug, Default)]
 pub struct ListWriter {
-    counts: Mutex<BTreeMap<Bytes, u32>>,
+    counts: Mutex<BTreeMap<(Bytes, u64), u32>>,
 }
 
 impl ListWriter {
@@ -31,7 +34,8 @@ impl ListWriter {
         let mut placed = Vec::new();
         for mut mutation in mutations {
             if let Mutation::Put { table: Table::RecordIndex, partition, clustering, .. } = &mut mutation
-                && self.count(partition) > BUSY_AFTER
+                && self.count((partition.clone(), !u64::from_be_bytes(pointer(clustering)) / DAY))
+                    > BUSY_AFTER
             {
                 let pointer = pointer(clustering);
                 placed.push(Mutation::Put {
@@ -48,16 +52,16 @@ impl ListWriter {
         placed
     }
 
-    /// Counts a write, and returns the month's count.
-    fn count(&self, month: &Bytes) -> u32 {
+    /// Counts a write, and returns the count of its list and day.
+    fn count(&self, day: (Bytes, u64)) -> u32 {
         let mut counts = self.counts.lock();
-        if let Some(count) = counts.get_mut(month) {
-            // The limit lets past months leave the summary.
+        if let Some(count) = counts.get_mut(&day) {
+            // The limit lets past days leave the summary.
             *count = (*count + 1).min(2 * BUSY_AFTER);
             return *count;
         }
         if counts.len() < TRACKED_LISTS {
-            counts.insert(month.clone(), 1);
+            counts.insert(day, 1);
             return 1;
         }
         counts.retain(|_, count| {

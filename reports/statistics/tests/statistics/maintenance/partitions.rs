@@ -30,6 +30,7 @@ const AGENTS: u64 = 10_000;
 const DAILY: u64 = 1_000_000;
 const CONTACTS: u64 = 200_000_000;
 const PARKED: u64 = 7 * DAILY;
+const NODES: u64 = 10;
 /// Starts of a node in one month.
 const STARTS: u64 = 50;
 /// Writes to monthly lists for one conversation.
@@ -82,8 +83,10 @@ fn list_entry(at: Time) -> Mutation {
 /// The month's own partition and the largest bucket of a list that holds every conversation.
 fn record_list() -> (u64, u64) {
     let (writer, mut own, mut buckets) = (ListWriter::default(), Sizes::default(), Sizes::default());
-    for row in writer.place(vec![list_entry(MARCH); BUSY_AFTER as usize]) {
-        own.add(&row, STARTS);
+    for day in 0..31 {
+        let entries = vec![list_entry(MARCH.plus(day * 96 * Quarter::MILLIS)); BUSY_AFTER as usize];
+        let starts = if day == 0 { STARTS } else { 0 };
+        writer.place(entries).iter().for_each(|row| own.add(row, NODES + starts));
     }
     // The writes that the writers may fail to count.
     own.add(&list_entry(MARCH), 31 * DAILY * LIST_WRITES / TRACKED_LISTS as u64);

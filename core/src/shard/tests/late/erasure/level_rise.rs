@@ -81,10 +81,12 @@ impl Owner {
         (entries.len(), pointers.len())
     }
 
-    /// Counts enough writes to a list that the node uses buckets for it.
+    /// Counts enough writes to a list that the node uses buckets for it on the days around the start.
     fn make_busy(&self, list: &str) {
-        let entry = record::index(list, &month(START), START, &JournalId::Session(session(0)), 1);
-        self.list_writer.place(vec![entry; BUSY_AFTER as usize]);
+        for at in (-2..=1).map(|days| START.moved(days * 86_400_000)) {
+            let entry = record::index(list, &month(START), at, &JournalId::Session(session(0)), 1);
+            self.list_writer.place(vec![entry; BUSY_AFTER as usize]);
+        }
     }
 }
 
