@@ -147,7 +147,7 @@ impl Customer {
         Ok(link)
     }
 
-    /// HTTP has no handshake, so a second connection without a WebSocket first checks that its node responds.
+    /// HTTP has no handshake, so a second connection without a WebSocket first checks that it is better.
     fn connect(&self, attempt: usize, is_second: bool) -> Connecting<Link> {
         let (run, number, from) = (Arc::clone(&self.run), self.number, self.part.last_seq);
         Box::pin(async move {
@@ -159,7 +159,7 @@ impl Customer {
                 let socket = SocketLink::connect(base, &path, &session.token, run.connection()).await?;
                 return Ok(Link::Socket(Box::new(socket)));
             }
-            if is_second && !HttpLink::responds(&run, base).await {
+            if is_second && !HttpLink::takes_over(&run, (base, &session.id, &session.token)).await {
                 return Err(Refusal::Passing);
             }
             let is_polled = transport == Transport::Poll;

@@ -63,8 +63,20 @@ impl HttpLink {
     }
 
     /// Whether the node at `base` responds to a request that does not use its store.
-    pub async fn responds(run: &Run, base: &str) -> bool {
-        let request = run.http.get(format!("{base}/v1/services/{}", run.options.service));
+    async fn responds(run: &Run, base: &str) -> bool {
+        Self::succeeds(run.http.get(format!("{base}/v1/services/{}", run.options.service))).await
+    }
+
+    /// Whether a second connection to `base` should replace a silent one. If that one could not be pinged, only
+    /// its store may be slow. A session's state waits for its pending writes, so reading it rules that out.
+    pub async fn takes_over(run: &Run, (base, session, token): (&str, &str, &str)) -> bool {
+        if run.options.urls.len() > 1 {
+            return Self::responds(run, base).await;
+        }
+        Self::succeeds(run.http.get(format!("{base}/v1/sessions/{session}")).bearer_auth(token)).await
+    }
+
+    async fn succeeds(request: reqwest::RequestBuilder) -> bool {
         let Ok(response) = request.send().await else { return false };
         // A server error may come from a proxy. Reading the body returns the connection to the pool.
         !response.status().is_server_error() && response.bytes().await.is_ok()

@@ -112,13 +112,13 @@ impl Fake {
         self.server.sockets.load(Ordering::Relaxed)
     }
 
-    /// Makes sends on WebSockets wait, or lets them proceed.
+    /// Makes sends wait, or lets them proceed.
     pub fn set_store_hangs(&self, hangs: bool) {
         self.server.store_hangs.store(hangs, Ordering::Relaxed);
         self.server.changed.send_replace(());
     }
 
-    /// Pings on WebSockets that had a waiting send.
+    /// Pings on WebSockets that had a waiting send, and reads of a state while the store hung.
     pub fn pings_behind_sends(&self) -> u64 {
         self.server.pings.load(Ordering::Relaxed)
     }
@@ -131,6 +131,7 @@ impl Fake {
 fn router(server: Server) -> Router {
     Router::new()
         .route("/v1/sessions", post(create))
+        .route("/v1/sessions/{s}", get(state))
         .route("/v1/sessions/{s}/ws", get(customer_socket))
         .route("/v1/sessions/{s}/events", get(events))
         .route("/v1/sessions/{s}/messages", post(message))
@@ -254,7 +255,18 @@ async fn transcript(
     Json(json!({"session": session, "events": events}))
 }
 
+async fn until_store_responds(server: &Server) {
+    let _ = server.changed.subscribe().wait_for(|()| !server.store_hangs.load(Ordering::Relaxed)).await;
+}
+
+async fn state(State(server): State<Server>) -> &'static str {
+    server.pings.fetch_add(u64::from(server.store_hangs.load(Ordering::Relaxed)), Ordering::Relaxed);
+    until_store_responds(&server).await;
+    "{}"
+}
+
 async fn message(State(server): State<Server>, Path(s): Path<String>, Json(body): Json<Value>) -> Response {
+    until_store_responds(&server).await;
     match server.send(&s, 1, &body) {
         Fate::Acked(seq) => Json(json!({"id": body["id"], "seq": seq, "repeated": false})).into_response(),
         Fate::Busy => {

@@ -143,3 +143,19 @@ async fn a_hung_store_moves_no_client() {
     let report = with_fault(&fake, |_| {}, fault).await;
     assert_eq!((report.verdict.retried, fake.sockets()), (0, CUSTOMERS + AGENTS));
 }
+
+#[tokio::test]
+async fn a_hung_store_moves_no_polling_customer_behind_one_address() {
+    let fake = Fake::start(1, Faults::NONE).await;
+    let change = |options: &mut Options| {
+        options.transport = Transport::Poll;
+        options.content = Content::Synthetic { size: 20, outstanding: 1, talkers: usize::MAX };
+    };
+    let fault = async |run: &Run| {
+        fake.set_store_hangs(true);
+        until("the customers try twice", || fake.pings_behind_sends() >= 2 * CUSTOMERS).await;
+        assert_eq!(run.counts.second_used.load(Relaxed), 0);
+        fake.set_store_hangs(false);
+    };
+    with_fault(&fake, change, fault).await;
+}
