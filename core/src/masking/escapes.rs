@@ -31,7 +31,8 @@ impl Reading {
 
 /// Whether the two readings of a text differ.
 pub(super) fn has_escapes(text: &str) -> bool {
-    (0..text.len()).any(|at| escape(text.as_bytes(), at).is_some())
+    let may_start = |(_, byte): &(usize, u8)| matches!(byte, b'%' | b'\\' | b'&' | b'+');
+    text.bytes().enumerate().filter(may_start).any(|(at, _)| escape(text.as_bytes(), at).is_some())
 }
 
 /// The width and meaning of the escape at this offset.

@@ -92,6 +92,10 @@ impl Connection {
 
     /// Parses a frame. One that does not fit `Frame` comes with the act that was parsed from its REST body.
     fn parse<'a>(&self, text: &'a str) -> Result<(Frame<'a>, Option<Result<Act, Problem>>), Problem> {
+        // Tracking the path of a field doubles the cost of parsing, and only an error needs it.
+        if let Ok(frame) = serde_json::from_str(text) {
+            return Ok((frame, None));
+        }
         body::parse(text.as_bytes()).map(|frame| (frame, None)).or_else(|problem: Problem| {
             let surface = if self.is_staff() { Surface::Staff } else { Surface::Public };
             // An error without a field, such as a duplicate key, is final.

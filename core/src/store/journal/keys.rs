@@ -50,9 +50,7 @@ pub fn parse_journal(key: &[u8]) -> Result<JournalId, Unreadable> {
 /// Partition of one segment of a journal.
 #[must_use]
 pub fn segment_partition(id: &JournalId, segment: u32) -> Bytes {
-    let mut key = journal(id);
-    key.extend_from_slice(&segment.to_be_bytes());
-    key.into()
+    [&journal(id)[..], &segment.to_be_bytes()].concat().into()
 }
 
 /// Clustering key of an event.

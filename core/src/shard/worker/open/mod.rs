@@ -26,8 +26,13 @@ impl Worker {
         let is_urgent = !input.only_follows();
         match journals.get(&key) {
             Some(JournalState::Open(journal)) => {
+                let last = journal.window.last();
                 self.input(journal, input);
-                return self.after_change(journal);
+                // Publishing new events sets the timer, and no deadline can take effect before that.
+                if journal.window.last() == last || journal.wake.is_none() {
+                    self.after_change(journal);
+                }
+                return;
             }
             Some(JournalState::Loading(waiting) | JournalState::Queued(waiting)) => {
                 if waiting.len() >= limits::SESSION_HELD {
