@@ -16,9 +16,7 @@ pub const ASKED_WITHIN: u64 = 500;
 pub const RECOVERY_SLOWED: u64 = 2;
 /// So many quick openings in a row make room for one more at once.
 pub const RECOVERY_EARNED: u32 = 4;
-/// While more journals than this are to be opened, slow turns rest: whoever speaks meanwhile needs the machine and the store.
-pub const RECOVERIES_MANY: usize = 256;
-/// Milliseconds that such a turn rests at most.
+/// The most milliseconds for which a permit rests after a slow read, so that senders get the CPUs and the store.
 pub const RECOVERY_REST: u64 = 100;
 /// Journals that a node reads once more at the same time, because the store gave no answer: it may have too much to do, and would
 /// be given all of it again. As many as travel in one request.

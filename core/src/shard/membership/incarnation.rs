@@ -234,6 +234,7 @@ impl RunningIncarnation {
 
     /// Stores the fence of a deposed incarnation, until it is stored.
     fn fence(&mut self, generation: u32, life: Incarnation) {
+        self.services.recovery.defer();
         let (rows, runtime) = (self.services.rows.clone(), self.services.runtime.clone());
         let of = rows::FenceKey { generation, number: life.0 };
         self.jobs.push(Box::pin(async move {

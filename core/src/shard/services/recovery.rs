@@ -6,14 +6,22 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use futures_util::future::OptionFuture;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::limits;
 use crate::runtime::Runtime;
+use crate::store::rows::Pending;
 
 /// Journals that wake-ups may hold in a node's memory at once. After downtime, every retry is overdue.
 pub const WOKEN_AT_ONCE: usize = 256;
+
+/// Milliseconds from the start of a failover in which only journals with waiting requests are read.
+const SENDERS_FIRST: u64 = 60;
+
+/// The reads in a row that open a journal. A list takes one.
+const READS_PER_JOURNAL: u64 = 3;
 
 /// The turns of a node, shared by all its shards.
 pub struct RecoveryQueue {
@@ -22,10 +30,10 @@ pub struct RecoveryQueue {
     repeats: Arc<Semaphore>,
     woken: Arc<Semaphore>,
     width: Mutex<RecoveryWidth>,
-    /// Held for every journal that is to be opened.
-    expected: Arc<()>,
     /// Until when there are few, by the monotonic clock: somebody has asked for something.
     few_until: AtomicU64,
+    /// Until when no permit is given out, by the monotonic clock.
+    deferred_until: AtomicU64,
     runtime: Arc<dyn Runtime>,
 }
 
@@ -35,9 +43,7 @@ pub struct RecoveryPermit(OwnedSemaphorePermit);
 
 /// A journal that is to be opened; operators see how many there are.
 #[derive(Debug)]
-pub struct PendingRecovery {
-    _one: Arc<()>,
-}
+pub struct PendingRecovery(());
 
 impl Drop for PendingRecovery {
     fn drop(&mut self) {
@@ -55,8 +61,8 @@ impl RecoveryQueue {
         let repeats = Arc::new(Semaphore::new(limits::READ_AGAIN_AT_ONCE));
         let woken = Arc::new(Semaphore::new(WOKEN_AT_ONCE));
         tell(width.now);
-        let (width, expected, few_until) = (Mutex::new(width), Arc::default(), AtomicU64::new(0));
-        Arc::new(Self { gate, marks, repeats, woken, width, expected, few_until, runtime })
+        let (width, few_until, deferred_until) = (Mutex::new(width), AtomicU64::new(0), AtomicU64::new(0));
+        Arc::new(Self { gate, marks, repeats, woken, width, few_until, deferred_until, runtime })
     }
 
     /// Somebody asks the node for something, and is not to stand behind many who do not.
@@ -69,16 +75,33 @@ impl RecoveryQueue {
         self.runtime.monotonic() < self.few_until.load(Ordering::Relaxed)
     }
 
+    /// A failover begins. On a node with traffic, the requests that have waited for it go first.
+    pub fn defer(&self) {
+        if self.is_asked() {
+            self.deferred_until
+                .store(self.runtime.monotonic() + SENDERS_FIRST * 1_000_000, Ordering::Relaxed);
+        }
+    }
+
+    fn deferral(&self) -> OptionFuture<Pending<()>> {
+        let left = self.deferred_until.load(Ordering::Relaxed).saturating_sub(self.runtime.monotonic());
+        (left > 0).then(|| self.runtime.sleep(Duration::from_nanos(left))).into()
+    }
+
     /// Waits for a turn.
     pub fn next(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
         self.fit(&mut self.width.lock());
-        let gate = self.gate.clone();
-        async move { gate.acquire_owned().await.ok().map(RecoveryPermit) }
+        let (gate, deferral) = (self.gate.clone(), self.deferral());
+        async move {
+            deferral.await;
+            gate.acquire_owned().await.ok().map(RecoveryPermit)
+        }
     }
 
     /// Waits for a turn of those who find out where a list begins. There are many: marks that are read at once cost the store
     /// little more than one.
     pub async fn next_mark(&self) -> Option<OwnedSemaphorePermit> {
+        self.deferral().await;
         self.marks.clone().acquire_owned().await.ok()
     }
 
@@ -97,27 +120,40 @@ impl RecoveryQueue {
     /// Counts a journal that is to be opened, until what is returned is dropped.
     pub fn expect(&self) -> PendingRecovery {
         crate::metrics::shard().recovering.inc();
-        PendingRecovery { _one: self.expected.clone() }
+        PendingRecovery(())
     }
 
-    /// Opens a journal in its turn, and learns from how long it took whether more may be opened at once. Where many are left and
-    /// others were in the way, as this one was in theirs, the turn rests for as long.
+    /// Opens a journal in its turn, and learns from how long it took whether more may be opened at once. If it was slowed
+    /// down, it has slowed senders down too, and the permit rests for as long as it took.
     pub async fn open<T>(self: &Arc<Self>, turn: RecoveryPermit, journal: impl Future<Output = T>) -> T {
         let began = self.runtime.monotonic();
         let opened = journal.await;
         let nanos = self.runtime.monotonic().saturating_sub(began);
-        let are_many = Arc::strong_count(&self.expected) > limits::RECOVERIES_MANY;
-        if !are_many || !self.is_asked() || self.width.lock().is_quick(nanos) {
-            self.ended(turn, nanos);
-            return opened;
+        let (queue, is_quick) = (self.clone(), self.width.lock().is_quick(nanos));
+        self.after_rest(nanos, is_quick, move || queue.ended(turn, nanos));
+        opened
+    }
+
+    /// Reads a shard's list under a permit, which rests like that of a journal.
+    pub async fn list<T>(&self, permit: Option<RecoveryPermit>, list: impl Future<Output = T>) -> T {
+        let began = self.runtime.monotonic();
+        let read = list.await;
+        let nanos = self.runtime.monotonic().saturating_sub(began);
+        let is_quick = self.width.lock().is_quick(nanos.saturating_mul(READS_PER_JOURNAL));
+        self.after_rest(nanos, is_quick, move || drop(permit));
+        read
+    }
+
+    fn after_rest(&self, nanos: u64, is_quick: bool, release: impl FnOnce() + Send + 'static) {
+        if is_quick || !self.is_asked() {
+            return release();
         }
         let rest = Duration::from_nanos(nanos).min(Duration::from_millis(limits::RECOVERY_REST));
-        let (turns, rested) = (self.clone(), self.runtime.sleep(rest));
+        let rested = self.runtime.sleep(rest);
         self.runtime.spawn(Box::pin(async move {
             rested.await;
-            turns.ended(turn, nanos);
+            release();
         }));
-        opened
     }
 
     fn ended(&self, turn: RecoveryPermit, nanos: u64) {
@@ -233,25 +269,38 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_turn_rests_where_many_are_left_and_only_there() {
+    fn a_permit_rests_after_a_slow_read_but_only_while_there_are_senders() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let turns = RecoveryQueue::new(crate::runtime::Real::start());
-            turns.few_until.store(u64::MAX, Ordering::Relaxed);
-            let fewest = turns.width.lock().now;
-            let open = async |takes: u64| {
-                let turn = turns.next().await.unwrap();
-                turns.open(turn, turns.runtime.sleep(Duration::from_millis(takes))).await;
-                turns.gate.available_permits()
-            };
-            assert_eq!(open(0).await, fewest, "the quickest");
-            assert_eq!(open(90).await, fewest, "none is left");
-            let left: Vec<_> = (0..limits::RECOVERIES_MANY).map(|_| turns.expect()).collect();
-            assert_eq!(open(90).await, fewest - 1, "it rests");
-            drop(left);
-            while turns.gate.available_permits() < fewest {
+            let queue = RecoveryQueue::new(crate::runtime::Real::start());
+            // Every read is slower than this.
+            queue.width.lock().quickest = 0;
+            queue.list(queue.next().await, async {}).await;
+            assert_eq!(queue.gate.available_permits(), limits::RECOVERIES_UNASKED);
+            queue.few_until.store(u64::MAX, Ordering::Relaxed);
+            let fewest = queue.width.lock().fewest;
+            queue.list(queue.next().await, async {}).await;
+            assert_eq!(queue.gate.available_permits(), fewest - 1);
+            queue.open(queue.next().await.unwrap(), async {}).await;
+            assert_eq!(queue.gate.available_permits(), fewest - 2);
+            while queue.gate.available_permits() < fewest {
                 tokio::task::yield_now().await;
             }
+        });
+    }
+
+    #[test]
+    fn a_failover_defers_recovery_only_while_there_are_senders() {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+        runtime.block_on(async {
+            let queue = RecoveryQueue::new(crate::runtime::Real::start());
+            queue.defer();
+            assert_eq!(queue.deferred_until.load(Ordering::Relaxed), 0);
+            queue.few_until.store(u64::MAX, Ordering::Relaxed);
+            let began = queue.runtime.monotonic();
+            queue.defer();
+            assert!(queue.next().await.is_some());
+            assert!(queue.runtime.monotonic() - began >= SENDERS_FIRST * 1_000_000);
         });
     }
 

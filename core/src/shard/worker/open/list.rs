@@ -208,6 +208,5 @@ async fn read_active_list(
     let permit = recovery.next_mark().await;
     let mark = reading::mark(rows, Table::ActiveSessions, shard).await?;
     drop(permit);
-    let _permit = recovery.next().await;
-    reading::active_from(rows, shard, mark).await
+    recovery.list(recovery.next().await, reading::active_from(rows, shard, mark)).await
 }
