@@ -1,5 +1,6 @@
 //! The staff API as a client sees it: a request is retried at the next node until one responds.
 
+use std::io::ErrorKind;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -36,7 +37,7 @@ impl Staff {
         Self { nodes: self.nodes.clone(), key: key.to_owned(), next, errors: Arc::clone(&self.errors) }
     }
 
-    /// The responses that caused a retry. Failed connections are not among them.
+    /// The responses and timeouts that caused a retry. Refused and closed connections are not among them.
     pub fn errors(&self) -> Vec<String> {
         self.errors.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -83,7 +84,13 @@ impl Staff {
                     self.note_error(format!("{method} {path} at {node}: {} {}", answer.status, answer.body));
                     answer.body
                 }
-                Err(error) => error.to_string(),
+                Err(error) => {
+                    let kind = error.downcast_ref::<std::io::Error>().map(std::io::Error::kind);
+                    if matches!(kind, Some(ErrorKind::WouldBlock | ErrorKind::TimedOut)) {
+                        self.note_error(format!("{method} {path} at {node}: no response"));
+                    }
+                    error.to_string()
+                }
             };
             ensure!(began.elapsed() < PATIENCE, "{method} {path} failed for {PATIENCE:?}: {failure}");
             pause(Duration::from_millis(100));
@@ -106,7 +113,7 @@ impl Staff {
     pub fn sessions(&self, filter: &str) -> anyhow::Result<Vec<String>> {
         let (mut sessions, mut cursor) = (Vec::new(), String::new());
         loop {
-            let page = self.get(&format!("/v1/records?limit=500{filter}{cursor}"))?;
+            let page = self.get(&format!("/v1/records?limit=100{filter}{cursor}"))?;
             sessions.extend(items(&page["records"]).iter().map(|record| text(&record["session"]).to_owned()));
             let Some(next) = page["cursor"].as_str() else { return Ok(sessions) };
             cursor = format!("&cursor={next}");

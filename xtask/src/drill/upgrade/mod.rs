@@ -105,6 +105,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     records.check_contacts(&all, &mut report)?;
     judge_reports(operator.cluster(), (&key, &tally), &mut report)?;
     records.check_agents(&all, &tally, &mut report)?;
+    expect_none(&mut report, "failed reads", &records.errors());
     search::expect_complete(operator.cluster(), &key, u32::try_from(all.len())?, &mut report);
     judge_nodes(&operator, &mut report)?;
     expect_none(&mut report, "previous release at level 3", operator.try_late_rollback()?.as_slice());

@@ -35,6 +35,11 @@ impl Records {
         Self { staff, transcripts: BTreeMap::new() }
     }
 
+    /// The error responses after which a read was retried.
+    pub fn errors(&self) -> Vec<String> {
+        self.staff.errors()
+    }
+
     /// Checks the lists and transcripts of conversations that have ended, while all nodes run `release`.
     pub fn check(
         &mut self,
