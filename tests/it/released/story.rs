@@ -107,10 +107,11 @@ pub struct Line {
 }
 
 impl Line {
-    /// The list of records and the state `stopped` follow the end of a conversation asynchronously.
+    /// Records, their lists and the state `stopped` follow the end of a conversation asynchronously.
     fn may_lag(&self) -> bool {
         let is_list = self.ask.starts_with("GET /v1/records?") && self.answer["records"].is_array();
-        is_list || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
+        let is_archived = self.ask.starts_with("GET /v1/records/") && self.answer["state"] == "closed";
+        is_list || is_archived || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
     }
 
     /// A read that waits for the state in which this request was recorded. A session stops only after the
@@ -293,7 +294,7 @@ fn alike(one: &Value, two: &Value) -> Value {
 fn blur(answer: &mut Value) {
     match answer {
         Value::Object(fields) => fields.iter_mut().for_each(|(name, value)| match name.as_str() {
-            "seq" | "next" if value.is_number() => *value = "~number".into(),
+            "seq" | "next" | "idle_s" if value.is_number() => *value = "~number".into(),
             // These are derived from such numbers.
             "contact_stamp" | "reservation" if value.is_string() => *value = "~string".into(),
             _ => blur(value),
