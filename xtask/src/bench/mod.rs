@@ -55,7 +55,7 @@ pub struct Args {
     #[arg(long, global = true)]
     no_build: bool,
     /// Use this binary as the node and the load client, instead of building one
-    #[arg(long, global = true, value_name = "FILE", value_parser = existing_file)]
+    #[arg(long, global = true, value_name = "FILE")]
     binary: Option<PathBuf>,
     /// Print every figure, not only the summary
     #[arg(long, global = true)]
@@ -97,7 +97,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         peers.check_packages()?;
     }
     if let Some(binary) = &args.binary {
-        BINARY.get_or_init(|| binary.clone());
+        let binary = existing_file(binary)?;
+        BINARY.get_or_init(|| binary);
     } else if !args.no_build {
         step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
     }
@@ -135,10 +136,10 @@ fn holdfast() -> PathBuf {
     BINARY.get().cloned().unwrap_or_else(|| step::target().join("release").join("holdfast"))
 }
 
-/// Parses an argument that names a file, and makes the path absolute.
-fn existing_file(argument: &str) -> anyhow::Result<PathBuf> {
+/// The absolute path of a file that an argument names.
+fn existing_file(argument: &std::path::Path) -> anyhow::Result<PathBuf> {
     let path = std::path::absolute(argument)?;
-    anyhow::ensure!(path.is_file(), "there is no such file");
+    anyhow::ensure!(path.is_file(), "{} is not a file", argument.display());
     Ok(path)
 }
 

@@ -52,7 +52,7 @@ pub struct Args {
     )]
     only: Vec<System>,
     /// Also run this Holdfast binary, with the same load client. The CPU target assumes release 0.2.0
-    #[arg(long, value_name = "FILE", value_parser = existing_file)]
+    #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
     /// An additional PostgreSQL setting, which also applies to ejabberd's database; repeatable
     #[arg(long = "postgres-setting", value_name = "NAME=VALUE")]
@@ -139,6 +139,7 @@ impl Args {
 
 /// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
+    args.baseline.as_deref().map(existing_file).transpose()?;
     let mut report = Report::new("peers");
     machine::note_load(&mut report)?;
     let workload =
@@ -186,7 +187,8 @@ fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Ro
     match system {
         System::Holdfast => node(system, &holdfast(), workload),
         System::Baseline => {
-            node(system, args.baseline.as_deref().context("--baseline is missing")?, workload)
+            let binary = existing_file(args.baseline.as_deref().context("--baseline is missing")?)?;
+            node(system, &binary, workload)
         }
         System::Postgres => postgres::round(workload, &args.postgres_settings),
         System::Redis => redis::round(workload),
