@@ -159,7 +159,12 @@ impl Job {
             self.replace_entry(&seen.entry, None).await
         } else {
             let text: String = error.to_string().chars().take(ERROR_CHARS).collect();
-            let note = |request: &mut Request| request.last_error = Some(text.clone());
+            let note = |request: &mut Request| {
+                // A successor may have completed the request since, and nothing would clear the error.
+                if request.status != Status::Complete || request.needs_audit || seen.entry.is_recheck {
+                    request.last_error = Some(text.clone());
+                }
+            };
             self.privacy.update_request(seen.entry.id, note).await.map(drop)
         };
         if let Err(error) = noted {

@@ -221,7 +221,9 @@ async fn run(seed: u8, races: &Mutex<Races>) {
     world.wait(2).await;
     assert_eq!((erasure.erased, world.statement(&id).await.conversations), (2, 2), "seed {seed}");
     assert_eq!(world.privacy.erasures(None).await.unwrap().erasures.len(), 1, "seed {seed}");
-    assert!(world.ports.events.lock().contains(&JobEvent::Certified(Box::new(erasure))), "seed {seed}");
+    let events = world.ports.events.lock().clone();
+    let certified = JobEvent::Certified(Box::new(erasure));
+    assert!(events.contains(&certified), "seed {seed}: {certified:?} is not among {events:?}");
     assert!(!["ada@", "secret of bob", "secret of cy"].iter().any(|text| world.stores(text)), "seed {seed}");
     assert_eq!(world.erased([untouched]).await, [false], "seed {seed}");
     let all = [requested, expired].concat().into_iter().map(JournalId::Session).collect();
