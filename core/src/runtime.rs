@@ -127,7 +127,7 @@ impl Steady {
 
 /// Reads the system clock.
 #[must_use]
-#[expect(clippy::disallowed_methods, reason = "this is the one door")]
+#[expect(clippy::disallowed_methods, reason = "only the runtime may call this")]
 pub fn system_clock() -> Time {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     Time(since.map_or(0, |d| u64::try_from(d.as_millis()).unwrap_or(u64::MAX)))
@@ -150,14 +150,14 @@ impl Real {
 
     /// A runtime that reads `clock` instead of the system clock.
     #[must_use]
-    #[expect(clippy::disallowed_methods, reason = "this is the one door")]
+    #[expect(clippy::disallowed_methods, reason = "only the runtime may call this")]
     pub fn with_clock(clock: fn() -> Time) -> Arc<dyn Runtime> {
         let day = Mutex::new(TimeOfDay::new(clock(), 0));
         Arc::new(Self { began: std::time::Instant::now(), clock, day })
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "this is the one door")]
+#[expect(clippy::disallowed_methods, reason = "only the runtime may call this")]
 impl Runtime for Real {
     fn now(&self) -> Time {
         self.day.lock().read((self.clock)(), self.monotonic())

@@ -173,13 +173,13 @@ fn secret(name: &str, entries: &[(&str, &Path)]) -> anyhow::Result<()> {
 }
 
 /// The address of a Service, without its name: a lost node may take half of those with it who answer names.
-pub fn address(door: &str) -> anyhow::Result<String> {
-    Ok(format!("http://{}", service(door)?))
+pub fn address(listener: &str) -> anyhow::Result<String> {
+    Ok(format!("http://{}", service(listener)?))
 }
 
 /// The IP address and port of a Service.
-fn service(door: &str) -> anyhow::Result<String> {
-    let service = format!("{NAME}-{door}");
+fn service(listener: &str) -> anyhow::Result<String> {
+    let service = format!("{NAME}-{listener}");
     let what = "jsonpath={.spec.clusterIP}:{.spec.ports[0].port}";
     let said = kubectl(&["--namespace", NAMESPACE, "get", "service", &service, "--output", what]).output()?;
     ensure!(said.status.success(), "there is no Service {service}");
