@@ -3,6 +3,7 @@
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use jiff::Timestamp;
 use jiff::civil::Date;
 
@@ -23,6 +24,9 @@ const FIRST_MONTH: Date = jiff::civil::date(2020, 1, 1);
 
 /// The start of that month.
 pub const FIRST_RECORD: Time = Time(1_577_836_800_000);
+
+/// The number of heads that a list reads at once.
+const CONCURRENT_HEADS: usize = 16;
 
 /// The indexes under which a record is found. From level 3 on, attributes are hashed.
 #[must_use]
@@ -131,14 +135,16 @@ pub async fn list(
             // Buckets whose entries were deleted take long to read.
             looked += limits::RECORDS_PAGE;
         }
-        for row in found {
-            let Ok((started, JournalId::Session(id))) = parse_index_key(&row.clustering) else { continue };
-            walk.passed(&row);
+        let entries: Vec<_> = found.iter().filter_map(|row| Some((row, parse_entry(row)?))).collect();
+        let reads: Vec<_> = entries.iter().map(|(_, (_, id))| contacts.head(*id)).collect();
+        let mut heads = stream::iter(reads).buffered(CONCURRENT_HEADS.min(limit));
+        for (row, (started, id)) in entries {
+            walk.passed(row);
             looked += 1;
             if query.from.is_some_and(|from| started < from) {
                 return Ok(page);
             }
-            if let Some(head) = contacts.head(id).await?
+            if let Some(head) = heads.try_next().await?.flatten()
                 && matches(query, who, &head)
             {
                 page.heads.push((id, head));
@@ -155,6 +161,12 @@ pub async fn list(
         }
     }
     Ok(page)
+}
+
+/// The start time and the conversation that an index row names.
+fn parse_entry(row: &Row) -> Option<(Time, SessionId)> {
+    let Ok((started, JournalId::Session(id))) = parse_index_key(&row.clustering) else { return None };
+    Some((started, id))
 }
 
 /// Whether the caller may list the record and it passes the filters.

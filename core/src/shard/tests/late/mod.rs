@@ -4,6 +4,7 @@
 mod days;
 mod erasure;
 mod feed;
+mod records;
 mod slow;
 mod weeks;
 

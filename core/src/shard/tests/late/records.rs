@@ -1,0 +1,37 @@
+//! Record lists on a slow store.
+
+use std::time::Duration;
+
+use futures_util::future::{Either, select};
+
+use super::slow::{Oddities, next_owner};
+use super::{reads, sessions};
+use crate::runtime::Real;
+use crate::shard::api::RecordQuery;
+use crate::shard::tests::life::{Clock, Node, auditor, live};
+use crate::shard::tests::list::{pass_through, until};
+use crate::store::rows::Table;
+use crate::store::rows::embedded::tests::disk::Disk;
+use crate::types::JournalId;
+
+#[test]
+fn a_list_reads_several_heads_at_once() {
+    let (clock, disk, ids) = (Clock::new(), Disk::new(), sessions::<2>(0));
+    live(async {
+        let node = Node::start(&disk, &clock).await.unwrap();
+        pass_through(&node, &ids).await;
+        until((&node, 0), |_, listed| listed.is_empty()).await;
+    });
+    disk.kill();
+    live(async {
+        // Neither read ends before the other has begun.
+        let [a, b] = ids.map(|id| reads(Table::RecordHeads, &JournalId::Session(id), 1));
+        let order = vec![(a.clone(), b.clone()), (b, a)];
+        let (node, _) = next_owner((&clock, &disk), Oddities { order, ..Oddities::default() }).await;
+        let list = node.router.records(auditor(), RecordQuery { limit: 10, ..RecordQuery::default() });
+        let Either::Left((page, _)) = select(list, Real::start().sleep(Duration::from_secs(30))).await else {
+            panic!("the heads are read one at a time");
+        };
+        assert_eq!(page.unwrap().heads.len(), 2);
+    });
+}
