@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::machine::{self, busy, cpu, now, pause};
 use super::report::{Bound, Report, median};
 use super::server::{Center, Server};
-use super::{built, folder, holdfast};
+use super::{built, existing_file, folder, holdfast};
 use crate::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version};
 use crate::load::node;
 
@@ -42,6 +42,9 @@ pub struct Args {
     /// Cassandra servers
     #[arg(long, default_value_t = 3)]
     nodes: u8,
+    /// Use this build of benches/floor, instead of building it
+    #[arg(long, value_name = "FILE")]
+    baseline: Option<PathBuf>,
 }
 
 /// One round of either.
@@ -74,7 +77,7 @@ struct Ground {
 /// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("floor");
-    let program = built("floor")?;
+    let program = args.baseline.as_deref().map_or_else(|| built("floor"), existing_file)?;
     machine::note_load(&mut report)?;
     let ground = Ground::prepare(program, args.nodes)?;
     // Both meet servers whose compilers have seen their statements.
