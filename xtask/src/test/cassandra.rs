@@ -185,8 +185,8 @@ impl On {
     }
 }
 
-/// What operators drill first.
-const DRILLED: [&str; 4] = ["drill", "shipped", "--scenario=kill,freeze,cut-store", "--window=3"];
+/// The first drill of an operator; `cargo xtask prove --short` runs all of them.
+const DRILLED: [&str; 4] = ["drill", "shipped", "--scenario=kill", "--window=3"];
 
 impl On {
     /// `holdfast drill` on nodes of the debug build: it must come to its end and find every message. How quick they are says nothing.

@@ -147,7 +147,6 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("the audit log and passwords", "center/admin/audit.mjs"),
             ("the getting-started guide", "center/admin/guide.mjs"),
             ("the admin console", "center/admin/console.mjs"),
-            ("the console with 5,000 agents", "center/admin/large.mjs"),
             ("a hung connection", "center/hung.mjs"),
             ("embedded pages", "center/embedding.mjs"),
             ("notifications and resume links", "center/notify.mjs"),

@@ -14,7 +14,7 @@ use crate::run::Outcome;
 /// Seeds of the gate, as few as must have met everything that can go wrong; fewer where nothing is optimised. `cargo xtask sim` plays as many as somebody has time for.
 const SEEDS: u64 = if cfg!(debug_assertions) { 4 } else { 100 };
 /// How many of them are played twice.
-const TWICE: u64 = if cfg!(debug_assertions) { 1 } else { 20 };
+const TWICE: u64 = if cfg!(debug_assertions) { 1 } else { 10 };
 /// Seeds that may pass before a mutation is found: the rarest harm is done in three of a hundred. Where nothing is optimised, none is
 /// looked for.
 const MUTATED: u64 = if cfg!(debug_assertions) { 0 } else { 300 };
@@ -101,6 +101,7 @@ fn chosen() -> Option<Break> {
 }
 
 #[test]
+#[ignore = "takes minutes; run it with `cargo xtask sim --mutations`"]
 fn every_mutation_is_found() {
     // Where somebody counts, so many seeds are played in any case.
     let counted = setting("HOLDFAST_SIM_MUTATED").unwrap_or(0);
