@@ -23,8 +23,8 @@ pub struct Args {
     /// Rounds of Holdfast, raw disk and PostgreSQL; the figures are medians
     #[arg(long, default_value_t = 3)]
     rounds: u32,
-    /// Seconds of sending per round
-    #[arg(long, default_value_t = 15)]
+    /// Seconds of sending per round, at least 5
+    #[arg(long, default_value_t = 15, value_parser = clap::value_parser!(u64).range(5..))]
     seconds: u64,
     /// Concurrent sessions
     #[arg(long, default_value_t = 100)]

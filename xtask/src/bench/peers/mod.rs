@@ -34,8 +34,8 @@ pub struct Args {
     /// Rounds of every system; the figures are medians
     #[arg(long, default_value_t = 5, value_parser = value_parser!(u32).range(1..=100))]
     rounds: u32,
-    /// Seconds of sending per round
-    #[arg(long, default_value_t = 10, value_parser = value_parser!(u64).range(2..=600))]
+    /// Seconds of sending per round, at least 5
+    #[arg(long, default_value_t = 10, value_parser = value_parser!(u64).range(5..=600))]
     seconds: u64,
     /// Concurrent senders, each with one message in flight
     #[arg(long, default_value_t = 100, value_parser = value_parser!(u32).range(1..=400))]
@@ -145,8 +145,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let workload =
         Workload { clients: args.clients, size: args.size, time: Duration::from_secs(args.seconds) };
     let conditions = format!(
-        "{} clients, {}-byte messages, median and range of {} rounds of {} s",
-        args.clients, args.size, args.rounds, args.seconds
+        "{} clients, {}-byte messages, {} s per round; median and range of {}",
+        args.clients, args.size, args.seconds, args.rounds
     );
     report.note(&conditions);
     for setting in &args.postgres_settings {

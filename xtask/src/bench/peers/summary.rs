@@ -82,7 +82,7 @@ pub fn add_figures(report: &mut Report, all: &[Series]) {
 /// A Markdown table with one row per system.
 pub fn table(all: &[Series]) -> String {
     let mut table = String::from(
-        "| System | Messages/s (range) | Median; p99 | Server CPU per message | Client CPU | Rate ratio |\n\
+        "| System | Messages/s (range) | Median; p99 | Server CPU per message | Client CPU | Holdfast's lead |\n\
          |---|---|---|---|---|---|\n",
     );
     for series in all {
