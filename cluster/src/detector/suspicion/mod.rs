@@ -4,7 +4,8 @@
 //! *At once*: a link to this life was up, was lost, and the port now refuses or the host is unreachable. Beats that are read right
 //! after that were sent before it.
 //! *After a silence*: [`limits::SUSPECT_AFTER`], or [`limits::GAPS`] times the p99 of the gaps seen lately; doubled for each
-//! time that the node was suspected wrongly. Only so many silent peers are named in half a minute: a load that silences all
+//! time that the node was suspected wrongly, which means that the longest timeout would have outlasted its silence.
+//! Only so many silent peers are named in half a minute: a load that silences all
 //! of them is no reason to move all their work to the rest. Time in which this node itself stood still does not count.
 
 mod gaps;
@@ -80,8 +81,8 @@ struct Wrong {
 #[derive(Debug, Default)]
 pub struct Suspicion {
     subjects: BTreeMap<u64, Subject>,
-    /// Lives that were named and are no longer watched: a beat of one shows that it was named wrongly.
-    named: BTreeMap<u64, Arc<str>>,
+    /// Lives that were named and are no longer watched: a beat of one by this moment shows that it was named wrongly.
+    named: BTreeMap<u64, (Arc<str>, Moment)>,
     /// Lives that are not watched yet and whose link is up already.
     early: BTreeSet<u64>,
     wrongs: BTreeMap<Arc<str>, Wrong>,
@@ -114,7 +115,10 @@ impl Suspicion {
             match subject.named {
                 // Whoever is out itself was cut off: it heard nobody, and nobody was deposed for it.
                 Some(reason) if peers.is_empty() => self.tokens.give_back(reason),
-                Some(_) => drop(self.named.insert(subject.peer.incarnation, subject.peer.name)),
+                Some(_) => {
+                    let until = subject.longest_wait_ends();
+                    self.named.insert(subject.peer.incarnation, (subject.peer.name, until));
+                }
                 None => {}
             }
         }
@@ -134,11 +138,12 @@ impl Suspicion {
         self.look(now);
         let now = self.own(now);
         let Some(subject) = self.subjects.get_mut(&peer.incarnation) else {
-            // Named wrongly, deposed, and alive.
-            let name = self.named.remove(&peer.incarnation)?;
+            // Deposed, and alive.
+            let (name, _) = self.named.remove(&peer.incarnation).filter(|(_, until)| now <= *until)?;
             self.wrong(name, now);
             return None;
         };
+        let is_wrong = subject.named.is_some() && now <= subject.longest_wait_ends();
         self.longest_gap = self.longest_gap.max(subject.hear(now));
         if subject.is_late(now) {
             return None;
@@ -146,7 +151,9 @@ impl Suspicion {
         let reason = subject.named.take()?;
         let peer = subject.peer.clone();
         self.tokens.give_back(reason);
-        self.wrong(Arc::clone(&peer.name), now);
+        if is_wrong {
+            self.wrong(Arc::clone(&peer.name), now);
+        }
         Some(Finding::Withdraw { peer })
     }
 

@@ -79,6 +79,11 @@ impl Subject {
         usual * 2_u32.pow(wrongs.min(limits::WRONGS))
     }
 
+    /// The last moment at which a beat shows that a longer timeout would have avoided its eviction.
+    pub(super) fn longest_wait_ends(&self) -> Moment {
+        self.heard.unwrap_or(self.since) + self.suspect_after(limits::WRONGS)
+    }
+
     /// Whether its silence is suspicious.
     pub(super) fn suspicious(&self, now: Moment, wrongs: u32) -> Option<Reason> {
         if self.heard.is_none() {

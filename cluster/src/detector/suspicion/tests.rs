@@ -252,6 +252,25 @@ fn a_deposed_life_that_still_beats_costs_its_next_life_nothing_but_haste() {
 }
 
 #[test]
+fn a_hang_that_outlasts_the_longest_timeout_does_not_delay_the_next_eviction() {
+    for is_evicted in [false, true] {
+        let mut world = World::of(2);
+        world.run(5_000, |_| true);
+        world.run(1_000, |number| number == 1);
+        if is_evicted {
+            world.suspicion.watch(&[peer(1)], ms(world.now));
+        }
+        world.run(9_000, |number| number == 1);
+        world.beat(&peer(2));
+        world.peers[1] = PeerId::new("node-2", 3);
+        world.suspicion.watch(&world.peers, ms(world.now));
+        world.run(1_000, |_| true);
+        assert_eq!(world.named.len(), 1);
+        assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER, "evicted: {is_evicted}");
+    }
+}
+
+#[test]
 fn a_restarted_process_is_a_new_subject_without_a_past() {
     let mut world = World::of(2);
     world.link(2, LinkState::Connected);
