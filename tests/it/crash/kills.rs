@@ -77,7 +77,7 @@ async fn flowing(node: &Node) {
     .await;
 }
 
-fn options(node: &Node) -> Options {
+pub fn options(node: &Node) -> Options {
     let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/crash/corpus.jsonl");
     let agent = |agent: &str| Credential { agent: agent.to_owned(), password: PASSWORD.to_owned() };
     Options {

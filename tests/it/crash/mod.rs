@@ -6,6 +6,7 @@ mod kills;
 mod later;
 mod nobody;
 mod poison;
+mod requeued;
 mod restored;
 mod stop;
 

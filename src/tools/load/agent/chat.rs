@@ -105,6 +105,11 @@ impl Chat {
         self.had_since = Some(now);
     }
 
+    /// The assignment has ended. If the server ended it, the time is unknown, so the period proves nothing.
+    pub fn forget_assignment(&mut self) {
+        self.had_since = None;
+    }
+
     /// From now on it may be somebody else's, or nobody's.
     pub fn note_end(&mut self, log: &mut ActorLog, (room, until): (Option<u32>, Micros)) {
         if let (Some(from), Some(k)) = (self.had_since.take(), room) {

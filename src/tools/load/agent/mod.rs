@@ -368,6 +368,9 @@ impl Desk {
         self.left.remove(&session);
         let Some(chat) = self.chats.get_mut(&session) else { return };
         chat.part.shown(&mut self.log, event, chat.heard_on(connection));
+        if event.kind.0 == "concluded" {
+            chat.forget_assignment();
+        }
         let own = &self.run.options.agents[self.index].agent;
         let joined = event.joined();
         if joined.is_some_and(|joined| joined.agent.is_some_and(|agent| agent.0 == own.as_str())) {

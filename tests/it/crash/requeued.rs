@@ -1,0 +1,35 @@
+//! A load run in which the server requeues conversations.
+
+use std::time::Duration;
+
+use holdfast::tools::load::{self, Content, Options, Pace};
+
+use super::super::support::node::{Plan, center};
+use super::kills;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_requeued_conversation_no_longer_counts_against_its_agent() {
+    let center = center().replace("capacity = 5", "capacity = 2")
+        + "\n[service.support.timers]\nidle_alert_after = \"1s\"\n";
+    let node = Plan::new().center(&center).start().await;
+    // A load run has a fixed length, so a busy machine may need more than one.
+    for _ in 0..10 {
+        let options = Options {
+            content: Content::Synthetic { size: 16, outstanding: 1, talkers: 1 },
+            pace: Pace::Rate(2.0),
+            sessions: 3,
+            conversations: 3,
+            transfer_every: 0,
+            duration: Some(Duration::from_secs(3)),
+            expect: 1.into(),
+            ..kills::options(&node)
+        };
+        let history = options.history.clone();
+        let report = load::run(options).await.expect("the load was played");
+        assert!(report.verdict.is_ok(), "{}", report.verdict);
+        if std::fs::read_to_string(history).expect("a history").contains("reply_deadline_missed") {
+            return;
+        }
+    }
+    panic!("no conversation was requeued");
+}
