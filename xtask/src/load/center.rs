@@ -19,10 +19,12 @@ pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> an
     let hash = hash(holdfast)?;
     // A seat is free only when its last conversation is concluded, so each agent has a few more than their share.
     let capacity = sessions.div_ceil(agents.max(1)) + 5;
+    // Synthetic agents only read, so the default idle timer would requeue every chat after ten minutes.
     let mut text = String::from(
         "[unit.load]\ntitle = \"Load\"\n\n[queue.load]\nunit = \"load\"\noffer_timeout = \"30s\"\n\
          limit = 100000\n\n[service.default]\nunit = \"load\"\nqueue = \"load\"\nanonymous = true\n\
-         [service.default.limits]\nevents_per_second = 1000000\nburst = 1000000\n",
+         [service.default.limits]\nevents_per_second = 1000000\nburst = 1000000\n\
+         [service.default.timers]\nidle_alert_after = \"24h\"\n",
     );
     for number in 1..=agents {
         write!(

@@ -28,6 +28,8 @@ pub const EVALUATED: Duration = Duration::from_secs(5);
 const WATCHDOG: &str = "HoldfastWatchdog";
 /// Its reason is no single step but all of them: elections within a quarter of an hour, and so many are enough.
 const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
+/// Its reason is a failover of any earlier step: one slow failover in so few exceeds the error budget.
+const SLOW_FAILOVERS: &str = "HoldfastTakeoversSlow";
 
 /// One that runs; killed when this value goes.
 pub struct Watch(Child);
@@ -37,6 +39,8 @@ pub struct Watch(Child);
 pub struct Watched {
     /// Leaders who were elected, or tried to be.
     pub elections: f64,
+    /// Failovers so far that took more than a second to read all journals.
+    pub slow_failovers: f64,
     /// Alerts that fired without a reason, or did not fire with one.
     pub wrong_alerts: Vec<String>,
 }
@@ -96,8 +100,17 @@ impl Watch {
     pub fn saw(&self, step: Step, span: Span) -> anyhow::Result<Watched> {
         let term = self.term(span.to)?;
         // The first leader has the first term, and nobody lost it.
-        let wrong_alerts = wrong(&self.fired(span)?, step, term - 1.0);
-        Ok(Watched { elections: term - self.term(span.from)?, wrong_alerts })
+        let slow_failovers = self.slow_failovers(span.to)?;
+        let wrong_alerts = wrong(&self.fired(span)?, step, term - 1.0, slow_failovers);
+        Ok(Watched { elections: term - self.term(span.from)?, slow_failovers, wrong_alerts })
+    }
+
+    fn slow_failovers(&self, at: u64) -> anyhow::Result<f64> {
+        let slow = r#"holdfast_takeover_seconds_count{phase="read"}
+            - ignoring (le) holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}"#;
+        let found = self.ask(&format!("sum(max_over_time(({slow})[1h:1s]))"), Some(at / 1_000_000))?;
+        let count = found[0]["value"][1].as_str().and_then(|count| count.parse().ok());
+        count.context("no node reports its failovers")
     }
 
     /// The term in which the newest leader was elected.
@@ -123,11 +136,14 @@ impl Watch {
     }
 }
 
-/// Alerts that fired though neither the step nor the elections so far are a reason, and those that should have and did not.
-fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64) -> Vec<String> {
+/// Alerts that fired though neither the step nor the elections and failovers so far are a reason, and those that should have and did not.
+fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64, slow_failovers: f64) -> Vec<String> {
     let due: BTreeSet<_> = step.alerts().iter().map(|name| (*name).to_owned()).collect();
     let missing = due.difference(fired).map(|name| format!("no {name}"));
-    let is_wrong = |name: &&String| *name != ELECTIONS.0 || elections < ELECTIONS.1;
+    let is_wrong = |name: &&String| match name.as_str() {
+        SLOW_FAILOVERS => slow_failovers < 1.0,
+        name => name != ELECTIONS.0 || elections < ELECTIONS.1,
+    };
     fired.difference(&due).filter(is_wrong).cloned().chain(missing).collect()
 }
 
@@ -166,7 +182,7 @@ mod tests {
     #[test]
     fn an_alert_without_a_reason_and_a_reason_without_an_alert_are_wrong() {
         let wrong = |fired: &[&str], step, elections| {
-            wrong(&fired.iter().map(|name| (*name).to_owned()).collect(), step, elections)
+            wrong(&fired.iter().map(|name| (*name).to_owned()).collect(), step, elections, 0.0)
         };
         let (store, repeat) = ("HoldfastStoreAway", "HoldfastElectionsRepeat");
         assert_eq!(wrong(&[store], Step::Freeze, 9.0), [store]);
@@ -174,6 +190,13 @@ mod tests {
         assert!(wrong(&[store], Step::HangStore, 0.0).is_empty());
         assert_eq!(wrong(&[repeat], Step::Drain, 3.0), [repeat]);
         assert!(wrong(&[repeat], Step::Drain, 4.0).is_empty());
+    }
+
+    #[test]
+    fn the_failover_alert_needs_a_slow_failover() {
+        let fired = BTreeSet::from([SLOW_FAILOVERS.to_owned()]);
+        assert_eq!(wrong(&fired, Step::Drain, 0.0, 0.0), [SLOW_FAILOVERS]);
+        assert!(wrong(&fired, Step::Drain, 0.0, 1.0).is_empty());
     }
 
     #[test]

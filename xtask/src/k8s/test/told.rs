@@ -52,7 +52,7 @@ impl Done {
         }
         let failed = impact.failures(Group::All).count() as f64;
         report.figure(format!("{name}: failed requests, total"), failed, "");
-        if let Some(Watched { elections, wrong_alerts: wrong }) = &self.watched {
+        if let Some(Watched { elections, wrong_alerts: wrong, .. }) = &self.watched {
             // Each node may hand on the lead once; where one loses it, a vote may be split.
             let each = if self.step.is_planned() { 1.0 } else { 2.0 };
             let most = Bound::Most(each * NODES as f64);
@@ -70,6 +70,13 @@ pub fn tell(report: &mut Report, done: &[Done], (folder, is_quick): (&Path, bool
     history.use_delivery_times();
     for done in done {
         done.tell(report, (&history, is_quick))?;
+    }
+    if let Some(last) = done.last().and_then(|done| done.watched.as_ref()) {
+        report.headline(
+            "failovers that took over a second to read all journals",
+            last.slow_failovers,
+            "times",
+        );
     }
     let marks: Vec<_> = done.iter().map(|done| Mark { span: done.span, label: done.name() }).collect();
     chart::save(&folder.join("k8s.svg"), &history.messages, &marks)
