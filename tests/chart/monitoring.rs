@@ -76,6 +76,19 @@ fn overrides_change_only_what_they_name() {
 }
 
 #[test]
+fn the_notes_warn_of_a_disabled_alert_that_does_not_exist() {
+    let Some(tools) = tools() else { return };
+    let path = super::support::chart().display().to_string();
+    let notes = |disabled: &str| {
+        let values = format!("monitoring.rules.enabled=true,monitoring.rules.disabled={disabled}");
+        let output = tools.run("helm4", &["install", "chat", &path, "--dry-run=client", "--set", &values]);
+        output.expect("a dry run").split("NOTES:").nth(1).expect("notes").to_owned()
+    };
+    assert!(notes("{HoldfastAbsent,Typo}").contains("unknown alert, which has no effect: Typo."));
+    assert!(!notes("{HoldfastAbsent}").contains("unknown alert"));
+}
+
+#[test]
 fn dashboards_are_taken_as_they_are() {
     let Some(tools) = tools() else { return };
     let chart = copy();

@@ -4,6 +4,7 @@
 {{- $overrides := $wanted.overrides | default dict }}
 {{- $unused := keys $overrides }}
 {{- $threshold := "([<>]=?) [0-9.]+$" }}
+{{- $share := "> 0[.][0-9]+$" }}
 {{- range $path, $_ := .Files.Glob "rules/*.yaml" }}
 {{- $groups := list }}
 {{- range ($.Files.Get $path | fromYaml).groups }}
@@ -17,6 +18,7 @@
 {{- with get $overrides (.alert | default "") }}
 {{- if hasKey . "threshold" }}
 {{- if not (regexMatch $threshold $rule.expr) }}{{ fail (printf "monitoring.rules.overrides: %s has no threshold to change." $rule.alert) }}{{ end }}
+{{- if and (regexMatch $share $rule.expr) (ge (float64 .threshold) 1.0) }}{{ fail (printf "monitoring.rules.overrides: the threshold of %s is a share and must be below 1, such as 0.2 for 20%%." $rule.alert) }}{{ end }}
 {{- $_ := set $rule "expr" (regexReplaceAll $threshold $rule.expr (printf "${1} %v" .threshold)) }}
 {{- end }}
 {{- with .for }}{{ $_ := set $rule "for" . }}{{ end }}
