@@ -121,7 +121,7 @@ impl Line {
 
 impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let digits = if self.value.abs() >= 100.0 { 0 } else { 2 };
+        let digits = if self.value.abs() >= 100.0 || self.value.fract() == 0.0 { 0 } else { 2 };
         write!(f, "{:<60} {:>10.digits$} {:<6}", self.name, self.value, self.unit)?;
         let verdict = if self.holds() { "ok" } else { "MISSED" };
         match self.bound {

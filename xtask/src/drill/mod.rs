@@ -160,7 +160,8 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
     machine::note_load(&mut report)?;
     let mut all = Vec::new();
     for stage in Stage::all(&args.scenarios()) {
-        eprintln!("=== {}", stage.ground.name());
+        let scenarios: Vec<String> = stage.scenarios.iter().map(|scenario| scenario.name()).collect();
+        eprintln!("=== cluster setup \"{}\", for {}", stage.ground.name(), scenarios.join(", "));
         let played = stage.play(args, (&binary, next.as_deref()));
         let played = played.with_context(|| format!("in cluster setup {}", stage.ground.name()))?;
         tell(&mut report, &stage, &played)?;
