@@ -14,6 +14,9 @@ use crate::drill::erasure::wait_until;
 use crate::providers::Simulator;
 
 const CHANNEL: &str = "whatsapp";
+/// A thread sends only this many bot messages in an hour (`docs/channels/sending.md`). In a long round, the last
+/// turn is kept for after the fault.
+const TURNS_MAX: u32 = 30;
 const SERVICE: &str = r#"
 [service.channel]
 unit = "side"
@@ -58,7 +61,12 @@ pub fn open(clients: &Clients<'_>) -> anyhow::Result<Chat> {
 pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     let (simulator, phone) = (simulator(clients)?, &chat.customer);
     let (mut evidence, mut written) = (Evidence::default(), Vec::new());
-    for number in (1_u32..).take_while(|_| !clients.is_over.load(Relaxed)) {
+    for number in (1..=TURNS_MAX).take_while(|_| !clients.is_over.load(Relaxed)) {
+        if number == TURNS_MAX {
+            wait_until(
+                || Ok((!clients.is_over.load(Relaxed)).then(|| "the round has not ended".to_owned())),
+            )?;
+        }
         let (word, reply) = (format!("in:{phone}:{number}"), format!("out:{phone}:{number}"));
         write(simulator, phone, &word)?;
         wait_until(|| {
