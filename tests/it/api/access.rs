@@ -172,6 +172,23 @@ async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
 }
 
 #[tokio::test]
+async fn an_agent_who_is_offline_can_sign_out() {
+    // Restoring a copy from before the sign-in leaves a valid token without a device, as a minute offline does.
+    let mut node = Node::start().await;
+    let (data, copy) = (node.data(), node.scratch().join("copy"));
+    node.stop().await;
+    assert!(std::process::Command::new("cp").arg("-a").args([&data, &copy]).status().expect("cp").success());
+    node.start_again().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    node.kill();
+    std::fs::remove_dir_all(&data).expect("removed");
+    std::fs::rename(&copy, &data).expect("restored");
+    node.start_again().await;
+    assert_eq!(ann.ask("POST", "/v1/sign-out").send().await.status, 204);
+    assert_eq!(status(&ann).await, 401);
+}
+
+#[tokio::test]
 async fn a_write_whose_body_arrives_after_the_sign_out_is_rejected() {
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
     let node = Node::start().await;

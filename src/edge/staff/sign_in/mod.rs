@@ -13,6 +13,7 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use holdfast_audit::{Class, Outcome};
 
+use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
 use crate::center::sign_in::Revocation;
 use crate::edge::ApiState;
@@ -27,7 +28,7 @@ use crate::json::errors::{Code, Problem};
 use crate::json::responses::SignedIn;
 use crate::json::time::Moment;
 use crate::limits::{DEVICE_BYTES, STAFF_TOKEN};
-use crate::shard::api::StaffRouter;
+use crate::shard::api::{RequestError, StaffRouter};
 use crate::text::normalize::{fold, line};
 use crate::types::{AgentId, Time};
 
@@ -229,8 +230,11 @@ async fn sign_out(shared: SharedState, router: StaffBackend, caller: Staff) -> R
     // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
     let revoked = revoke(&shared, router.as_ref(), agent, Some((device, renewal.until))).await;
     let act = AgentAct::SignOut { device: device.to_owned() };
-    router.ask_agent(agent.clone(), shared.draw_id(), act).await?;
-    revoked?;
+    match router.ask_agent(agent.clone(), shared.draw_id(), act).await {
+        // The agent's last device has gone offline, or this is a retry.
+        Ok(_) | Err(RequestError::AgentRefused(AgentRefusal::NotOpen | AgentRefusal::Ended)) => revoked?,
+        Err(error) => return Err(error.into()),
+    }
     shared.audit_access(&caller.event("sign_out").object(device), true);
     Ok(StatusCode::NO_CONTENT.into_response())
 }
