@@ -6,6 +6,7 @@ mod doctor;
 mod documents;
 mod fresh;
 mod journal;
+mod monthly;
 mod node;
 mod released;
 mod rows;

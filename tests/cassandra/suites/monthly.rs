@@ -1,0 +1,65 @@
+//! The buckets of busy record lists, on the Cassandra adapter.
+
+use bytes::Bytes;
+use holdfast::cassandra::{Cassandra, unchecked};
+use holdfast::runtime::Real;
+use holdfast::store::journal::record::{index, index_key, index_partition};
+use holdfast::store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};
+use holdfast::store::rows::contract::whole;
+use holdfast::store::rows::{Batch, Rows, Slice, Table};
+use holdfast::types::{JournalId, SessionId, Time};
+
+use crate::{contact_points, keyspace};
+
+/// 2026-02-02T02:45:00Z, the start of a quarter hour.
+const START: Time = Time(1_770_000_300_000);
+const MONTH: &str = "2026-02";
+const ID: JournalId = JournalId::Session(SessionId([7; 16]));
+
+/// The keys of a month from `from` on, read in pages of `limit`.
+async fn keys(rows: &dyn Rows, month: &Bytes, from: Bytes, limit: usize) -> Vec<Bytes> {
+    let (mut found, mut next) = (Vec::new(), Some(from));
+    while let Some(from) = next {
+        let slice = Slice { from, limit, ..whole(Table::RecordIndex, month) };
+        let page = monthly::read(rows, slice).await.expect("a page");
+        found.extend(page.rows.into_iter().map(|row| row.clustering));
+        next = page.next;
+    }
+    found
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_list_that_became_busy_is_read_in_order_and_its_entries_can_be_deleted() {
+    let Some(points) = contact_points() else { return };
+    let options = keyspace::prepared(points).await;
+    let runtime = Real::start();
+    let list = format!("{:032x}", runtime.random());
+    let store = Cassandra::open(runtime, options, unchecked());
+    store.reachable().await;
+    let (writer, month) = (ListWriter::default(), index_partition(&list, MONTH));
+    let entry = |at: &Time| index(&list, MONTH, *at, &ID, 1);
+
+    // Three entries in each of 20 quarter hours. The first 20 precede the buckets, and five are in both places.
+    let times: Vec<Time> = (0..60).map(|third| START.plus(third * BUCKET / 3)).collect();
+    let quiet = writer.place(times[..20].iter().map(entry));
+    writer.place(vec![entry(&START); BUSY_AFTER as usize]);
+    for mutations in [quiet, writer.place(times[15..].iter().map(entry))] {
+        store.write(Batch { mutations }).await.expect("written");
+    }
+    let stored = store.read(whole(Table::RecordIndex, &month)).await.expect("the month");
+    assert_eq!(stored.rows.len(), 20 + 15, "the early entries, and one pointer for each bucket");
+
+    let mut expected: Vec<Bytes> = times.iter().rev().map(|at| index_key(*at, &ID)).collect();
+    for (skipped, limit) in [(0, 500), (0, 7), (31, 2)] {
+        let from = if skipped == 0 { Bytes::new() } else { expected[skipped].clone() };
+        assert_eq!(keys(&*store, &month, from, limit).await, expected[skipped..], "pages of {limit}");
+    }
+
+    // One entry is only in the month, one in both places, and one only in its bucket.
+    for key in [3, 17, 40].map(|number| index_key(times[number], &ID)) {
+        expected.retain(|kept| *kept != key);
+        let mutations = monthly::deletes(&*store, (month.clone(), None), key, 2).await.expect("deletes");
+        store.write(Batch { mutations }).await.expect("deleted");
+    }
+    assert_eq!(keys(&*store, &month, Bytes::new(), 7).await, expected);
+}
