@@ -23,15 +23,17 @@ pub struct Args {
     /// Minutes for each open-ended step
     #[arg(long, default_value_t = 60, value_name = "MINUTES")]
     minutes: u32,
-    /// Run only what CI omits, once: 1,000 simulated clusters, every operator drill, random fault injection
+    /// Run once, in half an hour: the full model, 1,000 simulated clusters, the operator drills and random faults
     #[arg(long, conflicts_with = "minutes")]
     short: bool,
 }
 
 /// What is run, each with what cargo is told.
 fn parts(args: &Args) -> Vec<(&'static str, String)> {
+    let model = ("protocol model", "test --release -p holdfast-core --test model".to_owned());
     if args.short {
         return vec![
+            model,
             ("cluster simulation", "xtask sim --seeds 1000".to_owned()),
             ("drills as shipped", "xtask drill shipped".to_owned()),
             ("reports and search", "xtask drill reports".to_owned()),
@@ -45,7 +47,7 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
     // Readers are many, and what a fuzzer finds it finds soon.
     let seconds = minutes * 10;
     vec![
-        ("protocol model", "test --release -p holdfast-core --test model".to_owned()),
+        model,
         ("cluster simulation", format!("xtask sim --minutes {minutes}")),
         ("protocol mutation tests", "xtask sim --mutations".to_owned()),
         ("fuzzing", format!("xtask fuzz --seconds {seconds}")),
@@ -70,6 +72,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         println!("{name:<34} {word:<14} cargo {arguments}");
     }
     ensure!(told.iter().all(|(_, _, ran)| ran.is_ok()), "some steps failed");
+    println!("verdict: ok");
     Ok(())
 }
 
