@@ -26,9 +26,31 @@ struct On {
     /// Parts of names of tests; all when empty.
     tests: Vec<&'static str>,
     limit: Duration,
-    /// Runs only with `--long` or a filter, because its server takes longer to start than its tests to run.
-    is_optional: bool,
+    /// The option that enables it; a filter also does.
+    needs: Needs,
 }
+
+/// Which option of `cargo xtask test` a cluster's tests need.
+#[derive(Clone, Copy)]
+enum Needs {
+    Nothing,
+    Cluster,
+    Long,
+}
+
+impl Needs {
+    /// The option, if it is needed and was not given.
+    fn missing(self, extras: Extras) -> Option<&'static str> {
+        match self {
+            Self::Nothing => None,
+            Self::Cluster => (!extras.cluster).then_some("--cluster"),
+            Self::Long => (!extras.long).then_some("--long"),
+        }
+    }
+}
+
+/// Tests on one server that need `--cluster`, because each runs several nodes for over a minute.
+const SLOW: [&str; 2] = ["suites::backup::a_backup_under_traffic_", "suites::documents::"];
 
 /// What another version of Cassandra may answer differently.
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
@@ -57,28 +79,28 @@ fn clusters(long: bool) -> [On; 4] {
             name: "on one Cassandra 5.0",
             settings: one(Version::V5_0),
             tests: Vec::new(),
-            is_optional: false,
+            needs: Needs::Nothing,
             limit: minutes(20),
         },
         On {
             name: "on one Cassandra 4.1",
             settings: one(Version::V4_1),
             tests: OLDER.into(),
-            is_optional: true,
+            needs: Needs::Long,
             limit: minutes(20),
         },
         On {
             name: "on one with TLS, passwords",
             settings: Settings { auth: true, tls: true, ..one(Version::V5_0) },
             tests: vec!["secured::"],
-            is_optional: true,
+            needs: Needs::Long,
             limit: minutes(5),
         },
         On {
             name: "on three Cassandra 5.0",
             settings: Settings::of(3, Version::V5_0),
             tests: if long { [&SEVERAL[..], &SEVERAL_AGAIN].concat() } else { SEVERAL.into() },
-            is_optional: false,
+            needs: Needs::Cluster,
             limit: minutes(40),
         },
     ]
@@ -89,8 +111,8 @@ fn clusters(long: bool) -> [On; 4] {
 pub struct Extras {
     /// The long tests, Cassandra 4.1 and TLS.
     pub long: bool,
-    /// Other vendors' clients and bots on a cluster whose nodes are killed.
-    pub clients: bool,
+    /// Three servers, the tests in `SLOW`, and other vendors' clients and bots on a cluster whose nodes are killed.
+    pub cluster: bool,
 }
 
 /// Runs them; tells of each its minutes.
@@ -109,8 +131,8 @@ pub fn run(
     }
     let binary = binary()?;
     for on in clusters(long) {
-        if on.is_optional && !long && filter.is_empty() {
-            eprintln!("--- {}: skipped; enable with --long", on.name);
+        if let Some(option) = on.needs.missing(extras).filter(|_| filter.is_empty()) {
+            eprintln!("--- {}: skipped; enable with {option}", on.name);
             continue;
         }
         let filter = both(&on.tests, filter);
@@ -156,6 +178,9 @@ impl On {
             // A test that breaks a server must not break it for another. The proxy's own tests want one server.
             tests.args(["--test-threads=1", "--skip", "proxy::tests::"]);
         }
+        if filter.is_empty() && !extras.cluster {
+            tests.args(SLOW.into_iter().flat_map(|name| ["--skip", name]));
+        }
         let ran = step::run_within(self.name, &mut tests, self.limit);
         if ran.is_err() {
             eprintln!("    logs of the servers: {}/node-*/out.log", cluster.layout.folder().display());
@@ -175,10 +200,10 @@ impl On {
         }
         if is_plain && filter.is_empty() {
             self.drills(&cluster)?;
-            if extras.clients {
+            if extras.cluster {
                 self.clients(&cluster)?;
             } else {
-                eprintln!("--- clients and bots on a cluster: skipped; enable with --cluster-clients");
+                eprintln!("--- backup, runbooks, clients and bots: skipped; enable with --cluster");
             }
         }
         Ok(began.elapsed())

@@ -6,6 +6,7 @@ pub mod chart;
 pub mod drill;
 pub mod fuzz;
 mod kubernetes;
+mod parallel;
 pub mod prove;
 pub mod sim;
 pub mod web;
@@ -36,10 +37,10 @@ pub struct Args {
     /// Run only the tests on Cassandra
     #[arg(long, conflicts_with = "skip_cassandra")]
     only_cassandra: bool,
-    /// Also run Genesys clients, bots and edges against a cluster whose nodes are killed (about five minutes);
-    /// implied by --only-cassandra and --long
+    /// Also test three Cassandra servers, backup and restore, the runbooks, and Genesys clients, bots and edges
+    /// while nodes are killed (about 12 minutes); implied by --only-cassandra and --long
     #[arg(long, conflicts_with = "skip_cassandra")]
-    cluster_clients: bool,
+    cluster: bool,
     /// Also run the long Cassandra tests (100,000 sessions, 100,000 events, a gigabyte), test Cassandra 4.1 and
     /// TLS, and repeat the single-server tests on three servers
     #[arg(long, conflicts_with = "skip_cassandra")]
@@ -60,6 +61,34 @@ const REPORT_TESTS: [&str; 5] =
 const ADMIN_TESTS: [&str; 5] =
     ["--test=audit", "--test=editor", "--test=privacy", "--test=records", "--test=spreadsheet"];
 
+/// The scripts in `tests/browser`. The longest come first, so that both workers finish together.
+const BROWSER_TESTS: [(&str, &str); 24] = [
+    ("contacts, consults and workbins", "center/desk.mjs"),
+    ("the admin console", "center/admin/console.mjs"),
+    ("reports and the wallboard", "reports/reports.mjs"),
+    ("search", "reports/search.mjs"),
+    ("CometD clients", "genesys/comet.mjs"),
+    ("a polling Genesys widget", "genesys/page.mjs"),
+    ("bots and webhooks", "flows/bots.mjs"),
+    ("the example flow", "flows/example.mjs"),
+    ("browser", "chat.mjs"),
+    ("the widget", "widget.mjs"),
+    ("the desk", "desk.mjs"),
+    ("single sign-on", "sso/oidc-provider.mjs"),
+    ("links, Markdown and history", "messages.mjs"),
+    ("the responses page", "center/responses.mjs"),
+    ("the audit log and passwords", "center/admin/audit.mjs"),
+    ("the getting-started guide", "center/admin/guide.mjs"),
+    ("a hung connection", "center/hung.mjs"),
+    ("embedded pages", "center/embedding.mjs"),
+    ("notifications and resume links", "center/notify.mjs"),
+    ("routing reasons and takeover", "center/supervisor.mjs"),
+    ("channels on the desk", "center/channels.mjs"),
+    ("spreadsheet import", "center/admin/import.mjs"),
+    ("redaction and the Privacy page", "center/admin/privacy.mjs"),
+    ("agents and a supervisor", "floor.mjs"),
+];
+
 /// The minutes that each part took.
 type Minutes = Vec<(&'static str, Duration)>;
 
@@ -67,8 +96,11 @@ type Minutes = Vec<(&'static str, Duration)>;
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let mut minutes = Minutes::new();
     let filter: Vec<&str> = args.filter.iter().map(String::as_str).collect();
-    let simulated = (!args.only_cassandra).then(|| simulate(&filter)).transpose()?;
+    let mut simulated = None;
     if !args.only_cassandra {
+        // Always the whole workspace: for fewer packages, cargo rebuilds libraries with other features.
+        minutes.push(("build", step::run("build", &mut step::cargo(&["test", "--workspace", "--no-run"]))?));
+        simulated = Some(simulate(&filter)?);
         without_servers(args, &filter, &mut minutes)?;
         match chart::missing() {
             Some(missing) => eprintln!("\n!!! SKIPPED: the chart: {missing} is missing\n"),
@@ -83,8 +115,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if args.skip_cassandra {
         eprintln!("--- on Cassandra: skipped as requested");
     } else {
-        let clients = args.cluster_clients || args.only_cassandra || args.long;
-        cassandra::run(&filter, cassandra::Extras { long: args.long, clients }, |name, spent| {
+        let cluster = args.cluster || args.only_cassandra || args.long;
+        cassandra::run(&filter, cassandra::Extras { long: args.long, cluster }, |name, spent| {
             minutes.push((name, spent))
         })?;
     }
@@ -98,19 +130,19 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Optimised, for it walks through millions of states and plays hundreds of clusters through hours of their time; and the core alone, which is
-/// built in a third of the time.
+/// Starts the model checker and the simulation. The debug build searches small bounds and plays a few seeds;
+/// `cargo xtask prove --short` does the rest. A test that is asked for by name runs optimized, in full.
 fn simulate(filter: &[&str]) -> anyhow::Result<Background> {
-    let core = ["test", "--release", "-p", "holdfast-core", "--test", "model", "--test", "sim", "--"];
-    Background::start("the protocol's model and simulated clusters", &step::cargo(&[&core, filter].concat()))
+    let build: &[&str] =
+        if filter.is_empty() { &["--workspace"] } else { &["--release", "-p", "holdfast-core"] };
+    let command = [&["test"], build, &["--test", "model", "--test", "sim", "--"], filter].concat();
+    Background::start("the protocol's model and simulated clusters", &step::cargo(&command))
 }
 
 fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyhow::Result<()> {
     let mut part = |name: &'static str, command: &mut Command| {
         step::run(name, command).map(|spent| minutes.push((name, spent)))
     };
-    // Always the whole workspace: for fewer packages cargo builds libraries once more, with the features that these alone want.
-    part("build", &mut step::cargo(&["test", "--workspace", "--no-run"]))?;
     let cargo = |arguments: &[&str]| step::cargo(&[arguments, &["--"], filter].concat());
     part("unit and property tests", &mut cargo(&["test", "--workspace", "--lib", "--bins"]))?;
     part("repository checks", &mut cargo(&["test", "--workspace", "--test", "tidy"]))?;
@@ -120,48 +152,29 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
     part("administration", &mut cargo(&[&["test", "--workspace"], &ADMIN_TESTS[..]].concat()))?;
     rules()?;
     part("the cluster", &mut cargo(&["test", "--workspace", "--test", "link", "--test", "contract"]))?;
-    part("end-to-end tests", &mut cargo(&["test", "--workspace", "--test", "it"]))?;
+    // These tests often wait for a node, so one thread for each core would leave the cores partly idle.
+    let threads = format!("--test-threads={}", std::thread::available_parallelism()?.get() + 1);
+    part("end-to-end tests", cargo(&["test", "--workspace", "--test", "it"]).arg(threads))?;
     if filter.is_empty() {
-        let mut openapi = Command::new(step::root().join("tests/openapi/run.sh"));
-        part("OpenAPI and Python client", openapi.arg(step::target().join("debug/holdfast")))?;
-    }
-    let missing = browser_misses();
-    if args.skip_browser || !args.filter.is_empty() {
-        eprintln!("--- browser: skipped as requested");
-    } else if let Some(missing) = missing {
-        eprintln!("\n!!! SKIPPED: browser: {missing} is missing\n");
-    } else {
-        part("browser packages", &mut packages())?;
-        for (name, file) in [
-            ("CometD clients", "genesys/comet.mjs"),
-            ("a polling Genesys widget", "genesys/page.mjs"),
-            ("bots and webhooks", "flows/bots.mjs"),
-            ("the example flow", "flows/example.mjs"),
-            ("browser", "chat.mjs"),
-            ("the widget", "widget.mjs"),
-            ("the desk", "desk.mjs"),
-            ("contacts, consults and workbins", "center/desk.mjs"),
-            ("single sign-on", "sso/oidc-provider.mjs"),
-            ("links, Markdown and history", "messages.mjs"),
-            ("the responses page", "center/responses.mjs"),
-            ("the audit log and passwords", "center/admin/audit.mjs"),
-            ("the getting-started guide", "center/admin/guide.mjs"),
-            ("the admin console", "center/admin/console.mjs"),
-            ("a hung connection", "center/hung.mjs"),
-            ("embedded pages", "center/embedding.mjs"),
-            ("notifications and resume links", "center/notify.mjs"),
-            ("routing reasons and takeover", "center/supervisor.mjs"),
-            ("channels on the desk", "center/channels.mjs"),
-            ("reports and the wallboard", "reports/reports.mjs"),
-            ("search", "reports/search.mjs"),
-            ("spreadsheet import", "center/admin/import.mjs"),
-            ("redaction and the Privacy page", "center/admin/privacy.mjs"),
-            ("agents and a supervisor", "floor.mjs"),
-        ] {
-            part(name, &mut script(file))?;
-        }
+        minutes.push(("OpenAPI and browser", parallel::run(scripts(args)?)?));
     }
     Ok(())
+}
+
+/// The OpenAPI tests and, where they can run, the browser tests.
+fn scripts(args: &Args) -> anyhow::Result<Vec<parallel::Job>> {
+    let mut openapi = Command::new(step::root().join("tests/openapi/run.sh"));
+    openapi.arg(step::target().join("debug/holdfast"));
+    let mut jobs = vec![("OpenAPI and Python client", openapi)];
+    if args.skip_browser {
+        eprintln!("--- browser: skipped as requested");
+    } else if let Some(missing) = browser_misses() {
+        eprintln!("\n!!! SKIPPED: browser: {missing} is missing\n");
+    } else {
+        step::run("browser packages", &mut packages())?;
+        jobs.extend(BROWSER_TESTS.map(|(name, file)| (name, script(file))));
+    }
+    Ok(jobs)
 }
 
 /// Installs what the scripts of `tests/browser` need.

@@ -28,12 +28,14 @@ fn adopted_rows_do_not_count_in_the_window() {
 }
 
 #[test]
+#[cfg_attr(debug_assertions, ignore = "takes minutes without --release")]
 fn the_fences_of_an_old_map() {
     let model = Journal::of(3, 1).with(|m| m.nodes = 3);
     loses("fences of a map older than the grant", model, &[Break::OldMap]);
 }
 
 #[test]
+#[cfg_attr(debug_assertions, ignore = "takes minutes without --release")]
 fn a_fence_is_reported_before_it_is_stored() {
     let model = Journal::of(2, 1).with(|m| m.nodes = 3);
     loses("fence reported before it is stored", model, &[Break::FencedEarly]);
