@@ -105,7 +105,8 @@ impl Watching {
     fn link(self: &Arc<Self>, peer: &PeerId, state: LinkState) {
         self.detector.link(peer, state);
         let leader = self.cluster.status().leader;
-        if state != LinkState::Connected && is_missed(&self.cluster.map().map, peer, leader.as_ref()) {
+        let (map, me) = (&self.cluster.map().map, self.identity.id());
+        if state != LinkState::Connected && is_missed(map, &me, peer, leader.as_ref()) {
             let cluster = self.cluster.clone();
             self.runtime.spawn(Box::pin(async move { cluster.hurry_election().await }));
         }
@@ -200,9 +201,13 @@ fn has_a_say(map: &Map, me: &PeerId) -> bool {
 
 /// Whether a lost link is the leader's, and a reason to elect another one at once. The link to an incarnation that is over was dropped by
 /// ourselves: its node stops, and hands on its office in the same moment.
-fn is_missed(map: &Map, peer: &PeerId, leader: Option<&NodeName>) -> bool {
+///
+/// A node that is leaving starts no election, because a healthy leader closes the link to it. That can happen
+/// before the node learns that it has left, so this applies from the start of its drain.
+fn is_missed(map: &Map, me: &PeerId, peer: &PeerId, leader: Option<&NodeName>) -> bool {
+    let is_staying = map.state(Incarnation(me.incarnation)) == Some(State::Up);
     let is_up = map.state(Incarnation(peer.incarnation)).is_some_and(State::owns);
-    is_up && leader.is_some_and(|leader| leader.0 == *peer.name)
+    is_staying && is_up && leader.is_some_and(|leader| leader.0 == *peer.name)
 }
 
 /// A leader that stops names the next one first, so that nobody waits for an election.
@@ -235,10 +240,28 @@ mod tests {
         let mut story = Story::begin();
         let incarnation = story.join("a", 1);
         let (a, leader) = (PeerId::new("a", incarnation.0), NodeName::from("a"));
-        assert!(is_missed(&story.map, &a, Some(&leader)), "its link was lost");
-        assert!(!is_missed(&story.map, &a, Some(&NodeName::from("b"))) && !is_missed(&story.map, &a, None));
+        let me = PeerId::new("c", story.join("c", 1).0);
+        assert!(is_missed(&story.map, &me, &a, Some(&leader)), "its link was lost");
+        assert!(!is_missed(&story.map, &me, &a, Some(&NodeName::from("b"))));
+        assert!(!is_missed(&story.map, &me, &a, None));
         story.tell(&Command::Depose { incarnation, reason: Reason::Stopped });
-        assert!(!is_missed(&story.map, &a, Some(&leader)), "its link was dropped, and it hands on the lead");
+        assert!(
+            !is_missed(&story.map, &me, &a, Some(&leader)),
+            "its link was dropped, and it hands on the lead"
+        );
+    }
+
+    #[test]
+    fn a_follower_that_is_leaving_starts_no_election() {
+        let mut story = Story::begin();
+        let (leader, name) = (PeerId::new("a", story.join("a", 1).0), NodeName::from("a"));
+        let incarnation = story.join("b", 1);
+        let me = PeerId::new("b", incarnation.0);
+        assert!(is_missed(&story.map, &me, &leader, Some(&name)));
+        story.tell(&Command::Drain { incarnation });
+        assert!(!is_missed(&story.map, &me, &leader, Some(&name)), "the leader applies its departure first");
+        story.tell(&Command::Depose { incarnation, reason: Reason::Stopped });
+        assert!(!is_missed(&story.map, &me, &leader, Some(&name)), "it has left");
     }
 
     #[test]
