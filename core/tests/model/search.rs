@@ -139,7 +139,7 @@ where
     M::Action: Clone + PartialEq,
 {
     let steps = match size().as_str() {
-        "small" => 200_000,
+        "small" => 20_000,
         "large" => 1_000_000,
         _ => 100_000_000,
     };

@@ -49,8 +49,9 @@ impl Needs {
     }
 }
 
-/// Tests on one server that need `--cluster`, because each runs several nodes for over a minute.
-const SLOW: [&str; 2] = ["suites::backup::a_backup_under_traffic_", "suites::documents::"];
+/// Tests on one server that need `--cluster`, because each runs several nodes for about a minute.
+const SLOW: [&str; 3] =
+    ["suites::backup::a_backup_under_traffic_", "suites::compose::the_nodes_", "suites::documents::"];
 
 /// What another version of Cassandra may answer differently.
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
