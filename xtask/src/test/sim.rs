@@ -37,7 +37,7 @@ pub struct Args {
 
 /// Builds the simulation and runs the test that does what was asked for.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let (test, settings) = args.test();
+    let (tests, settings) = args.tests();
     let mut cargo = step::cargo(&[
         "test",
         "--release",
@@ -46,10 +46,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         "--test",
         "sim",
         "--",
-        test,
         "--nocapture",
         "--include-ignored",
     ]);
+    cargo.args(tests);
     for (name, value) in settings {
         cargo.env(name, value.to_string());
     }
@@ -59,18 +59,18 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 impl Args {
-    /// The test and its settings.
-    fn test(&self) -> (&'static str, Vec<(&'static str, u64)>) {
+    /// The tests and their settings.
+    fn tests(&self) -> (&'static [&'static str], Vec<(&'static str, u64)>) {
         if let Some(seed) = self.seed {
-            return ("one_seed_can_be_looked_at", vec![("HOLDFAST_SIM_SEED", seed)]);
+            return (&["one_seed_can_be_looked_at"], vec![("HOLDFAST_SIM_SEED", seed)]);
         }
         if self.mutations || self.broken.is_some() {
             let seeds = self.seeds.unwrap_or(20);
-            return ("every_mutation_is_found", vec![("HOLDFAST_SIM_MUTATED", seeds)]);
+            return (&["every_mutation_is_found"], vec![("HOLDFAST_SIM_MUTATED", seeds)]);
         }
         let seeds = self.seeds.unwrap_or(if self.minutes.is_some() { u64::MAX } else { 200 });
         let mut settings = vec![("HOLDFAST_SIM_FROM", self.from), ("HOLDFAST_SIM_SEEDS", seeds)];
         settings.extend(self.minutes.map(|minutes| ("HOLDFAST_SIM_MINUTES", minutes)));
-        ("every_seed_keeps_every_promise", settings)
+        (&["every_seed_keeps_every_promise", "a_seed_repeats_itself_event_by_event"], settings)
     }
 }
