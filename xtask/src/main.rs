@@ -19,7 +19,7 @@ use clap::Parser;
 const EXAMPLES: &str = "\
 Examples:
   cargo xtask demo                         # run a demo contact center
-  cargo xtask test                         # run all tests
+  cargo xtask test                         # run the tests that CI runs
   cargo xtask cluster up                   # start three nodes on Cassandra
   cargo xtask drill takeover --rounds 3    # measure failover pauses
   cargo xtask bench sends                  # measure throughput and p99 latency";
@@ -32,7 +32,7 @@ enum Task {
     Demo(demo::Args),
     /// Simulate messaging providers, push services and a webhook consumer on loopback.
     Providers(providers::Args),
-    /// Run all tests: unit, property, repository checks, end-to-end and browser.
+    /// Run the tests that CI runs: unit, property, repository checks, end-to-end, browser and Cassandra.
     Test(test::Args),
     /// Build the web pages (type check, lint, tests, size limits) into web/dist, which is committed.
     Web(test::web::Args),

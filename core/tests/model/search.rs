@@ -33,7 +33,7 @@ pub fn large() -> bool {
     ["large", "huge"].contains(&size().as_str())
 }
 
-/// Whether more is searched than a gate has time for.
+/// Whether the search is larger than CI has time for.
 pub fn huge() -> bool {
     size() == "huge"
 }

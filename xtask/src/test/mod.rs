@@ -18,7 +18,7 @@ use self::background::Background;
 use crate::dashboards::{self, PROMTOOL};
 use crate::step;
 
-/// Run all tests: unit and property tests, repository checks, end-to-end, browser, real Cassandra.
+/// Run the tests that CI runs: unit, property, repository checks, end-to-end, browser and Cassandra.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "One test:  cargo xtask test -- repeated_message\n\
                         Without a browser:  cargo xtask test --skip-browser\n\

@@ -11,7 +11,7 @@ use crate::breaks::{Break, Breaks};
 use crate::met::WANTED;
 use crate::run::Outcome;
 
-/// Seeds of the gate, as few as must have met everything that can go wrong; fewer where nothing is optimised. `cargo xtask sim` plays as many as somebody has time for.
+/// The default number of seeds: a few in CI's debug build, otherwise enough to cover every wanted situation.
 const SEEDS: u64 = if cfg!(debug_assertions) { 4 } else { 100 };
 /// How many of them are played twice.
 const TWICE: u64 = if cfg!(debug_assertions) { 1 } else { 10 };
