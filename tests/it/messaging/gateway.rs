@@ -11,17 +11,10 @@ use axum::body::{Body, Bytes};
 use axum::extract::Request;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
-use holdfast::edge::auth::creations::Bounds;
-use holdfast::edge::auth::token::Signer;
+use holdfast::edge;
 use holdfast::edge::files::relay::{FileRelay, NotRelayed};
-use holdfast::edge::http::address::Proxies;
-use holdfast::edge::{self, ApiState};
 use holdfast::runtime::Real;
-use holdfast::shard::LocalSettings;
-use holdfast::shard::api::outbound::NoOutbound;
-use holdfast::shard::api::{StaffRouter, Wait};
-use holdfast::shard::fence::CheckPace;
-use holdfast::store::rows::embedded;
+use holdfast::shard::api::Wait;
 use holdfast_simulator::{Action, Fault, Kind};
 use jsonwebtoken::{EncodingKey, Header};
 use parking_lot::Mutex;
@@ -31,6 +24,7 @@ use tower::ServiceExt as _;
 
 use super::support::{Harness, SERVICE};
 use crate::support::http::{Answer, ask};
+use crate::support::in_process::InProcess;
 use crate::support::node::center;
 use crate::support::wait::until;
 
@@ -311,31 +305,16 @@ impl FileRelay for Tunnel {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_edge_passes_webhooks_to_a_node() {
-    let (directory, runtime, api) =
-        (tempfile::tempdir().expect("a directory"), Real::start(), accepting_api().await);
-    let rows = embedded::open(embedded::Options::new(directory.path())).expect("a store");
-    let options = holdfast::shard::Options { shards: 4, fence_checks: CheckPace::default() };
-    let shards = holdfast::shard::start_reaching(
-        runtime.clone(),
-        rows.clone(),
-        options,
-        Arc::new(NoOutbound),
-        LocalSettings::default(),
-    );
-    let shards = shards.await.expect("shards");
-    let router: Arc<dyn StaffRouter> = shards.router.clone();
+    let (inner, api) = (InProcess::start().await, accepting_api().await);
+    let router = inner.shards.router.clone();
     let tables = format!(
         "[service.{SERVICE}]\nunit = \"demo\"\nqueue = \"support\"\nasync = true\n[messaging]\npublic_url = \"{}\"",
         api.url
     );
     let text_of_center = [center(), tables, whatsapp_toml("wa", APP_SECRET, &api)].join("\n");
     router.apply_center(0, text_of_center).await.expect("applied");
-    let [node, edge] = [(); 2].map(|()| {
-        let limits = (Bounds { per_address: 0, per_node: 0 }, Proxies::new(Vec::new()));
-        let signer = Signer::new(&router.secret());
-        ApiState::new((router.clone(), signer), runtime.clone(), Arc::new(drop), limits, None)
-    });
-    edge::channels::start(&node, router.clone(), rows);
+    let (node, edge) = (inner.api(), inner.api());
+    edge::channels::start(&node, router.clone(), inner.rows.clone());
     let tunnel = Arc::new(Mutex::new(None));
     edge.file_relay.get_or_init(|| Box::new(Tunnel(tunnel.clone())));
     let (public, body) = (edge::public(edge), batch(&[("wa", vec![text("12025550101", "in-1")])]));

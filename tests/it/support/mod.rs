@@ -5,6 +5,7 @@ pub mod agent;
 pub mod customer;
 pub mod desk;
 pub mod http;
+pub mod in_process;
 pub mod node;
 pub mod partial;
 pub mod provider;

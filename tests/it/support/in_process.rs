@@ -1,0 +1,42 @@
+//! Shards and API state inside the test's process, for tests that need to call the routes directly.
+
+use std::sync::Arc;
+
+use holdfast::edge::ApiState;
+use holdfast::edge::auth::creations::Bounds;
+use holdfast::edge::auth::token::Signer;
+use holdfast::edge::http::address::Proxies;
+use holdfast::runtime::{Real, Runtime};
+use holdfast::shard::api::outbound::NoOutbound;
+use holdfast::shard::fence::CheckPace;
+use holdfast::shard::{self, LocalSettings, Options, Shards};
+use holdfast::store::rows::{Rows, embedded};
+use tempfile::TempDir;
+
+/// Four shards on an empty embedded store.
+pub struct InProcess {
+    pub shards: Shards,
+    pub rows: Arc<dyn Rows>,
+    runtime: Arc<dyn Runtime>,
+    _directory: TempDir,
+}
+
+impl InProcess {
+    pub async fn start() -> Self {
+        let directory = tempfile::tempdir().expect("a directory");
+        let runtime: Arc<dyn Runtime> = Real::start();
+        let rows: Arc<dyn Rows> = embedded::open(embedded::Options::new(directory.path())).expect("a store");
+        let options = Options { shards: 4, fence_checks: CheckPace::default() };
+        let (outbound, local) = (Arc::new(NoOutbound), LocalSettings::default());
+        let shards = shard::start_reaching(runtime.clone(), rows.clone(), options, outbound, local).await;
+        Self { shards: shards.expect("shards"), rows, runtime, _directory: directory }
+    }
+
+    /// The state of a new node or edge in front of these shards.
+    pub fn api(&self) -> Arc<ApiState> {
+        let router = self.shards.router.clone();
+        let signer = Signer::new(&router.secret());
+        let limits = (Bounds { per_address: 0, per_node: 0 }, Proxies::new(Vec::new()));
+        ApiState::new((router, signer), self.runtime.clone(), Arc::new(drop), limits, None)
+    }
+}
