@@ -1,7 +1,8 @@
 //! One step of a task: a command with a name, its minutes and its end. Never interprets output.
 
+use std::fs::File;
 use std::path::PathBuf;
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail};
@@ -58,6 +59,15 @@ pub fn run_within(name: &str, command: &mut Command, limit: Duration) -> anyhow:
         }
         std::thread::sleep(Duration::from_millis(50));
     }
+}
+
+/// Sends all of a command's output to a file in the target folder, and returns the file's path.
+pub fn log_to(command: &mut Command, file_name: &str) -> anyhow::Result<PathBuf> {
+    std::fs::create_dir_all(target())?;
+    let log = target().join(file_name);
+    let output = File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
+    command.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
+    Ok(log)
 }
 
 /// Whether a program can be found.

@@ -2,7 +2,7 @@
 
 use std::fs::File;
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Command};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
@@ -19,13 +19,10 @@ pub struct Background {
 impl Background {
     /// Starts the program of a command with its arguments, at the lowest priority.
     pub fn start(name: &'static str, command: &Command) -> anyhow::Result<Self> {
-        std::fs::create_dir_all(step::target())?;
-        let log = step::target().join("background.log");
-        eprintln!("--- {name}: in the background, writing to {}", log.display());
-        let output = File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
         let mut nice = Command::new("nice");
         nice.args(["-n", "19"]).arg(command.get_program()).args(command.get_args()).current_dir(step::root());
-        nice.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
+        let log = step::log_to(&mut nice, "background.log")?;
+        eprintln!("--- {name}: in the background, writing to {}", log.display());
         let child = nice.spawn().with_context(|| format!("{name}: cannot run {nice:?}"))?;
         Ok(Self { name, child, log })
     }

@@ -2,8 +2,7 @@
 //! one alone leaves a core idle.
 
 use std::collections::VecDeque;
-use std::fs::File;
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -45,10 +44,8 @@ fn run_one((name, mut command): Job, port: u16) -> anyhow::Result<()> {
     eprintln!("--- {name}: started");
     let began = Instant::now();
     // A file rather than a pipe, which a process left behind by a failed script would hold open.
-    std::fs::create_dir_all(step::target())?;
-    let log = step::target().join(format!("script-{}-{port}.log", std::process::id()));
-    let output = File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
-    command.env(FIRST_PORT, port.to_string()).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
+    let log = step::log_to(&mut command, &format!("script-{}-{port}.log", std::process::id()))?;
+    command.env(FIRST_PORT, port.to_string());
     let status = command.status().with_context(|| format!("{name}: cannot run {command:?}"))?;
     let output = std::fs::read(&log)?;
     std::fs::remove_file(&log)?;
