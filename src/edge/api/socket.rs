@@ -7,7 +7,7 @@ use axum::response::Response;
 use crate::edge::auth::Customer;
 use crate::edge::http::Params;
 use crate::edge::live::connection::{Peer, serve};
-use crate::edge::live::socket::sized;
+use crate::edge::live::socket::accept;
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 
@@ -37,5 +37,5 @@ async fn socket(
         grant: None,
         expires: Some(caller.expires),
     };
-    Ok(sized(upgrade).on_upgrade(move |socket| serve(Box::new(socket), shared.0, peer, from)))
+    Ok(accept(upgrade, shared.0, move |socket, shared| serve(Box::new(socket), shared, peer, from)))
 }

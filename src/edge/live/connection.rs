@@ -160,7 +160,6 @@ impl RareTurns<'_> {
 /// The socket is boxed, for a future holds its arguments twice.
 pub async fn serve(mut socket: Box<WebSocket>, shared: Arc<ApiState>, peer: Peer, first: Seq) {
     let _counted = Counted::open(if peer.only.is_some() { "public" } else { "staff" });
-    let _open = shared.streams.sockets.join();
     let (mailbox, mut inbox) = Mailbox::open(MAILBOX_PLACES);
     let mut connection = Connection {
         shared: Arc::clone(&shared),

@@ -1,8 +1,10 @@
 //! The socket itself: writing with a deadline, closing with a code. Never knows what the frames say.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgrade};
+use axum::response::Response;
 use futures_util::{FutureExt as _, SinkExt as _, StreamExt as _};
 
 use crate::edge::ApiState;
@@ -38,8 +40,16 @@ impl End {
     }
 }
 
-/// The upgrade with buffers that keep an idle socket small.
-pub fn sized(upgrade: WebSocketUpgrade) -> WebSocketUpgrade {
+/// Accepts a WebSocket with buffers that keep an idle socket small, and runs `serve` on it.
+///
+/// The socket counts as open before the response is sent. Its task starts later, and a shutdown in between
+/// must still wait until the client has been told to resume elsewhere.
+pub fn accept<F: Future<Output = ()> + Send + 'static>(
+    upgrade: WebSocketUpgrade,
+    shared: Arc<ApiState>,
+    serve: impl FnOnce(WebSocket, Arc<ApiState>) -> F + Send + 'static,
+) -> Response {
+    let open = shared.streams.sockets.join();
     upgrade
         .protocols([PROTOCOL])
         .read_buffer_size(SOCKET_READ_BYTES)
@@ -47,6 +57,7 @@ pub fn sized(upgrade: WebSocketUpgrade) -> WebSocketUpgrade {
         .max_write_buffer_size(SOCKET_WRITE_BYTES)
         .max_message_size(WIRE_BYTES)
         .max_frame_size(WIRE_BYTES)
+        .on_upgrade(move |socket| serve(socket, shared).map(move |()| drop(open)))
 }
 
 /// Writes all frames and flushes once. A client that does not take them in time is too slow.

@@ -1,12 +1,18 @@
 //! A node stops within its deadline, gently, and says by its exit code how it went.
 
+use axum::body::Body;
+use axum::extract::Request;
+use futures_util::FutureExt as _;
+use holdfast::types::{PartyId, SessionId};
 use rustix::process::Signal;
 use serde_json::json;
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
+use tower::ServiceExt as _;
 
 use crate::support::http::ask;
+use crate::support::in_process::InProcess;
 use crate::support::node::{Plan, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -84,6 +90,30 @@ async fn a_kept_connection_is_answered_and_told_to_end() {
     let answer = kept.ask("/openapi.json").await;
     assert!(answer.starts_with("http/1.1 200") && answer.contains("connection: close"), "{answer}");
     assert_eq!(node.ended().await.code(), Some(0));
+}
+
+/// The test's runtime has one thread, so the socket's task cannot start between the response and the shutdown.
+#[tokio::test]
+async fn a_shutdown_waits_for_a_socket_whose_task_has_not_started() {
+    let (inner, session) = (InProcess::start().await, SessionId([5; 16]));
+    let api = inner.api();
+    let (token, _) = api.customer_token(session, PartyId(1), false);
+    let handshake = Request::get(format!("/v1/sessions/{session}/ws"))
+        .header("authorization", format!("Bearer {token}"))
+        .header("connection", "upgrade")
+        .header("upgrade", "websocket")
+        .header("sec-websocket-version", "13")
+        .header("sec-websocket-key", "AAAAAAAAAAAAAAAAAAAAAA==")
+        .extension(hyper::upgrade::on(Request::new(())));
+    let handshake = handshake.body(Body::empty()).expect("a request");
+    let response = holdfast::edge::public(api.clone()).oneshot(handshake).await.expect("a response");
+    assert_eq!(response.status(), 101);
+
+    let mut shutdown = std::pin::pin!(api.close());
+    assert!(shutdown.as_mut().now_or_never().is_none(), "the client would get no `resume` frame");
+    // There is no connection behind the request, so the upgrade fails.
+    shutdown.await;
+    assert_eq!(api.streams.sockets.count(), 0, "a failed upgrade is no longer counted");
 }
 
 /// A connection that is kept over several requests.

@@ -27,7 +27,7 @@ use super::upstream;
 use crate::center::Center;
 use crate::edge::ApiState;
 use crate::edge::http::{Address, buffer};
-use crate::edge::live::socket::sized;
+use crate::edge::live::socket::accept;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{POLL_SECONDS, WIRE_BYTES};
 
@@ -89,8 +89,7 @@ async fn upgrade(
 ) -> Result<Response, Problem> {
     let upgrade =
         WebSocketUpgrade::from_request_parts(&mut parts, shared).await.map_err(|_| Code::UpgradeRequired)?;
-    let shared = Arc::clone(shared);
-    Ok(sized(upgrade).on_upgrade(move |socket| socket::serve(shared, socket, address)))
+    Ok(accept(upgrade, Arc::clone(shared), move |socket, shared| socket::serve(shared, socket, address)))
 }
 
 /// The replies to the messages of a request. If one of them is a poll, waits for news.

@@ -26,7 +26,6 @@ struct Socket {
 
 /// Serves a socket to its end.
 pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
-    let _open = shared.streams.sockets.join();
     let chance = shared.runtime.random();
     let (mut state, caller) = (Socket::default(), Caller { address, headers: None });
     let first_poll_by = shared.runtime.monotonic() + SILENT_AFTER * 1_000_000;

@@ -9,7 +9,7 @@ use crate::edge::http::Params;
 use crate::edge::live::agent_side::AgentSide;
 use crate::edge::live::connection::{AtWork, Peer, serve};
 use crate::edge::live::follows::Follows;
-use crate::edge::live::socket::sized;
+use crate::edge::live::socket::accept;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::types::{AgentId, Seq};
@@ -48,5 +48,5 @@ async fn socket(
     let agent = caller.agent().ok().map(at_work);
     let grant = Some(Box::new(caller.grant.without_expiry()));
     let peer = Peer { who: caller.who, only: None, agent, grant, expires: caller.expires };
-    Ok(sized(upgrade).on_upgrade(move |socket| serve(Box::new(socket), shared.0, peer, Seq(0))))
+    Ok(accept(upgrade, shared.0, move |socket, shared| serve(Box::new(socket), shared, peer, Seq(0))))
 }
