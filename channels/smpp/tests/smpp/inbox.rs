@@ -165,6 +165,20 @@ async fn each_data_coding_is_decoded() {
 }
 
 #[tokio::test]
+async fn the_stored_layout_of_a_part_never_changes() {
+    let inbox = inbox();
+    inbox.receive(&parts("abc")[1]).await.unwrap();
+    let rows = inbox.host.state().rows.clone();
+    let ((hour, key), value) = rows.first_key_value().unwrap();
+    // The kind, 16 bytes of hash, the arrival time and 8 random bytes.
+    assert_eq!((*hour, key[0], key.len()), (99, 1, 33));
+    assert_eq!(key[17..25], 359_970_000_u64.to_be_bytes());
+    // The version, data coding, reference, total, number, sender and content.
+    let expected = [b"\x01\x08\x00\x07\x02\x02", CUSTOMER.as_bytes(), b"\x00\x00c"].concat();
+    assert_eq!(inbox.host.decrypt(key, value.clone()), Some(expected));
+}
+
+#[tokio::test]
 async fn parts_are_joined_in_any_order_and_across_hours_before_decoding() {
     let (inbox, parts) = (inbox(), parts("a📦bcd"));
     for index in [2, 0, 0, 1, 1, 2] {
