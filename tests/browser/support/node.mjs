@@ -7,13 +7,16 @@ import net from "node:net";
 const HOST = "127.0.0.1";
 /** Scripts that run at the same time get separate ranges of ports. */
 const FIRST_PORT = Number(process.env.TEST_FIRST_PORT ?? 20_000);
+const PORTS = 5_000;
+/** Ports are taken in turn, because one that a script already has may be unbound at the moment. */
+let nextPort = Math.floor(Math.random() * PORTS);
 
 /** Ports that were free a moment ago; the node keeps the same ones over its restarts, as a real one does. */
 export async function freePorts(count) {
   const servers = [];
   while (servers.length < count) {
     // Below those that the system gives to connections, one of which would take the port of a node while it is dead.
-    const server = net.createServer().listen(FIRST_PORT + Math.floor(Math.random() * 5_000), HOST);
+    const server = net.createServer().listen(FIRST_PORT + (nextPort++ % PORTS), HOST);
     await once(server, "listening").then(() => servers.push(server), () => null);
   }
   const ports = servers.map((s) => s.address().port);
