@@ -3,6 +3,7 @@
 
 use std::process::{Child, Command, Stdio};
 
+use holdfast_ports::Reserved;
 use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
@@ -27,12 +28,6 @@ impl Drop for Nginx {
     }
 }
 
-/// An address of this machine that nobody listens on.
-fn free() -> String {
-    let socket = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
-    socket.local_addr().expect("an address").to_string()
-}
-
 /// The page's text between the two ends of its block.
 fn written() -> String {
     let (_, rest) = PAGE.split_once("```nginx\n").expect("a block of nginx");
@@ -46,7 +41,8 @@ async fn nginx(node: &Node) -> Option<Nginx> {
         eprintln!("\n!!! SKIPPED: needs nginx\n");
         return None;
     };
-    let (public, staff) = (free(), free());
+    let ports = [Reserved::loopback(), Reserved::loopback()];
+    let [public, staff] = ports.each_ref().map(Reserved::address);
     let bare = |url: &str| url.trim_start_matches("http://").to_owned();
     let servers = written()
         .replace("listen 8080;", &format!("listen {public};"))

@@ -1,6 +1,5 @@
 //! A group of real members in this process, each with a disk of its own, over channels or over TCP on loopback.
 
-use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,6 +9,7 @@ use holdfast_cluster::transport::local::Network;
 use holdfast_cluster::transport::tcp::Tcp;
 use holdfast_cluster::transport::{BoxFuture, Peer, Transport};
 use holdfast_cluster::{Cluster, Config, OpenError};
+use holdfast_ports::Reserved;
 use parking_lot::Mutex;
 use tempfile::TempDir;
 use tokio::net::TcpListener;
@@ -34,6 +34,8 @@ pub struct Members {
 struct Slot {
     dir: TempDir,
     address: Mutex<String>,
+    /// Only on TCP.
+    port: Option<Reserved>,
     running: Mutex<Option<Running>>,
 }
 
@@ -48,14 +50,15 @@ impl Members {
         let slot = |at| Slot {
             dir: tempfile::tempdir().unwrap(),
             address: Mutex::new(format!("m{at}")),
+            port: None,
             running: Mutex::default(),
         };
-        let unbound = |slot: Slot| {
-            *slot.address.lock() = "127.0.0.1:0".to_owned();
-            slot
+        let on_tcp = |slot: Slot| {
+            let port = Reserved::loopback();
+            Slot { address: Mutex::new(port.address().to_string()), port: Some(port), ..slot }
         };
         let slots = (0..size).map(slot);
-        let slots = if matches!(wire, Wire::Tcp) { slots.map(unbound).collect() } else { slots.collect() };
+        let slots = if matches!(wire, Wire::Tcp) { slots.map(on_tcp).collect() } else { slots.collect() };
         Self { wire, slots, configure: |config| config }
     }
 
@@ -158,13 +161,7 @@ impl Members {
 
     /// A port that stays the member's.
     async fn bind(&self, at: usize) -> Option<TcpListener> {
-        if !matches!(self.wire, Wire::Tcp) {
-            return None;
-        }
-        let wanted: SocketAddr = self.slots[at].address.lock().parse().unwrap();
-        let listener = TcpListener::bind(wanted).await.unwrap();
-        *self.slots[at].address.lock() = listener.local_addr().unwrap().to_string();
-        Some(listener)
+        Some(TcpListener::bind(self.slots[at].port.as_ref()?.address()).await.unwrap())
     }
 
     /// Ends a member.

@@ -75,7 +75,7 @@ async fn a_peer_that_dies_is_known_to_be_closed_within_milliseconds_and_found_ag
     println!("known to be closed after {:?}", died.elapsed());
     assert_eq!(states(&told), [LinkState::Connected, LinkState::Resetting, LinkState::Refused]);
     // Another process at the same address.
-    let _again = b.again();
+    let _again = b.again().await;
     assert!(soon(links.connected("b")).await);
     assert_eq!(links.call("b", ECHO, "on".into(), PATIENCE).await, Ok("on".into()));
 }
@@ -90,7 +90,7 @@ async fn a_nudge_ends_the_wait_for_a_peer_that_is_back() {
     // The attempts are rare by now.
     let began = tokio::time::Instant::now();
     until("they are", || began.elapsed() > limits::RETRY_LAST).await;
-    let _again = b.again();
+    let _again = b.again().await;
     let back = tokio::time::Instant::now();
     until("it is up", || {
         links.nudge("b");

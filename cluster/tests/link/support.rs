@@ -11,8 +11,9 @@ use holdfast_cluster::link::{
     Addressee, Calls, ConnectionKind, DialError, Dialer, DialerTls, Handler, Identity, LinkCounters,
     LinkFigures, PeerId, Pipe, PipeHandler, PipeLane, Port, Push, Refused, Services,
 };
+use holdfast_ports::Reserved;
 use rustls::ServerConfig;
-use tokio::net::{TcpListener, TcpSocket};
+use tokio::net::TcpListener;
 use tokio::sync::{Notify, Semaphore};
 
 /// The longest that any condition may take; far more than it needs.
@@ -119,6 +120,7 @@ pub struct Node {
     pub addr: SocketAddr,
     pub work: Arc<Work>,
     pub counters: Arc<LinkCounters>,
+    reserved: Arc<Reserved>,
 }
 
 impl Node {
@@ -127,22 +129,16 @@ impl Node {
     }
 
     pub async fn start_with(name: &str, secret: &str, pipes: bool) -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        Self::start_on(listener, name, secret, pipes)
+        Self::start_full(Arc::new(Reserved::loopback()), name, secret, (pipes, None)).await
     }
 
     /// A node whose port speaks TLS only.
     pub async fn start_tls(name: &str, tls: Arc<ServerConfig>) -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        Self::start_full(listener, name, "secret", (true, Some(tls)))
+        Self::start_full(Arc::new(Reserved::loopback()), name, "secret", (true, Some(tls))).await
     }
 
-    pub fn start_on(listener: TcpListener, name: &str, secret: &str, pipes: bool) -> Self {
-        Self::start_full(listener, name, secret, (pipes, None))
-    }
-
-    fn start_full(
-        listener: TcpListener,
+    async fn start_full(
+        reserved: Arc<Reserved>,
         name: &str,
         secret: &str,
         (pipes, tls): (bool, Option<Arc<ServerConfig>>),
@@ -156,17 +152,14 @@ impl Node {
             ..Services::default()
         };
         let port = Port::new(identity, services, tls, Arc::clone(&counters));
-        let addr = listener.local_addr().unwrap();
-        port.serve(listener);
-        Self { port, addr, work, counters }
+        let addr = reserved.address();
+        port.serve(TcpListener::bind(addr).await.unwrap());
+        Self { port, addr, work, counters, reserved }
     }
 
     /// Another process at the same address.
-    pub fn again(&self) -> Self {
-        let socket = TcpSocket::new_v4().unwrap();
-        socket.set_reuseaddr(true).unwrap();
-        socket.bind(self.addr).unwrap();
-        Self::start_on(socket.listen(16).unwrap(), "b", "secret", true)
+    pub async fn again(&self) -> Self {
+        Self::start_full(Arc::clone(&self.reserved), "b", "secret", (true, None)).await
     }
 
     pub fn figures(&self) -> LinkFigures {

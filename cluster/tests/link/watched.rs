@@ -10,6 +10,7 @@ use holdfast_cluster::detector::{Detector, Reason};
 use holdfast_cluster::link::{
     Dialer, DialerTls, Handler, Identity, LinkCounters, Links, Peer, PeerId, Port, Services,
 };
+use holdfast_ports::Reserved;
 use parking_lot::Mutex;
 use rustls::ServerConfig;
 use tokio::net::TcpListener;
@@ -23,6 +24,8 @@ pub struct Watched {
     pub links: Arc<Links>,
     pub detector: Arc<Detector>,
     pub addr: SocketAddr,
+    /// In a [`Process`], the parent holds it instead.
+    _reserved: Option<Reserved>,
 }
 
 impl Watched {
@@ -32,6 +35,17 @@ impl Watched {
 
     /// Over TLS, if there are both configurations.
     pub async fn start_with(
+        name: &str,
+        incarnation: u64,
+        tls: Option<(Arc<ServerConfig>, Arc<DialerTls>)>,
+    ) -> Self {
+        let reserved = Reserved::loopback();
+        let node = Self::start_at(reserved.address(), name, incarnation, tls).await;
+        Self { _reserved: Some(reserved), ..node }
+    }
+
+    async fn start_at(
+        addr: SocketAddr,
         name: &str,
         incarnation: u64,
         tls: Option<(Arc<ServerConfig>, Arc<DialerTls>)>,
@@ -58,10 +72,8 @@ impl Watched {
             beats: Some(detector.beats()),
         };
         let port = Port::new(Arc::clone(&identity), services, inward, counters);
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let addr = listener.local_addr().unwrap();
-        port.serve(listener);
-        Self { identity, port, links, detector, addr }
+        port.serve(TcpListener::bind(addr).await.unwrap());
+        Self { identity, port, links, detector, addr, _reserved: None }
     }
 
     pub fn peer(&self) -> Peer {
@@ -102,16 +114,19 @@ pub struct Process {
     child: Child,
     said: Arc<Mutex<Vec<String>>>,
     pub peer: Peer,
+    _reserved: Reserved,
 }
 
 impl Process {
     /// Starts `name`, which knows `peer`.
     pub fn start(name: &str, incarnation: u64, peer: &Peer) -> Self {
+        let reserved = Reserved::loopback();
+        let at = reserved.address();
         let mut child = Command::new(std::env::current_exe().unwrap())
             .args(["watched::process", "--exact", "--ignored", "--nocapture"])
             .env(
                 "LINK_TEST_NODE",
-                format!("{name} {incarnation} {} {} {}", peer.name, peer.incarnation, peer.addr),
+                format!("{name} {incarnation} {} {} {} {at}", peer.name, peer.incarnation, peer.addr),
             )
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -124,7 +139,7 @@ impl Process {
         let into = Arc::clone(&said);
         let reader = std::thread::Builder::new();
         reader.spawn(move || lines.for_each(|line| into.lock().push(line))).unwrap();
-        Self { child, said, peer: Peer::new(name, incarnation, &addr) }
+        Self { child, said, peer: Peer::new(name, incarnation, &addr), _reserved: reserved }
     }
 
     /// Whom it suspected, in its own words.
@@ -151,7 +166,7 @@ impl Drop for Process {
 async fn process() {
     let Ok(setting) = std::env::var("LINK_TEST_NODE") else { return };
     let words: Vec<&str> = setting.split(' ').collect();
-    let node = Watched::start(words[0], words[1].parse().unwrap()).await;
+    let node = Watched::start_at(words[5].parse().unwrap(), words[0], words[1].parse().unwrap(), None).await;
     node.know(&[Peer::new(words[2], words[3].parse().unwrap(), words[4])]);
     println!("listening on {}", node.addr);
     let mut verdicts = node.detector.verdicts();

@@ -11,6 +11,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::Relaxed;
 
+use holdfast_ports::Reserved;
 use parking_lot::Mutex;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
@@ -48,7 +49,7 @@ pub async fn before(servers: &[SocketAddr]) -> Vec<Proxy> {
 async fn at_one_port(servers: &[SocketAddr]) -> io::Result<Vec<Proxy>> {
     let mut proxies = Vec::<Proxy>::new();
     for server in servers {
-        let port = proxies.first().map_or(0, |first| first.address.port());
+        let port = proxies.first().map_or(0, |first| first.address().port());
         proxies.push(Proxy::at(SocketAddr::new(server.ip(), port), *server).await?);
     }
     Ok(proxies)
@@ -74,7 +75,7 @@ impl Shared {
 /// A proxy; ends with its value.
 pub struct Proxy {
     shared: Arc<Shared>,
-    address: SocketAddr,
+    port: Reserved,
     listening: Option<AbortHandle>,
     tasks: JoinSet<()>,
 }
@@ -82,19 +83,19 @@ pub struct Proxy {
 impl Proxy {
     /// A proxy before a server, at an address.
     async fn at(address: SocketAddr, server: SocketAddr) -> io::Result<Self> {
-        let listener = TcpListener::bind(address).await?;
-        let address = listener.local_addr()?;
+        let port = Reserved::at(address)?;
+        let listener = TcpListener::bind(port.address()).await?;
         let (frozen, made) = (watch::Sender::new(false), watch::Sender::new(0));
         let (rules, cut) = (Mutex::default(), Mutex::default());
         let shared = Arc::new(Shared { server, rules, frozen, cut, made });
-        let mut proxy = Self { shared, address, listening: None, tasks: JoinSet::new() };
+        let mut proxy = Self { shared, port, listening: None, tasks: JoinSet::new() };
         proxy.listen(listener);
         Ok(proxy)
     }
 
     /// Where a driver finds it.
     pub fn address(&self) -> SocketAddr {
-        self.address
+        self.port.address()
     }
 
     /// Where the server is that it stands before.
@@ -140,7 +141,7 @@ impl Proxy {
     pub async fn open(&mut self) {
         let listener = loop {
             // The listener that was aborted may not have been dropped yet.
-            match TcpListener::bind(self.address).await {
+            match TcpListener::bind(self.address()).await {
                 Ok(listener) => break listener,
                 Err(_) => tokio::task::yield_now().await,
             }

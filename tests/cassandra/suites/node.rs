@@ -4,9 +4,11 @@
 #![expect(clippy::disallowed_methods, reason = "a test of real processes waits in real time")]
 
 use std::io::{Read as _, Write as _};
-use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::net::{SocketAddr, TcpStream, ToSocketAddrs as _};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
+
+use holdfast_ports::Reserved;
 
 use super::fresh::Fresh;
 
@@ -24,27 +26,26 @@ async fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     panic!("waited too long for {what}");
 }
 
-/// An address of this host that nobody listens on; `None` when the host is not this machine.
-fn free(host: &str) -> Option<SocketAddr> {
-    TcpListener::bind((host, 0)).and_then(|listener| listener.local_addr()).ok()
+/// Reserves a port on a host; `None` when the host is not this machine.
+fn reserve(host: &str) -> Option<Reserved> {
+    (host, 0).to_socket_addrs().ok()?.find_map(|address| Reserved::at(address).ok())
 }
 
 struct Node {
     child: Child,
-    ops: SocketAddr,
+    ops: Reserved,
     directory: tempfile::TempDir,
 }
 
 impl Node {
     /// Starts one on the keyspace of a test, by way of these contact points.
     fn start(fresh: &Fresh, points: &str) -> Self {
-        let (directory, ops) =
-            (tempfile::tempdir().expect("a directory"), free("127.0.0.1").expect("a free port"));
+        let (directory, ops) = (tempfile::tempdir().expect("a directory"), Reserved::loopback());
         let log = std::fs::File::create(directory.path().join("log")).expect("a log");
         let mut command = Command::new(env!("CARGO_BIN_EXE_holdfast"));
         command.args(["serve", "--demo", "--store", "cassandra", "--contact-points", points]);
         command.args(["--public", "127.0.0.1:0", "--staff", "127.0.0.1:0", "--peer", "127.0.0.1:0"]);
-        command.arg("--ops").arg(ops.to_string()).arg("--data").arg(directory.path().join("data"));
+        command.arg("--ops").arg(ops.address().to_string()).arg("--data").arg(directory.path().join("data"));
         command.env("HOLDFAST_STORE__CASSANDRA__DATACENTER", &fresh.options.datacenter);
         command.env("HOLDFAST_STORE__CASSANDRA__KEYSPACE", &fresh.options.keyspace);
         command.current_dir(directory.path()).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
@@ -53,7 +54,7 @@ impl Node {
 
     /// Status and body of a probe; `None` while nobody answers.
     fn get(&self, path: &str) -> Option<(u16, String)> {
-        let mut stream = TcpStream::connect_timeout(&self.ops, Duration::from_secs(1)).ok()?;
+        let mut stream = TcpStream::connect_timeout(&self.ops.address(), Duration::from_secs(1)).ok()?;
         stream.set_read_timeout(Some(Duration::from_secs(2))).ok()?;
         stream
             .write_all(format!("GET {path} HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").as_bytes())
@@ -138,10 +139,11 @@ async fn a_node_waits_for_a_cluster_that_is_away_and_outlives_its_loss() {
     // The driver goes to the server's own address, by the port of the contact point: so that is where the way begins.
     let host = server.rsplit_once(':').map_or(server.as_str(), |(host, _)| host);
     let one = fresh.session.get_cluster_state().get_nodes_info().len() == 1;
-    let Some(door) = free(host).filter(|_| one) else {
+    let Some(port) = reserve(host).filter(|_| one) else {
         eprintln!("\n!!! SKIPPED: this takes a cluster of one server, on this machine\n");
         return;
     };
+    let door = port.address();
     fresh.tables().await;
     let node = Node::start(&fresh, &door.to_string());
     let starting = || node.get("/readyz").filter(|(_, body)| body.contains("waiting for Cassandra"));

@@ -41,16 +41,14 @@ async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
     })
     .await;
     let (smtp, provider) = (SmtpServer::start(Behavior::PlainOnly).await, Provider::start().await);
-    // It is bound but does not listen, so it refuses connections.
-    let closed = tokio::net::TcpSocket::new_v4().expect("a socket");
-    closed.bind(([127, 0, 0, 1], 0).into()).expect("a port");
+    let closed = holdfast_ports::Reserved::loopback();
     let table = |kind: &str, name: &str, base: &str| {
         format!("[{kind}.{name}]\nurl = \"{base}/{name}\"\nsecret = \"{SECRET}\"\n")
     };
     let tables = [
         ["good", "denied", "broken"].map(|name| table("webhook", name, &mock.url)).concat(),
         ["good", "garbled"].map(|name| table("bot", name, &mock.url)).concat(),
-        table("bot", "closed", &format!("http://{}", closed.local_addr().expect("an address"))),
+        table("bot", "closed", &format!("http://{}", closed.address())),
         table("push", "custom", &mock.url).replace("/custom", "/good"),
         format!("[mail]\nsmtp = \"smtp://127.0.0.1:{}\"\nfrom = \"chat@shop.example\"\n", smtp.port),
         sign_in("good", &provider.url, CLIENT.1),

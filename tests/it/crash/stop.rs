@@ -170,6 +170,17 @@ async fn an_address_that_is_taken_is_named() {
 }
 
 #[tokio::test]
+async fn no_other_test_can_take_the_ports_of_a_stopped_node() {
+    let mut node = Node::start().await;
+    assert!(node.stop().await.success());
+    for url in [node.public(), node.staff(), node.ops(), node.addresses().peer.clone()] {
+        let address = url.trim_start_matches("http://").parse().expect("an address");
+        let error = holdfast_ports::Reserved::at(address).expect_err("the port is reserved");
+        assert_eq!(error.kind(), std::io::ErrorKind::AddrInUse);
+    }
+}
+
+#[tokio::test]
 async fn a_directory_that_is_in_use_is_left_alone() {
     let node = Node::start().await;
     let mut command = holdfast();

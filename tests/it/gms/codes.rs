@@ -1,8 +1,9 @@
 //! The codes that widgets know, produced on purpose; those that need no configuration of their own are in `requests`.
 
 use std::io::{Read as _, Write as _};
-use std::net::{TcpListener, TcpStream};
+use std::net::{Shutdown, TcpListener, TcpStream};
 
+use holdfast_ports::Reserved;
 use serde_json::{Value, json};
 
 use super::super::support::Node;
@@ -71,7 +72,8 @@ async fn beside(old: &TcpListener) -> Node {
 
 #[tokio::test]
 async fn an_old_server_that_is_slow_talks_nonsense_or_is_away_ends_no_chat() {
-    let old = TcpListener::bind("127.0.0.1:0").expect("a port");
+    let port = Reserved::loopback();
+    let old = TcpListener::bind(port.address()).expect("a port");
     let node = beside(&old).await;
     old.set_nonblocking(true).expect("a socket");
     let old = tokio::net::TcpListener::from_std(old).expect("a socket");
@@ -84,7 +86,8 @@ async fn an_old_server_that_is_slow_talks_nonsense_or_is_away_ends_no_chat() {
         held.into_std().and_then(|mut held| held.write_all(b"nonsense\r\n\r\n")).expect("written");
     };
     let (nonsense, ()) = tokio::join!(refresh(), slow);
-    drop(old);
+    // Dropping it is not enough: a process that another test is spawning may hold a copy of the socket.
+    socket2::SockRef::from(&old).shutdown(Shutdown::Both).expect("it stops listening");
     for (answer, wanted) in [(nonsense.good(), 500), (refresh().await.good(), 503)] {
         assert_eq!(code(&answer), wanted);
         let kept = ["statusCode", "chatEnded", "secureKey", "nextPosition"].map(|name| &answer[name]);
@@ -94,7 +97,8 @@ async fn an_old_server_that_is_slow_talks_nonsense_or_is_away_ends_no_chat() {
 
 #[tokio::test]
 async fn no_path_leads_out_of_the_prefix_of_the_old_server() {
-    let node = beside(&TcpListener::bind("127.0.0.1:0").expect("a port")).await;
+    let port = Reserved::loopback();
+    let node = beside(&TcpListener::bind(port.address()).expect("a port")).await;
     for path in ["../other", "1/%2e%2e/%2E%2E/other"] {
         // By hand, for clients take such dots out themselves.
         let mut wire = TcpStream::connect(node.public().trim_start_matches("http://")).expect("connected");

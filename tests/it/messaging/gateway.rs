@@ -228,10 +228,8 @@ async fn a_rejected_renewable_token_is_replaced_within_the_attempt() {
 
 #[tokio::test]
 async fn a_request_that_was_never_written_is_retried_and_an_unanswered_one_is_unknown() {
-    // A port that is reserved, but on which nobody listens.
-    let socket = tokio::net::TcpSocket::new_v4().expect("a socket");
-    socket.bind(([127, 0, 0, 1], 0).into()).expect("a port");
-    let url = format!("http://{}", socket.local_addr().expect("an address"));
+    let closed = holdfast_ports::Reserved::loopback();
+    let url = format!("http://{}", closed.address());
     let table = whatsapp_toml("down", APP_SECRET, &Mock { url, received: Arc::default() });
     let harness = Harness::builder(&[Kind::Telegram]).tables(&table).start().await;
     let first_outcome = async |session: &str| {

@@ -1,4 +1,4 @@
-//! A node as a process of its own, in a directory of its own, on ports that the system chose. Killed, stopped and started
+//! A node as a process of its own, in a directory of its own, on ports reserved for it. Killed, stopped and started
 //! again as tests need it; its log is shown when the test fails.
 
 use std::fs::File;
@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Output, Stdio};
 
 use holdfast::node::addresses::{self, Addresses};
+use holdfast_ports::Reserved;
 
 use super::http::{Ask, ask};
 use super::wait::until;
@@ -77,7 +78,8 @@ impl Plan {
 
     /// Starts it and waits until it is ready.
     pub async fn start(self) -> Node {
-        let mut node = Node { plan: self, child: None, addresses: None };
+        let ports = std::array::from_fn(|_| Reserved::loopback());
+        let mut node = Node { plan: self, ports, child: None, addresses: None };
         node.start_again().await;
         node
     }
@@ -86,6 +88,8 @@ impl Plan {
 /// A running node.
 pub struct Node {
     plan: Plan,
+    /// Public, staff, ops and peer.
+    ports: [Reserved; 4],
     child: Option<Child>,
     addresses: Option<Addresses>,
 }
@@ -160,12 +164,9 @@ impl Node {
         if !self.plan.flags.iter().any(|flag| flag == SAMPLE_DATA) {
             command.arg("--center").arg(scratch.join("center.toml"));
         }
-        let before = self.addresses.as_ref();
-        let at = |door: fn(&Addresses) -> &str| {
-            before.map_or("127.0.0.1:0", |found| door(found).trim_start_matches("http://")).to_owned()
-        };
-        command.args(["--public", &at(|found| &found.public), "--staff", &at(|found| &found.staff)]);
-        command.args(["--ops", &at(|found| &found.ops), "--peer", &at(|found| &found.peer)]);
+        for (flag, port) in ["--public", "--staff", "--ops", "--peer"].into_iter().zip(&self.ports) {
+            command.arg(flag).arg(port.address().to_string());
+        }
         command.args(&self.plan.flags).envs(self.plan.variables.iter().cloned());
         command.current_dir(scratch).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
         command

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use bytes::Bytes;
 use holdfast_cluster::Config;
 use holdfast_cluster::transport::local::Network;
+use holdfast_ports::Reserved;
 use parking_lot::Mutex;
 use tempfile::TempDir;
 
@@ -30,7 +31,7 @@ const HASTY: Duration = Duration::from_secs(1);
 /// What stays of a node when it dies.
 struct Seat {
     name: &'static str,
-    address: String,
+    port: Reserved,
     folder: TempDir,
 }
 
@@ -68,33 +69,30 @@ impl Node {
 }
 
 /// Three seats; everybody is told of all of them.
-async fn seats() -> Vec<Seat> {
-    let mut seats = Vec::new();
-    let mut held = Vec::new();
-    for name in ["a", "b", "c"] {
-        let socket = port("127.0.0.1:0").await;
-        let address = socket.local_addr().expect("an address").to_string();
-        seats.push(Seat { name, address, folder: TempDir::new().expect("a directory") });
-        held.push(socket);
-    }
-    seats
+fn seats() -> Vec<Seat> {
+    let seat = |name| Seat { name, port: Reserved::loopback(), folder: TempDir::new().expect("a directory") };
+    ["a", "b", "c"].map(seat).into()
 }
 
 impl Seat {
+    fn address(&self) -> String {
+        self.port.address().to_string()
+    }
+
     /// Starts a node here, and does not wait until it is in its cluster.
     async fn start(&self, rows: &Arc<dyn Rows>, all: &[Self], join_within: Duration) -> Process<Node> {
         until("the directory is free", || self.is_free()).await;
         let mut settings = Settings::default();
         settings.node.name = self.name.to_owned();
-        settings.cluster.join.0 = all.iter().map(|seat| seat.address.clone()).collect();
+        settings.cluster.join.0 = all.iter().map(Self::address).collect();
         settings.cluster.found = Found::Once;
         settings.cluster.electorate = all.iter().map(|seat| seat.name.to_owned()).collect();
         settings.store.directory = self.folder.path().to_owned();
-        let (address, rows) = (self.address.clone(), rows.clone());
+        let (address, rows) = (self.port.address(), rows.clone());
         Process::start(async move {
             let (life, started) = (Lifecycle::default(), Started::default());
             let node = Node { life: life.clone(), started: started.clone() };
-            let peer = Peering { socket: Some(port(&address).await), tls: None };
+            let peer = Peering { socket: Some(port(address).await), tls: None };
             let runtime = Real::start();
             let at = runtime.clone();
             runtime.spawn(Box::pin(async move {
@@ -168,7 +166,7 @@ async fn taken(rows: &Arc<dyn Rows>) -> (u32, u32) {
 #[tokio::test(flavor = "multi_thread")]
 async fn three_that_start_at_once_from_nothing_found_one_cluster() {
     for _ in 0..3 {
-        let (rows, seats) = (store(), seats().await);
+        let (rows, seats) = (store(), seats());
         let nodes = start_from(0, &rows, &seats, PATIENT).await;
         assert_eq!(one(&nodes, &rows).await, 1);
     }
@@ -176,7 +174,7 @@ async fn three_that_start_at_once_from_nothing_found_one_cluster() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_the_others_are_not_told_of_waits_until_they_found() {
-    let (rows, seats) = (store(), seats().await);
+    let (rows, seats) = (store(), seats());
     let told = &seats[..2];
     let mut nodes = vec![seats[2].start(&rows, told, PATIENT).await];
     until("it waits", || nodes[0].what.waits_for("waiting for another node to bootstrap")).await;
@@ -188,7 +186,7 @@ async fn a_node_that_the_others_are_not_told_of_waits_until_they_found() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_wiped_node_joins_and_founds_nothing_though_nobody_answers() {
-    let (rows, seats) = (store(), seats().await);
+    let (rows, seats) = (store(), seats());
     let mut nodes = start_from(0, &rows, &seats, PATIENT).await;
     // Whoever came first is as good as the others.
     for at in 0..3 {
@@ -207,7 +205,7 @@ async fn a_wiped_node_joins_and_founds_nothing_though_nobody_answers() {
     seats[2].wipe().await;
     nodes[2] = seats[2].start(&rows, &seats, HASTY).await;
     until("it says what to do", || nodes[2].what.waits_for("holdfast cluster refound 1")).await;
-    assert!(nodes[2].what.waits_for(&seats[0].address), "{:?}", nodes[2].what.life.waits_for());
+    assert!(nodes[2].what.waits_for(&seats[0].address()), "{:?}", nodes[2].what.life.waits_for());
     assert_eq!(taken(&rows).await, (1, 1));
     for at in 0..2 {
         nodes[at] = seats[at].start(&rows, &seats, HASTY).await;
@@ -217,7 +215,7 @@ async fn a_wiped_node_joins_and_founds_nothing_though_nobody_answers() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn nodes_that_lost_their_directories_found_anew_when_they_are_told_to() {
-    let (rows, seats) = (store(), seats().await);
+    let (rows, seats) = (store(), seats());
     let mut nodes = start_from(0, &rows, &seats, PATIENT).await;
     assert_eq!(one(&nodes, &rows).await, 1);
     all_vote(&nodes).await;
@@ -240,7 +238,7 @@ async fn nodes_that_lost_their_directories_found_anew_when_they_are_told_to() {
 async fn a_founder_that_dies_half_way_is_replaced_and_joins_when_it_is_back() {
     // Its number is taken and it has not heard so; or its log is begun and the store does not know.
     for (claim, is_done) in [(1, true), (2, false)] {
-        let (rows, seats) = (store(), seats().await);
+        let (rows, seats) = (store(), seats());
         let held = Held::up(&rows, claim, is_done);
         let mut founder = seats[0].start(&held.rows(), &seats, PATIENT).await;
         until("it is half-way", || held.reached.load(Ordering::SeqCst)).await;
@@ -255,7 +253,7 @@ async fn a_founder_that_dies_half_way_is_replaced_and_joins_when_it_is_back() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_founder_that_dies_half_way_goes_on_if_it_is_back_in_time() {
-    let (rows, seats) = (store(), seats().await);
+    let (rows, seats) = (store(), seats());
     let held = Held::up(&rows, 2, false);
     let mut founder = seats[0].start(&held.rows(), &seats, PATIENT).await;
     until("it is half-way", || held.reached.load(Ordering::SeqCst)).await;
@@ -266,8 +264,8 @@ async fn a_founder_that_dies_half_way_goes_on_if_it_is_back_in_time() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_founder_that_died_before_its_log_said_anything_joins_whoever_came_after_it() {
-    let (rows, seats) = (store(), seats().await);
-    let (config, nobody) = (Config::new("a", &seats[0].address), Network::default().transport("a"));
+    let (rows, seats) = (store(), seats());
+    let (config, nobody) = (Config::new("a", &seats[0].address()), Network::default().transport("a"));
     let log = seats[0].folder.path().join("raft");
     let founder = Cluster::open(&log, config, nobody).await.expect("an empty directory opens");
     founder.bootstrap(1, limits::SHARDS, Duration::ZERO).await.expect_err("it has no time to say it");
@@ -281,7 +279,7 @@ async fn a_founder_that_died_before_its_log_said_anything_joins_whoever_came_aft
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_founder_that_was_too_slow_joins_whoever_was_faster() {
-    let (rows, seats) = (store(), seats().await);
+    let (rows, seats) = (store(), seats());
     let held = Held::up(&rows, 2, false);
     let founder = seats[0].start(&held.rows(), &seats, PATIENT).await;
     until("it is half-way", || held.reached.load(Ordering::SeqCst)).await;

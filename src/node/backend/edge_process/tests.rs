@@ -2,12 +2,14 @@
 //! them has threads of its own and is killed with them.
 
 use std::future::Future;
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
 use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, Peer};
+use holdfast_ports::Reserved;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tower::ServiceExt as _;
@@ -58,6 +60,7 @@ impl<T> Drop for Process<T> {
 
 struct Node {
     address: String,
+    port: Arc<Reserved>,
     public: Router,
     staff: Router,
     admin: Arc<dyn ClusterAdmin>,
@@ -74,11 +77,11 @@ fn settings(name: &str, join: &[String]) -> Settings {
 }
 
 async fn node(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>) -> Process<Node> {
-    node_at(rows, name, join, "127.0.0.1:0".to_owned()).await
+    node_at(rows, name, join, Arc::new(Reserved::loopback())).await
 }
 
 /// The port may still be that of a process which is being taken apart.
-pub(in crate::node::backend) async fn port(address: &str) -> tokio::net::TcpListener {
+pub(in crate::node::backend) async fn port(address: SocketAddr) -> tokio::net::TcpListener {
     loop {
         match tokio::net::TcpListener::bind(address).await {
             Ok(socket) => return socket,
@@ -87,12 +90,17 @@ pub(in crate::node::backend) async fn port(address: &str) -> tokio::net::TcpList
     }
 }
 
-async fn node_at(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>, at: String) -> Process<Node> {
+async fn node_at(
+    rows: Arc<dyn Rows>,
+    name: &'static str,
+    join: Vec<String>,
+    reserved: Arc<Reserved>,
+) -> Process<Node> {
     Process::start(async move {
         let folder = TempDir::new().expect("a directory");
         let mut settings = settings(name, &join);
         settings.store.directory = folder.path().to_owned();
-        let socket = port(&at).await;
+        let socket = port(reserved.address()).await;
         let address = socket.local_addr().expect("an address").to_string();
         let (runtime, life) = (Real::start(), Lifecycle::default());
         let peer = Peering { socket: Some(socket), tls: None };
@@ -124,7 +132,7 @@ async fn node_at(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>, at:
             close: Box::new(|| -> Pending<()> { Box::pin(std::future::ready(())) }),
         };
         let Built { public, within, .. } = built(settings, runtime.clone(), running).expect("built");
-        Node { address, public, staff: within.expect("a node").staff, admin, _folder: folder }
+        Node { address, port: reserved, public, staff: within.expect("a node").staff, admin, _folder: folder }
     })
     .await
 }
@@ -307,8 +315,7 @@ async fn an_edge_without_nodes_says_so_at_once_and_serves_again_when_one_is_back
     assert!(said.contains(r#""resume":true"#), "{said}");
 
     // A later life of the cluster, on the same store and at the same address: it is believed, and knows what was said.
-    let address = only.what.address.clone();
-    let _next = node_at(rows, "a", Vec::new(), address).await;
+    let _next = node_at(rows, "a", Vec::new(), only.what.port.clone()).await;
     until("the edge is ready", || (edge.what.check)().is_ok()).await;
     cleo.say(&edge.what.public, "m1").await;
     assert_eq!(cleo.hear(&edge.what.public, 0).await.0, ["m0", "m1"]);
