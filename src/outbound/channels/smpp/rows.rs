@@ -1,12 +1,12 @@
-//! One channel's rows of `sms_parts`. Partition keys, hashes and the cipher are part of the storage format.
+//! One channel's rows of `sms_parts`. Partition keys and hashes are part of the storage format.
 
 use std::sync::Arc;
 
-use aws_lc_rs::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use bytes::Bytes;
 use holdfast_channels::{InboundEvent, Time};
 use holdfast_smpp::{Change, Host, StoredRow, Unavailable};
 
+use super::cipher::RowCipher;
 use crate::limits;
 use crate::outbound::channels::{Account, Channels};
 use crate::store::contacts::Hasher;
@@ -20,8 +20,6 @@ const WRITTEN: i64 = 1;
 const DELETED: i64 = 2;
 /// After a prefix, it is greater than the rest of any key.
 const KEY_END: [u8; 64] = [0xFF; 64];
-/// Each cipher key encrypts one value.
-const NONCE: [u8; 12] = [0; 12];
 
 pub(super) struct ChannelRows<'a> {
     channels: &'a Channels,
@@ -42,10 +40,8 @@ impl<'a> ChannelRows<'a> {
         self.partition(&hour.to_be_bytes())
     }
 
-    fn cipher(&self, row: &[u8]) -> Option<(LessSafeKey, Nonce)> {
-        let key = self.hasher.hash("sms part key", &[self.account.name.as_bytes(), row]).to_be_bytes();
-        let key = LessSafeKey::new(UnboundKey::new(&AES_128_GCM, &key).ok()?);
-        Some((key, Nonce::assume_unique_for_key(NONCE)))
+    fn cipher(&self, row: &[u8]) -> Option<RowCipher> {
+        RowCipher::new(&self.hasher, &self.account.name, row)
     }
 
     /// The hour is inverted: at equal timestamps the larger value wins, and so the earlier hour.
@@ -111,15 +107,12 @@ impl Host for ChannelRows<'_> {
         self.hasher.hash("sms part", parts)
     }
 
-    fn encrypt(&self, key: &[u8], mut value: Vec<u8>) -> Result<Vec<u8>, Unavailable> {
-        let (cipher, nonce) = self.cipher(key).ok_or(Unavailable)?;
-        cipher.seal_in_place_append_tag(nonce, Aad::empty(), &mut value).map_err(|_| Unavailable)?;
-        Ok(value)
+    fn encrypt(&self, key: &[u8], value: Vec<u8>) -> Result<Vec<u8>, Unavailable> {
+        self.cipher(key).and_then(|cipher| cipher.encrypt(value)).ok_or(Unavailable)
     }
 
-    fn decrypt(&self, key: &[u8], mut value: Vec<u8>) -> Option<Vec<u8>> {
-        let (cipher, nonce) = self.cipher(key)?;
-        Some(cipher.open_in_place(nonce, Aad::empty(), &mut value).ok()?.to_vec())
+    fn decrypt(&self, key: &[u8], value: Vec<u8>) -> Option<Vec<u8>> {
+        self.cipher(key)?.decrypt(value)
     }
 
     async fn read(&self, hour: u64, prefix: &[u8]) -> Result<Vec<StoredRow>, Unavailable> {
