@@ -43,14 +43,24 @@ impl Messaging {
         }
     }
 
+    /// Exports a destination's delivery counters, starting at zero.
+    pub fn declare_destination(&self, kind: &str, name: &str) {
+        for outcome in ["sent", "possibly_duplicated", "failed"] {
+            self.deliveries.with_label_values(&[kind, name, outcome]);
+        }
+    }
+
+    /// Exports the counters of a channel's webhook requests, starting at zero.
+    pub fn declare_requests(&self, channel: &str) {
+        for outcome in ["ok", "signature_bad", "too_large", "unavailable"] {
+            self.requests.with_label_values(&[channel, outcome]);
+        }
+    }
+
     /// Adds a conversation to a destination's backlog. `since` is the Unix time at which its delivery was due.
     #[must_use]
     pub fn enter_backlog(&self, kind: &'static str, name: &str, since: i64) -> BacklogEntry {
         let create = || {
-            // Prometheus sees no increase in a series that begins at 1.
-            for outcome in ["sent", "possibly_duplicated", "failed"] {
-                self.deliveries.with_label_values(&[kind, name, outcome]);
-            }
             let gauge = |gauges: &IntGaugeVec| gauges.with_label_values(&[kind, name]);
             Arc::new(Backlog::new(gauge(&self.pending), gauge(&self.oldest)))
         };

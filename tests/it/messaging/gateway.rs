@@ -139,6 +139,15 @@ pub async fn has_metric(harness: &Harness, parts: &[&str], value: u32) -> bool {
 }
 
 #[tokio::test]
+async fn failure_counters_are_exported_before_the_first_message() {
+    let harness = Harness::start(&[Kind::WhatsApp]).await;
+    assert!(has_metric(&harness, &["holdfast_deliveries_total", "whatsapp", "failed"], 0).await);
+    for outcome in ["signature_bad", "too_large", "unavailable"] {
+        assert!(has_metric(&harness, &["holdfast_channel_requests_total", outcome], 0).await, "{outcome}");
+    }
+}
+
+#[tokio::test]
 async fn bad_requests_are_rejected_and_store_nothing() {
     let harness = Harness::start(&[Kind::WhatsApp]).await;
     let (phone, public) = (harness.phone(Kind::WhatsApp, 1), harness.node.public());

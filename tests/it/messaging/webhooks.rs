@@ -182,6 +182,11 @@ async fn the_backlog_keeps_the_time_of_the_oldest_event_until_it_is_accepted() {
     *consumer.status.lock() = StatusCode::SERVICE_UNAVAILABLE;
     let crm = webhook(&url, "crm", "events = ['message']");
     let node = Plan::new().center(&[center(), SERVICE.into(), crm].concat()).start().await;
+    let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    assert!(
+        page.contains("name=\"crm\",outcome=\"failed\"} 0\n"),
+        "the first failure must be an increase: {page}"
+    );
     let backlog = async || {
         let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
         ["holdfast_deliveries_pending", "holdfast_delivery_oldest_timestamp_seconds"].map(|name| {
@@ -195,11 +200,6 @@ async fn the_backlog_keeps_the_time_of_the_oldest_event_until_it_is_accepted() {
     let written = written.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second();
     let [pending, oldest] = backlog().await.map(Option::unwrap);
     assert!(pending == 1 && oldest.abs_diff(written) <= 1, "{pending} since {oldest}, written at {written}");
-    let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
-    assert!(
-        page.contains("name=\"crm\",outcome=\"failed\"} 0\n"),
-        "the first failure must be an increase: {page}"
-    );
 
     *consumer.status.lock() = StatusCode::OK;
     until("an empty backlog", || async { (backlog().await == [Some(0); 2]).then_some(()) }).await;

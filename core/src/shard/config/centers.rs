@@ -14,6 +14,7 @@ use crate::center::messaging::Messaging;
 use crate::center::{Center, Person, Queue, SecretFiles, Service};
 use crate::masking::Masks;
 use crate::runtime::watch;
+use crate::session::event::TargetKind;
 use crate::shard::api::Document;
 use crate::types::{AgentId, Time};
 
@@ -184,7 +185,7 @@ impl Centers {
     /// Activates a version with the files that it references. Returns false if it is not newer than the
     /// active one.
     pub fn add(&self, center: Center, secret_files: SecretFiles) -> bool {
-        center.queues.keys().for_each(|queue| crate::metrics::shard().knows(queue));
+        declare_metrics(&center);
         let masks = center.services.iter();
         let masks = masks.map(|(name, service)| (name.clone(), Arc::new(ServiceMasks::of(&center, service))));
         let masks = Arc::new(masks.collect());
@@ -420,5 +421,22 @@ impl Place {
     #[must_use]
     pub fn center(&self) -> &Center {
         &self.current
+    }
+}
+
+/// Exports the counters that alerts use before anything is counted. Prometheus sees no increase in the first
+/// sample of a series, so an alert would miss the first burst of failures.
+fn declare_metrics(center: &Center) {
+    center.queues.keys().for_each(|queue| crate::metrics::shard().knows(queue));
+    let messaging = crate::metrics::messaging();
+    let declare = |kind: TargetKind, name: &str| messaging.declare_destination(kind.label(), name);
+    for name in center.channels.keys() {
+        messaging.declare_requests(name);
+        declare(TargetKind::Channel, name);
+    }
+    center.subscriptions().for_each(|(name, _)| declare(TargetKind::Webhook, name));
+    center.public_push(|_| None).services.iter().for_each(|name| declare(TargetKind::Push, name));
+    if center.mail.is_some() {
+        declare(TargetKind::Email, "");
     }
 }
