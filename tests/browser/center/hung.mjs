@@ -62,6 +62,19 @@ async function whileHung({ sockets }, act) {
   console.log(`hung: moved with ${added.length} new connection(s)`);
 }
 
+/** Hangs the first request that creates a session during `act`, and then delivers it. */
+async function whileCreationHangs(page, act) {
+  const held = [];
+  await page.route("**/v1/sessions", (route) => (held.push(route) > 1 ? route.continue() : undefined));
+  const created = page.waitForResponse("**/v1/sessions");
+  const copy = page.waitForRequest((request) => request.url().endsWith("/v1/sessions") && held.length > 0);
+  const failureAtCopy = copy.then(() => held[0].request().failure());
+  await act();
+  assert.equal(await failureAtCopy, null, "the copy is sent before the first request times out");
+  const late = await (await held[0].fetch()).json();
+  assert.deepEqual([late.session, late.repeated], [(await (await created).json()).session, true]);
+}
+
 /** Counts how often the page shows that it is not connected. */
 function countFlickers() {
   window.flickers = 0;
@@ -85,7 +98,7 @@ await withBrowser("hung", async (open) => {
     await to.sees(texts.at(-1));
   };
   await agent.signIn(deskProxy.url, "ann", "holdfast-demo");
-  await customer.begin(chatProxy.url, "Maria", "Hello");
+  await whileCreationHangs(customer.page, () => customer.begin(chatProxy.url, "Maria", "Hello"));
   await agent.accept();
   for (const { page } of [customer, agent]) await page.evaluate(countFlickers);
 

@@ -4,7 +4,7 @@ import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/si
 import type { Event, ServiceShown } from "../api/index.ts";
 import { ConversationModel, draft, messageText } from "../conversation/index.ts";
 import { language } from "../i18n/index.ts";
-import { type ConnectionState, CustomerConnection, clock, Store, withRetry } from "../transport/index.ts";
+import { type ConnectionState, CustomerConnection, clock, hedged, Store, withRetry } from "../transport/index.ts";
 import { asked } from "./asked.ts";
 import { Push } from "./notify/push.ts";
 import { ring } from "./notify/sound.ts";
@@ -164,7 +164,7 @@ export class Chat {
     this.trouble.value = "";
     this.line.value = "connecting";
     try {
-      const ask = () => enter(visit, asked.service);
+      const ask = hedged(() => enter(visit, asked.service));
       const made = await withRetry(ask, () => (this.line.value = "reconnecting"));
       if (this.visit !== visit) return;
       const { key, nick } = visit;

@@ -3,6 +3,7 @@
 export { backoff, base, uid, wait } from "./base.ts";
 export { clock } from "./clock.ts";
 export { type ConnectionState, CustomerConnection } from "./customer.ts";
+export { hedged } from "./hedge.ts";
 export { call, isRetryable, Problem, type RequestOptions, request, withRetry } from "./http.ts";
 export { ReconnectingSocket } from "./socket.ts";
 export { Store } from "./store.ts";

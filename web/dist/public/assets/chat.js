@@ -469,7 +469,7 @@ R.prototype.brand = pt, R.prototype.h = function() {
 	}
 }, R.prototype.subscribe = function(e) {
 	var t = this;
-	return V(function() {
+	return B(function() {
 		var n = t.value;
 		_t(function() {
 			return e(n);
@@ -535,10 +535,10 @@ function un(e) {
 	}
 	e.s = n;
 }
-function B(e, t) {
+function dn(e, t) {
 	R.call(this, void 0, t), this.x = e, this.s = void 0, this.g = on - 1, this.f = 4;
 }
-B.prototype = new R(), B.prototype.h = function() {
+dn.prototype = new R(), dn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
 	if ((36 & this.f) == 32 || (this.f &= -5, this.g === on)) return !0;
 	if (this.g = on, this.f |= 1, this.i > 0 && !cn(this)) return this.f &= -2, !0;
@@ -551,32 +551,32 @@ B.prototype = new R(), B.prototype.h = function() {
 		this.v = e, this.f |= 16, this.i++;
 	}
 	return I = e, un(this), this.f &= -2, !0;
-}, B.prototype.S = function(e) {
+}, dn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
 	R.prototype.S.call(this, e);
-}, B.prototype.U = function(e) {
+}, dn.prototype.U = function(e) {
 	if (this.t !== void 0 && (R.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, B.prototype.N = function() {
+}, dn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(B.prototype, "value", { get: function() {
+}, Object.defineProperty(dn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
 	var e = sn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function dn(e, t) {
-	return new B(e, t);
+function fn(e, t) {
+	return new dn(e, t);
 }
-function fn(e) {
+function pn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
 		L++;
@@ -585,29 +585,29 @@ function fn(e) {
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, pn(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
 		} finally {
 			I = n, mt();
 		}
 	}
 }
-function pn(e) {
-	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, fn(e);
-}
 function mn(e) {
+	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
+	e.s = void 0, pn(e);
+}
+function hn(e) {
 	if (I !== this) throw Error("Out-of-order effect");
 	un(this), I = e, this.f &= -2;
 	try {
-		8 & this.f && pn(this);
+		8 & this.f && mn(this);
 	} finally {
 		mt();
 	}
 }
-function hn(e, t) {
+function gn(e, t) {
 	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, gt && gt.push(this);
 }
-hn.prototype.c = function() {
+gn.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ hn.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, hn.prototype.S = function() {
+}, gn.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, fn(this), ln(this), L++;
+	this.f |= 1, this.f &= -9, pn(this), ln(this), L++;
 	var e = I;
-	return I = this, mn.bind(this, e);
-}, hn.prototype.N = function() {
+	return I = this, hn.bind(this, e);
+}, gn.prototype.N = function() {
 	2 & this.f || (this.f |= 2, this.u = en, en = this);
-}, hn.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || pn(this);
-}, hn.prototype.dispose = function() {
+}, gn.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
+}, gn.prototype.dispose = function() {
 	this.d();
 };
-function V(e, t) {
-	var n = new hn(e, t);
+function B(e, t) {
+	var n = new gn(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function V(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var gn, _n, er = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, tr = [];
-V(function() {
-	gn = this.N;
+var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
+B(function() {
+	_n = this.N;
 })();
-function nr(t, n) {
+function rr(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function rr(e) {
-	if (_n) {
-		var t = _n;
-		_n = void 0, t();
-	}
-	_n = e && e.S();
-}
 function ir(e) {
-	var t = this, r = e.data, i = H(r);
+	if (er) {
+		var t = er;
+		er = void 0, t();
+	}
+	er = e && e.S();
+}
+function ar(e) {
+	var t = this, r = e.data, i = V(r);
 	i.name = "ReactiveDom", i.value = r;
 	var a = F(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = dn(function() {
+		var a = fn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = dn(function() {
+		}), o = fn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = V(function() {
-			if (this.N = cr, o.value) {
+		}), s = B(function() {
+			if (this.N = lr, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function ir(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ir.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
+ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ir
+		value: ar
 	},
 	props: {
 		configurable: !0,
@@ -700,8 +700,8 @@ ir.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), nr("__b", function(e, t) {
-	if (rr(), typeof t.type == "string") {
+}), rr("__b", function(e, t) {
+	if (ir(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
@@ -709,26 +709,26 @@ ir.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		}
 	}
 	e(t);
-}), nr("__r", function(e, t) {
+}), rr("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		rr();
+		ir();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return V(function() {
+			return B(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				er && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), rr(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), ir(n);
 	}
-}), nr("__e", function(e, t, n, r) {
-	rr(), e(t, n, r);
-}), nr("diffed", function(e, t) {
-	rr();
+}), rr("__e", function(e, t, n, r) {
+	ir(), e(t, n, r);
+}), rr("diffed", function(e, t) {
+	ir();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,25 +738,25 @@ ir.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = ar(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = or(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function ar(e, t, n, r) {
+function or(e, t, n, r) {
 	var i = t in e && e.ownerSVGElement === void 0, a = z(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: V(function() {
-			this.N = cr;
+		d: B(function() {
+			this.N = lr;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-nr("unmount", function(e, t) {
+rr("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -786,9 +786,9 @@ nr("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), nr("__k", function(e) {
+}), rr("__k", function(e) {
 	return _t(e);
-}), nr("__h", function(e, t, n, r) {
+}), rr("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -802,26 +802,26 @@ nr("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function H(e, t) {
+function V(e, t) {
 	return F(function() {
 		return z(e, t);
 	}, []);
 }
-var or = function(e) {
+var sr = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function sr() {
+function cr() {
 	ht(function() {
-		for (var e; e = tr.shift();) gn.call(e);
+		for (var e; e = nr.shift();) _n.call(e);
 	});
 }
-function cr() {
-	tr.push(this) === 1 && (e.requestAnimationFrame || or)(sr);
+function lr() {
+	nr.push(this) === 1 && (e.requestAnimationFrame || sr)(cr);
 }
 // src/i18n/customer/en.ts
-var lr = {
+var ur = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -918,16 +918,16 @@ var lr = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, U = z("en"), ur = [
+}, H = z("en"), dr = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], dr = [], fr = (e) => `⁨${e}⁩`;
-function pr(e, t, { count: n = 0 }) {
+], fr = [], pr = (e) => `⁨${e}⁩`;
+function mr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function mr(e, t) {
+function hr(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -935,14 +935,14 @@ function mr(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var hr = (function() {
+var gr = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), gr = function(e, t) {
+})(), _r = function(e, t) {
 	return new URL(e, t).href;
-}, _r = {}, ei = {}, ti = function(e) {
+}, ei = {}, ti = {}, ni = function(e) {
 	return e.pathname.endsWith(".css");
-}, ni = function(e, t, n) {
+}, ri = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -955,7 +955,7 @@ var hr = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, W = function(e, t, n) {
+}, U = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -969,9 +969,9 @@ var hr = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = gr(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ti(i);
-			return ni(_r, i.href, () => {
+			t = _r(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ni(i);
+			return ri(ei, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -983,12 +983,12 @@ var hr = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ei[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ti[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : hr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ei[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : gr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ti[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ei[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ti[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1003,24 +1003,24 @@ var hr = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ri = {
-	ar: () => W(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => W(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => W(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => W(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => W(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => W(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => W(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => W(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => W(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => W(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => W(() => import("./customer-zh.js"), [], import.meta.url)
-}, ii = ["en", ...Object.keys(ri)], G = function(e, t = {}) {
+}, ii = {
+	ar: () => U(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => U(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => U(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => U(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => U(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => U(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => U(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => U(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => U(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => U(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => U(() => import("./customer-zh.js"), [], import.meta.url)
+}, ai = ["en", ...Object.keys(ii)], W = function(e, t = {}) {
 	let n = z({
 		code: "en",
 		texts: e
 	});
-	return dr.push(async (r) => {
+	return fr.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1036,25 +1036,25 @@ var hr = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? pr(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? mr(o, i, r) : String(o), r, i);
 	};
-}(lr, ri), ai = [
+}(ur, ii), oi = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function oi(e) {
+function si(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: ai[t] ?? "byte",
+		unit: oi[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(U.value, i).format(n);
+	return new Intl.NumberFormat(H.value, i).format(n);
 }
 // src/i18n/errors.ts
-var si = {
+var ci = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1079,68 +1079,68 @@ var si = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, ci = ({ code: e, limit: t = 0 }) => G(e && si[e] || "refused.other", { size: oi(t) }), li = new Map();
-function ui(e, t) {
-	let n = `${U.value} ${e}`, r = li.get(n);
+}, li = ({ code: e, limit: t = 0 }) => W(e && ci[e] || "refused.other", { size: si(t) }), ui = new Map();
+function di(e, t) {
+	let n = `${H.value} ${e}`, r = ui.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(U.value, t);
-	return li.set(n, i), i;
+	let i = new Intl.DateTimeFormat(H.value, t);
+	return ui.set(n, i), i;
 }
-var K = (e) => ui("time", {
+var G = (e) => di("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), di = (e) => ui("full", {
+}).format(new Date(e)), fi = (e) => di("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function fi(e, t) {
+function pi(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function pi(e, t = Date.now()) {
-	let n = fi(e, t);
+function mi(e, t = Date.now()) {
+	let n = pi(e, t);
 	if (n === 0 || n === 1) return function(e) {
-		let t = new Intl.RelativeTimeFormat(U.value, { numeric: "auto" }).format(e, "day");
-		return t.charAt(0).toLocaleUpperCase(U.value) + t.slice(1);
+		let t = new Intl.RelativeTimeFormat(H.value, { numeric: "auto" }).format(e, "day");
+		return t.charAt(0).toLocaleUpperCase(H.value) + t.slice(1);
 	}(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return ui(r ? "day" : "year", r ? i : {
+	return di(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
 // src/transport/base.ts
-var mi = import.meta.url, hi = new URL("..", mi);
-function gi() {
+var hi = import.meta.url, gi = new URL("..", hi);
+function _i() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var _i = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ea = (e) => new Promise((t) => setTimeout(t, e)), ta = {
+var ea = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ta = (e) => new Promise((t) => setTimeout(t, e)), na = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (ta.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (na.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + ta.skew;
+		return Date.now() + na.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - ta.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - na.now()) / 1e3));
 	}
-}, na = (e) => e === 0 || e === 429 || e >= 500, ra = class extends Error {
+}, ra = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return na(this.status);
+		return ra(this.status);
 	}
 };
 function ia(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, hi);
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, gi);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
 async function aa(e, t = {}) {
@@ -1157,9 +1157,9 @@ async function aa(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new ra(0);
+		throw new K(0);
 	}
-	ta.sync(c.headers.get("Date"));
+	na.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1168,15 +1168,15 @@ async function aa(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new ra(c.status, u, c.headers.get("Retry-After"));
+	throw new K(c.status, u, c.headers.get("Retry-After"));
 }
 var q = aa;
 async function oa(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof ra) || !e.retryable) throw e;
-		t(e), await ea(Math.max(e.retryAfterMs, _i(n)));
+		if (!(e instanceof K) || !e.retryable) throw e;
+		t(e), await ta(Math.max(e.retryAfterMs, ea(n)));
 	}
 }
 // src/transport/watchdog.ts
@@ -1256,7 +1256,7 @@ var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
 		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.second = this.createSocket()), this.schedule();
 	}
 	createSocket() {
-		let e = performance.now(), t = new URL(this.options.path(), hi);
+		let e = performance.now(), t = new URL(this.options.path(), gi);
 		t.protocol = t.protocol.replace("http", "ws");
 		let { token: n } = this.options, r = new WebSocket(t, ["holdfast.v1", `bearer.${typeof n == "string" ? n : n()}`]);
 		return r.onopen = () => this.onOpen(r, e), r;
@@ -1289,7 +1289,7 @@ var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
 	async drop(e) {
 		let t = this.opened, n = t && this.options.busy() && this.watchdog.spend(performance.now());
 		if (this.closeSocket(), t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), _i(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), ea(this.attempt) + this.idleDelay()));
 	}
 }, ga = 3e3, _a = (e) => `${e.seq} ${e.at} ${e.type}`, eo = 0;
 function to() {
@@ -1322,7 +1322,7 @@ var no = class {
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? gi()
+			id: e.id ?? _i()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
@@ -1355,7 +1355,7 @@ var no = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		na(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		ra(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1449,7 +1449,7 @@ var io = {
 		e.typing ? this.options.onTyping(e.typing) : ro(this.options.thread, e);
 	}
 	async onLost(e) {
-		if (this.polling) return ea(3e4).then(() => !0);
+		if (this.polling) return ta(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1459,7 +1459,7 @@ var io = {
 		return this.poll(), !0;
 	}
 	stopIfFatal(e) {
-		return !(e instanceof ra) || ![
+		return !(e instanceof K) || ![
 			401,
 			403,
 			404,
@@ -1489,7 +1489,7 @@ var io = {
 				await this.fetch(20), e = 0;
 			} catch (r) {
 				if (this.stopIfFatal(r) || n !== this.pollLoop) return;
-				e += 1, t("reconnecting"), await ea(_i(e));
+				e += 1, t("reconnecting"), await ta(ea(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
@@ -1507,7 +1507,7 @@ var io = {
 				id: s
 			});
 		} catch (e) {
-			if (!s || t || !(e instanceof ra)) return;
+			if (!s || t || !(e instanceof K)) return;
 			let { status: n, code: i, message: a, retryAfterMs: o } = e;
 			r.reject({
 				...e.details,
@@ -1521,9 +1521,26 @@ var io = {
 			clearTimeout(d);
 		}
 	}
-};
+}, oo = [1e3, 2e3];
+function so(e) {
+	let t = 0;
+	return () => {
+		let n;
+		return new Promise((r, i) => {
+			let a = () => {
+				let e = oo[t];
+				e && (n = setTimeout(o, e * (1 + Math.random() / 4)));
+			}, o = () => {
+				t += 1, e().then(r, (e) => {
+					e instanceof K && e.retryable || i(e);
+				}), a();
+			};
+			e().then(r, i), a();
+		}).finally(() => clearTimeout(n));
+	};
+}
 // src/transport/store.ts
-function oo() {
+function co() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1535,14 +1552,14 @@ function oo() {
 		}
 	};
 }
-var so = class {
+var lo = class {
 	constructor(e, t) {
 		this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = oo();
+			n = co();
 		}
 		this.area = n;
 	}
@@ -1564,36 +1581,36 @@ var so = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, co = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function lo(e) {
+}, uo = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function fo(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-function uo(e, t) {
-	let [n, r] = [lo(e), lo(t)].sort((e, t) => t - e);
+function po(e, t) {
+	let [n, r] = [fo(e), fo(t)].sort((e, t) => t - e);
 	return (n + .05) / (r + .05);
 }
-var fo = [
+var mo = [
 	255,
 	255,
 	255
-], po = [
+], ho = [
 	0,
 	0,
 	0
-], mo = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function ho(e, t) {
-	let n = lo(t) > .4 ? po : fo;
+], go = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function _o(e, t) {
+	let n = fo(t) > .4 ? ho : mo;
 	for (let r = 0; r < 1; r += .04) {
-		let i = mo(e, n, r);
-		if (uo(i, t) >= 4.6) return i;
+		let i = go(e, n, r);
+		if (po(i, t) >= 4.6) return i;
 	}
 	return n;
 }
-function go(e, t) {
+function es(e, t) {
 	let n = function(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
@@ -1603,38 +1620,38 @@ function go(e, t) {
 		31,
 		41,
 		44
-	] : fo, i = ho(n, r), a = ho(n, fo), o = uo(i, fo) >= 4.5 ? fo : po;
+	] : mo, i = _o(n, r), a = _o(n, mo), o = po(i, mo) >= 4.5 ? mo : ho;
 	return {
-		"--accent": co(i),
-		"--on-accent": co(o),
-		"--call": co(a),
-		"--on-call": co(fo),
-		"--mine": co(mo(n, r, .84))
+		"--accent": uo(i),
+		"--on-accent": uo(o),
+		"--call": uo(a),
+		"--on-call": uo(mo),
+		"--mine": uo(go(n, r, .84))
 	};
 }
 // src/chat/asked.ts
-var _o = new URLSearchParams(location.search), es = new URLSearchParams(location.hash.slice(1)), ts = es.get("invitation"), ns = es.get("session");
-function rs(e) {
-	let t = es.get(e);
-	return ns && t ? {
-		session: ns,
+var ts = new URLSearchParams(location.search), ns = new URLSearchParams(location.hash.slice(1)), rs = ns.get("invitation"), is = ns.get("session");
+function as(e) {
+	let t = ns.get(e);
+	return is && t ? {
+		session: is,
 		token: t
 	} : null;
 }
 var J = {
-	service: _o.get("service") || "support",
-	title: _o.get("title") ?? "",
-	language: _o.get("language") ?? "",
-	accent: _o.get("accent") ?? "",
-	theme: _o.get("theme") ?? "",
-	invited: ts && ns ? {
-		invitation: ts,
-		session: ns
+	service: ts.get("service") || "support",
+	title: ts.get("title") ?? "",
+	language: ts.get("language") ?? "",
+	accent: ts.get("accent") ?? "",
+	theme: ts.get("theme") ?? "",
+	invited: rs && is ? {
+		invitation: rs,
+		session: is
 	} : null,
-	resume: rs("resume"),
-	unsubscribe: rs("unsubscribe"),
-	notify: es.has("notify")
-}, is = window.parent !== window, as = Symbol.for("pv"), os = 0;
+	resume: as("resume"),
+	unsubscribe: as("unsubscribe"),
+	notify: ns.has("notify")
+}, os = window.parent !== window, ss = Symbol.for("pv"), cs = 0;
 function Y(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1649,8 +1666,8 @@ function Y(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: as,
-		__v: --os,
+		constructor: ss,
+		__v: --cs,
 		__i: -1,
 		__u: 0
 	};
@@ -1662,24 +1679,24 @@ var X = (e) => ({ size: t, mirror: n, class: r }) => Y("svg", {
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), ss = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), cs = X(() => Y("path", {
+}), ls = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), us = X(() => Y("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), ls = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), us = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ds = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), fs = X(() => Y(x, { children: [Y("circle", {
+})), ds = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), fs = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ps = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ms = X(() => Y(x, { children: [Y("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), ps = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ms = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), hs = X(() => Y(x, { children: [Y("circle", {
+}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), hs = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), gs = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), _s = X(() => Y(x, { children: [Y("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), gs = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), _s = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), ec = X(() => Y("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), tc = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), nc = X(() => Y(x, { children: [Y("rect", {
+}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ec = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), tc = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), nc = X(() => Y("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), rc = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ic = X(() => Y(x, { children: [Y("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), rc = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), ic = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), ac = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), oc = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/ui/index.tsx
 function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
@@ -1700,7 +1717,7 @@ function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Y(r, {}), a]
 	});
 }
-function ac({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function sc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = it(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -1750,7 +1767,7 @@ function ac({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function oc({ name: e, highlighted: t, icon: n, class: r }) {
+function cc({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Y("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1759,13 +1776,13 @@ function oc({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/conversation/composer/typing.ts
-var sc = 1e3, cc = 5e3, lc = class {
+var lc = 1e3, uc = 5e3, dc = class {
 	constructor(e) {
 		this.sentAt = -1e3, this.isOn = !1, this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), cc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + sc - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), uc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + lc - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -1773,14 +1790,14 @@ var sc = 1e3, cc = 5e3, lc = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, uc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function dc(e) {
+}, fc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function pc(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = F(() => new lc((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = F(() => new dc((e, t) => l.current?.(e, t)), []), d = t.value;
 	rt(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), uc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), fc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
@@ -1801,8 +1818,8 @@ function dc(e) {
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? G("write.label"),
-				placeholder: e.hint ?? G("write.hint"),
+				"aria-label": e.label ?? W("write.label"),
+				placeholder: e.hint ?? W("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1819,42 +1836,42 @@ function dc(e) {
 			o ?? Y(Z, {
 				type: "submit",
 				primary: !0,
-				iconLabel: G("write.send"),
-				icon: tc,
+				iconLabel: W("write.send"),
+				icon: rc,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var fc = new Map(), pc = new so("sessionStorage", "holdfast.tab.");
-function mc(e, t) {
-	let n = e.prefix + t, r = fc.get(n);
+var mc = new Map(), hc = new lo("sessionStorage", "holdfast.tab.");
+function gc(e, t) {
+	let n = e.prefix + t, r = mc.get(n);
 	if (r) return r;
-	let i = z(pc.get(n) ?? e.get(t) ?? "");
-	return V(() => {
-		pc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), fc.set(n, i), i;
+	let i = z(hc.get(n) ?? e.get(t) ?? "");
+	return B(() => {
+		hc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), mc.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function hc({ type: e, items: t }) {
+function _c({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function gc(e, { picked: t = [], values: n = {} }) {
-	let r = hc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function el(e, { picked: t = [], values: n = {} }) {
+	let r = _c(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function _c(e, { items: t }) {
+function tl(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function el(e, t) {
+function nl(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1863,13 +1880,13 @@ function el(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var tl = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, nl = String.raw`\p{sc=Latin}\d`, rl = `[${nl}-]{1,63}`, il = String.raw`[${nl}][${nl}._%+'-]{0,63}@(?:${rl}\.){1,8}\p{sc=Latin}{2,24}`, al = RegExp(`(${tl})|${il}`, "giu"), ol = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, sl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${ol}`, "iu"), cl = 200, ll = {
+var rl = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, il = String.raw`\p{sc=Latin}\d`, al = `[${il}-]{1,63}`, ol = String.raw`[${il}][${il}._%+'-]{0,63}@(?:${al}\.){1,8}\p{sc=Latin}{2,24}`, sl = RegExp(`(${rl})|${ol}`, "giu"), cl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ll = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${cl}`, "iu"), ul = 200, dl = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function ul(e) {
-	let t = sl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function fl(e) {
+	let t = ll.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1877,12 +1894,12 @@ function ul(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : ll[r] && i.pop()?.bracket !== ll[r] && (n = t);
+		}) : dl[r] && i.pop()?.bracket !== dl[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function dl(e) {
+function pl(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1894,41 +1911,41 @@ function dl(e) {
 		return null;
 	}
 }
-var fl = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, pl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, ml = (e) => new URL(dl(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function hl(e, t) {
+var ml = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, hl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, gl = (e) => new URL(pl(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function _l(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(il, "gu"))?.some((e) => e !== o)) return !0;
-	let s = ml(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && gl(a).some((e) => typeof e != "string" && ml(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(fl) ?? []).some((e) => !pl.test(e) && !`.${s}`.endsWith(`.${ml(`https://${e}`)}`));
+	if (i && a.match(new RegExp(ol, "gu"))?.some((e) => e !== o)) return !0;
+	let s = gl(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && eu(a).some((e) => typeof e != "string" && gl(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(ml) ?? []).some((e) => !hl.test(e) && !`.${s}`.endsWith(`.${gl(`https://${e}`)}`));
 }
-function gl(e) {
+function eu(e) {
 	let t = [], n = 0;
-	al.lastIndex = 0;
-	for (let r = 0; r < cl; r += 1) {
-		let r = al.exec(e);
+	sl.lastIndex = 0;
+	for (let r = 0; r < ul; r += 1) {
+		let r = sl.exec(e);
 		if (!r) break;
-		let i = r[1] ? ul(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : dl(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? fl(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : pl(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, al.lastIndex = n);
+		}), n = r.index + i.length, sl.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var _l = z(null), eu = 8, tu;
-async function nu() {
-	for (let e = 0; e < eu && !_l.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, hi).href;
+var tu = z(null), nu = 8, ru;
+async function iu() {
+	for (let e = 0; e < nu && !tu.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, gi).href;
 		try {
-			_l.value = await import(t);
+			tu.value = await import(t);
 		} catch {
-			await ea(_i(e));
+			await ta(ea(e));
 		}
 	}
-	tu = void 0;
+	ru = void 0;
 }
-function ru({ href: e, dir: t, children: n }) {
+function au({ href: e, dir: t, children: n }) {
 	return Y("a", {
 		href: e,
 		title: e,
@@ -1938,52 +1955,52 @@ function ru({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function iu({ text: e }) {
-	return Y(x, { children: F(() => gl(e), [e]).map((e, t) => typeof e == "string" ? e : Y(ru, {
+function ou({ text: e }) {
+	return Y(x, { children: F(() => eu(e), [e]).map((e, t) => typeof e == "string" ? e : Y(au, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function au(e, t = !1) {
-	if (typeof e == "string") return t ? e : Y(iu, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? dl(e.href ?? "") : null;
+function su(e, t = !1) {
+	if (typeof e == "string") return t ? e : Y(ou, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? pl(e.href ?? "") : null;
 	if (n === "hr") return Y("hr", {});
-	if (a && hl(su(e), a)) {
-		let t = Y(ru, {
+	if (a && _l(lu(e), a)) {
+		let t = Y(au, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			su(e),
+			lu(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => au(e, t || a !== null));
-	return a ? Y(ru, {
+	let o = r.map((e) => su(e, t || a !== null));
+	return a ? Y(au, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === su(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === lu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function ou({ text: e, markdown: t }) {
-	let n = t ? _l.value?.parse : void 0;
+function cu({ text: e, markdown: t }) {
+	let n = t ? tu.value?.parse : void 0;
 	return Y("div", {
 		class: "text",
 		dir: "auto",
-		children: F(() => n?.(e)?.map((e) => au(e)) ?? Y(iu, { text: e }), [e, n])
+		children: F(() => n?.(e)?.map((e) => su(e)) ?? Y(ou, { text: e }), [e, n])
 	});
 }
-var su = (e) => typeof e == "string" ? e : e.children.map(su).join("") + ([
+var lu = (e) => typeof e == "string" ? e : e.children.map(lu).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), cu = (e) => _l.value?.parse(e)?.map(su).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), uu = (e) => tu.value?.parse(e)?.map(lu).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function lu({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = el(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
+function du({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = nl(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -1999,7 +2016,7 @@ function lu({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && fu(() => n({ picked: t }))(e);
+			t.length && mu(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => Y("label", {
 			class: "reply",
@@ -2007,26 +2024,26 @@ function lu({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Y(uu, { item: e })]
+			}), Y(fu, { item: e })]
 		}, e.id)), Y(Z, {
 			type: "submit",
 			primary: !0,
-			children: o || G("write.send")
+			children: o || W("write.send")
 		})]
 	}) : Y("div", {
 		class: "rich",
 		children: c((e) => Y("button", {
 			type: "button",
 			class: "reply",
-			onClick: fu(() => n({ picked: [e.id ?? ""] })),
-			children: [Y(uu, { item: e }), Y(ps, { mirror: !0 })]
+			onClick: mu(() => n({ picked: [e.id ?? ""] })),
+			children: [Y(fu, { item: e }), Y(hs, { mirror: !0 })]
 		}, e.id))
-	}) : Y(x, { children: c((e) => Y(du, {
+	}) : Y(x, { children: c((e) => Y(pu, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var uu = ({ item: { title: e, text: t } }) => Y("span", {
+var fu = ({ item: { title: e, text: t } }) => Y("span", {
 	class: "grow",
 	dir: "auto",
 	children: [Y("b", { children: e }), t && Y("span", {
@@ -2034,54 +2051,54 @@ var uu = ({ item: { title: e, text: t } }) => Y("span", {
 		children: t
 	})]
 });
-function du({ item: e, isPicked: t }) {
+function pu({ item: e, isPicked: t }) {
 	return Y("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && Y(ls, { size: "small" }), e.title]
+		children: [t && Y(ds, { size: "small" }), e.title]
 	});
 }
-var fu = (e) => ({ currentTarget: t }) => {
+var mu = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function pu({ content: e, pictures: t }) {
+function hu({ content: e, pictures: t }) {
 	return Y("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Y("div", {
 			class: "slide",
 			children: [
-				t && Y(_u, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Y(gu, {
+				t && Y(td, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Y(ed, {
 					url: a,
-					title: n || hu(a)
-				}) : Y(mu, {
+					title: n || _u(a)
+				}) : Y(gu, {
 					title: n,
 					file: o
 				}),
 				r && Y("span", {
 					class: "soft",
 					dir: "auto",
-					children: Y(iu, { text: r })
+					children: Y(ou, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var mu = ({ title: e, file: t }) => Y("span", {
+var gu = ({ title: e, file: t }) => Y("span", {
 	class: "row",
 	"data-file": t,
-	children: [Y(rc, {}), Y("b", {
+	children: [Y(ac, {}), Y("b", {
 		dir: "auto",
 		children: e
 	})]
-}), hu = (e) => {
-	let t = dl(e);
+}), _u = (e) => {
+	let t = pl(e);
 	return t ? new URL(t).host : e;
 };
-function gu({ url: e, title: t }) {
+function ed({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? Y("a", {
 		class: "reply",
 		href: e,
@@ -2089,20 +2106,20 @@ function gu({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			Y(hs, { size: "small" }),
+			Y(_s, { size: "small" }),
 			Y("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			Y(ps, { mirror: !0 })
+			Y(hs, { mirror: !0 })
 		]
 	}) : Y("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function _u({ url: e }) {
+function td({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : Y("img", {
 		src: e,
 		alt: "",
@@ -2114,20 +2131,20 @@ function _u({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var ed = {
+var nd = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, td = {
+}, rd = {
 	email: "email",
 	phone: "tel"
-}, nd = ({ at: e = "", minutes: t }) => t ? `${K(e)} – ${K(Date.parse(e) + t * 6e4)}` : K(e), rd = {
-	quick_replies: lu,
-	list: lu,
+}, id = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), ad = {
+	quick_replies: du,
+	list: du,
 	time: function({ content: e, given: t, pick: n }) {
 		return Y("div", {
 			class: "rich",
-			children: el(e.items, ({ at: e = "" }) => pi(e)).map(([e, r]) => Y("div", {
+			children: nl(e.items, ({ at: e = "" }) => mi(e)).map(([e, r]) => Y("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2137,11 +2154,11 @@ var ed = {
 				}), r.map((e) => n ? Y("button", {
 					type: "button",
 					class: "reply",
-					title: di(e.at ?? ""),
-					onClick: fu(() => n({ picked: [e.id ?? ""] })),
-					children: nd(e)
-				}, e.id) : Y(du, {
-					item: { title: nd(e) },
+					title: fi(e.at ?? ""),
+					onClick: mu(() => n({ picked: [e.id ?? ""] })),
+					children: id(e)
+				}, e.id) : Y(pu, {
+					item: { title: id(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2155,7 +2172,7 @@ var ed = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Y("li", {
 				class: "slide",
 				children: [
-					r && Y(_u, { url: a }),
+					r && Y(td, { url: a }),
 					Y("b", {
 						dir: "auto",
 						children: e
@@ -2163,17 +2180,17 @@ var ed = {
 					i && Y("span", {
 						class: "soft",
 						dir: "auto",
-						children: Y(iu, { text: i })
+						children: Y(ou, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(gu, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(ed, {
 						url: i,
 						title: r
 					}, r) : n ? Y("button", {
 						type: "button",
 						class: "reply",
-						onClick: fu(() => n({ picked: [e] })),
+						onClick: mu(() => n({ picked: [e] })),
 						children: r
-					}, e) : Y(du, {
+					}, e) : Y(pu, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2188,25 +2205,25 @@ var ed = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && fu(() => n({ values: r }))(e);
+				Object.keys(r).length && mu(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(ac, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(sc, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : G("form.optional")),
+				hint: n ?? (i ? void 0 : W("form.optional")),
 				required: i,
-				type: ed[r] ?? "text",
+				type: nd[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: td[r] ?? "on",
+				autocomplete: rd[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: G("form.choose")
+				emptyLabel: W("form.choose")
 			}, e)), Y(Z, {
 				type: "submit",
 				primary: !0,
-				children: i || G("write.send")
+				children: i || W("write.send")
 			})]
 		}) : Y("dl", {
 			class: "filled",
@@ -2219,11 +2236,11 @@ var ed = {
 			})] }, e))
 		});
 	},
-	link: pu,
-	media: pu
+	link: hu,
+	media: hu
 };
-function id({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = rd[e.type];
+function od({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = ad[e.type];
 	return i ? Y(i, {
 		content: e,
 		given: t,
@@ -2231,11 +2248,11 @@ function id({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function ad({ event: e, model: t, customer: n }) {
+function sd({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Y(id, {
+	if (!n) return Y(od, {
 		content: r,
 		given: o
 	});
@@ -2244,10 +2261,10 @@ function ad({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Y(id, {
+	].includes(r.type) ? null : Y(od, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(gc(r, e), {
+		pick: s ? void 0 : (e) => n(el(r, e), {
 			to: i,
 			...e
 		}),
@@ -2255,10 +2272,10 @@ function ad({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function od(e) {
+function cd(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function sd(e) {
+function ld(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2267,19 +2284,19 @@ function sd(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var cd = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), ld = {
+var ud = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), dd = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, ud = ({ kind: e }) => ld[e] ?? !0;
+}, fd = ({ kind: e }) => dd[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function dd({ model: e, audience: t = "all", low: n = !1 }) {
+function pd({ model: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return pd(e, (e) => r.add(e, o.current));
+		if (r && e && a) return hd(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
 		ref: i,
 		type: "file",
@@ -2293,16 +2310,16 @@ function dd({ model: e, audience: t = "all", low: n = !1 }) {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: G("file.send"),
-		icon: ms,
+		iconLabel: W("file.send"),
+		icon: gs,
 		onClick: () => i.current?.click()
 	})] });
 }
-var fd = (e) => [...e?.files ?? []];
-function pd(e, t) {
+var md = (e) => [...e?.files ?? []];
+function hd(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = fd(e.clipboardData);
+		let n = md(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2310,39 +2327,39 @@ function pd(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = fd(e.dataTransfer);
+		let n = md(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var md = [
+var gd = [
 	410,
 	413,
 	415,
 	422
 ];
-function hd({ model: e }) {
+function _d({ model: e }) {
 	let { files: t } = e;
 	return t?.uploads.value.length ? Y("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": G("file.pending"),
-		children: t.uploads.value.map((t) => Y(gd, {
+		"aria-label": W("file.pending"),
+		children: t.uploads.value.map((t) => Y(ef, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function gd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = fr(t.name), s = () => a.files?.cancel(e);
+function ef({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = pr(t.name), s = () => a.files?.cancel(e);
 	return Y("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [Y("div", {
 			class: "what file",
 			children: [
-				Y(rc, { size: "large" }),
+				Y(ac, { size: "large" }),
 				Y("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -2352,42 +2369,42 @@ function gd({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: G("file.cancel", { file: o }),
-					icon: _s,
+					iconLabel: W("file.cancel", { file: o }),
+					icon: tc,
 					onClick: s
 				}),
 				!i && Y("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": G("file.progress", { file: o })
+					"aria-label": W("file.progress", { file: o })
 				})
 			]
 		}), i ? Y("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				Y("p", { children: ci(i) }),
-				!md.includes(i.status ?? 0) && Y(Z, {
+				Y("p", { children: li(i) }),
+				!gd.includes(i.status ?? 0) && Y(Z, {
 					onClick: () => a.files?.retry(e),
-					children: G("file.again")
+					children: W("file.again")
 				}),
 				Y(Z, {
 					bare: !0,
 					onClick: s,
-					children: G("talk.throwAway")
+					children: W("talk.throwAway")
 				})
 			]
 		}) : Y("span", {
 			class: "at",
-			children: t.size > 0 && G("file.sent", {
-				sent: oi(n),
-				all: oi(t.size)
+			children: t.size > 0 && W("file.sent", {
+				sent: si(n),
+				all: si(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/files/files.ts
-var _d = 4, ef = 24e4, tf = aa, nf = class {
+var tf = 4, nf = 24e4, rf = aa, af = class {
 	constructor(e, t, n = "") {
 		this.uploads = z([]), this.limits = z(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
@@ -2397,11 +2414,11 @@ var _d = 4, ef = 24e4, tf = aa, nf = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await tf("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await rf("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: gi(),
+			id: _i(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2415,7 +2432,7 @@ var _d = 4, ef = 24e4, tf = aa, nf = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: gi(),
+			id: _i(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2428,14 +2445,14 @@ var _d = 4, ef = 24e4, tf = aa, nf = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: gi(),
+			id: _i(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = tf("GET /v1/sessions/{session}/files/{seq}", {
+		let r = rf("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2444,15 +2461,15 @@ var _d = 4, ef = 24e4, tf = aa, nf = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), hi).href
+			url: new URL(e.url.slice(1), gi).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + ef
+			until: Date.now() + nf
 		}), r;
 	}
 	remove(e) {
-		return tf("DELETE /v1/sessions/{session}/files/{seq}", {
+		return rf("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2469,11 +2486,11 @@ var _d = 4, ef = 24e4, tf = aa, nf = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= _d && !!n?.status;
-				n && na(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= tf && !!n?.status;
+				n && ra(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ea(Math.max(n.retry_ms ?? 0, _i(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await ta(Math.max(n.retry_ms ?? 0, ea(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2484,14 +2501,14 @@ var _d = 4, ef = 24e4, tf = aa, nf = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, hi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, gi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...rf(t),
+					...of(t),
 					status: e
 				});
 			}, this.current = {
@@ -2501,7 +2518,7 @@ var _d = 4, ef = 24e4, tf = aa, nf = class {
 		});
 	}
 };
-function rf(e) {
+function of(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2509,11 +2526,11 @@ function rf(e) {
 	}
 }
 // src/conversation/model.ts
-var af = 30, of = 8e3, sf = class {
+var sf = 30, cf = 8e3, lf = class {
 	constructor(e) {
 		this.events = z([]), this.parties = z(new Map()), this.outbox = z([]), this.typists = z(new Map()), this.answers = z(new Map()), this.originals = z(new Map()), this.read = z(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new nf(t, e.token, e.through) : null, this.thread = new no({
+		this.options = e, this.session = t, this.files = e.token ? new af(t, e.token, e.through) : null, this.thread = new no({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2551,10 +2568,10 @@ var af = 30, of = 8e3, sf = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), of))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), cf))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => od(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => cd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2579,12 +2596,12 @@ var af = 30, of = 8e3, sf = class {
 			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
 				...s,
-				text: cd(s.text, t)
+				text: ud(s.text, t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), od(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), cd(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2605,7 +2622,7 @@ var af = 30, of = 8e3, sf = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= af ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), af - e);
+		e >= sf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), sf - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
@@ -2614,13 +2631,13 @@ var af = 30, of = 8e3, sf = class {
 	}
 };
 // src/conversation/Pending.tsx
-function cf({ model: e, onEdit: t, explain: n = ci, describeWrite: r = () => "", actions: i, id: a }) {
+function uf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Y("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": G("talk.pending"),
+		"aria-label": W("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
 			return Y("div", {
@@ -2633,17 +2650,17 @@ function cf({ model: e, onEdit: t, explain: n = ci, describeWrite: r = () => "",
 						children: Y("p", {
 							class: "text",
 							dir: "auto",
-							children: Y(iu, { text: a.frame.content ? _c(o, a.frame.content) : o })
+							children: Y(ou, { text: a.frame.content ? tl(o, a.frame.content) : o })
 						})
 					}),
-					s ? Y(lf, {
+					s ? Y(df, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
 					}) : Y("span", {
 						class: "at state",
-						children: [Y(fs, { size: "small" }), G("talk.sending")]
+						children: [Y(ms, { size: "small" }), W("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2651,7 +2668,7 @@ function cf({ model: e, onEdit: t, explain: n = ci, describeWrite: r = () => "",
 		})
 	});
 }
-function lf({ entry: e, reason: t, model: n, onEdit: r }) {
+function df({ entry: e, reason: t, model: n, onEdit: r }) {
 	return Y("div", {
 		class: "why",
 		role: "alert",
@@ -2660,61 +2677,61 @@ function lf({ entry: e, reason: t, model: n, onEdit: r }) {
 			e.frame.text !== void 0 && Y(Z, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: G("talk.takeBack")
+				children: W("talk.takeBack")
 			}),
 			Y(Z, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: G("talk.throwAway")
+				children: W("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var uf = {
+var ff = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function df(e) {
-	return fr(e?.nick || G("talk.someone"));
+function pf(e) {
+	return pr(e?.nick || W("talk.someone"));
 }
-var ff = (e, t) => {
+var mf = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : G(e, { name: df(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: pf(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return G("talk.retracted");
-		case "closed": return G(uf[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? G("talk.renamed", { name: fr(e.nick) }) : e.kind === "file" ? G("talk.file", {
-			name: df(t.party(e.by)),
-			file: fr(e.name)
+		case "message_deleted": return W("talk.retracted");
+		case "closed": return W(ff[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: pr(e.nick) }) : e.kind === "file" ? W("talk.file", {
+			name: pf(t.party(e.by)),
+			file: pr(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function pf({ model: e }) {
+function hf({ model: e }) {
 	return Y("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return Y("div", {
 				class: "message theirs last",
-				children: [Y(oc, {
+				children: [Y(cc, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
 				}), Y("div", {
 					class: "what",
 					children: [Y("span", {
 						class: "unseen",
-						children: G("talk.typing", { name: df(r) })
+						children: W("talk.typing", { name: pf(r) })
 					}), n ? Y("span", {
 						class: "preview",
 						dir: "auto",
@@ -2734,48 +2751,48 @@ function pf({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function mf({ label: e, by: t, model: n }) {
+function gf({ label: e, by: t, model: n }) {
 	return e ? Y("p", {
 		class: "author",
 		children: e
 	}) : Y("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? G("talk.you") : df(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? W("talk.you") : pf(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var hf = [
+var _f = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function gf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
-	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = H(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
+function ep({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
+	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = V(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
 		m.value = !1, location.assign(`${e}?download=1`);
-	}, () => m.value = !0), g = hf.includes(l) && !!t.files && !m.value;
+	}, () => m.value = !0), g = _f.includes(l) && !!t.files && !m.value;
 	return Y("div", {
 		class: `message shared last ${r ? "whisper" : p ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
 		"data-seq": u,
 		"data-id": e.id,
 		children: [
-			r && Y(us, {}),
-			!r && !p && Y(oc, {
+			r && Y(fs, {}),
+			!r && !p && Y(cc, {
 				name: t.party(d)?.nick ?? "",
 				highlighted: !0
 			}),
 			Y("div", {
 				class: `what ${g && !n ? "picture" : "file"}`,
 				children: [
-					r ? Y("b", { children: r }) : Y(mf, {
+					r ? Y("b", { children: r }) : Y(gf, {
 						label: i,
 						by: d,
 						model: t
 					}),
 					n ? Y("p", {
 						class: "soft",
-						children: G("file.gone", { file: fr(s) })
-					}) : g ? Y(_f, {
+						children: W("file.gone", { file: pr(s) })
+					}) : g ? Y(tp, {
 						seq: u,
 						name: s,
 						model: t,
@@ -2786,7 +2803,7 @@ function gf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 						onClick: h,
 						disabled: !t.files,
 						children: [
-							Y(rc, { size: "large" }),
+							Y(ac, { size: "large" }),
 							Y("span", {
 								class: "cut",
 								dir: "auto",
@@ -2794,39 +2811,39 @@ function gf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 							}),
 							Y("span", {
 								class: "soft",
-								children: oi(c)
+								children: si(c)
 							}),
-							t.files && Y(gs, {}),
+							t.files && Y(ec, {}),
 							t.files && Y("span", {
 								class: "unseen",
-								children: G("file.save")
+								children: W("file.save")
 							})
 						]
 					}),
 					o,
 					m.value && !n && Y("p", {
 						class: "trouble",
-						children: G("file.trouble")
+						children: W("file.trouble")
 					})
 				]
 			}),
 			Y("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (p || a) && Y(ep, {
+				children: [!n && t.files?.through === "" && (p || a) && Y(np, {
 					seq: u,
 					name: s,
 					model: t
 				}), Y("time", {
 					dateTime: f,
-					title: di(f),
-					children: K(f)
+					title: fi(f),
+					children: G(f)
 				})]
 			})
 		]
 	});
 }
-function _f({ seq: e, name: t, model: n, onError: r }) {
-	let i = H(""), a = H(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+function tp({ seq: e, name: t, model: n, onError: r }) {
+	let i = V(""), a = V(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	N(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
@@ -2844,7 +2861,7 @@ function _f({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": G("file.open", { file: fr(t) }),
+		"aria-label": W("file.open", { file: pr(t) }),
 		children: Y("img", {
 			src: i.value || void 0,
 			alt: t,
@@ -2855,8 +2872,8 @@ function _f({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function ep({ seq: e, name: t, model: n }) {
-	let r = H(!1), i = () => {
+function np({ seq: e, name: t, model: n }) {
+	let r = V(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
 	return r.value ? Y(Z, {
@@ -2864,31 +2881,31 @@ function ep({ seq: e, name: t, model: n }) {
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: G("file.sure")
+		children: W("file.sure")
 	}) : Y(Z, {
 		bare: !0,
 		small: !0,
 		class: "remove",
-		iconLabel: G("file.remove", { file: fr(t) }),
-		icon: _s,
+		iconLabel: W("file.remove", { file: pr(t) }),
+		icon: tc,
 		onClick: i
 	});
 }
 // src/conversation/timeline/Day.tsx
-var tp = z(Date.now());
+var rp = z(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(tp.value).getDate() && (tp.value = Date.now());
+	new Date().getDate() !== new Date(rp.value).getDate() && (rp.value = Date.now());
 }, 3e4);
-function np({ at: e }) {
+function ip({ at: e }) {
 	return Y("p", {
 		class: "day",
-		children: pi(e, tp.value)
+		children: mi(e, rp.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
-function rp({ event: e, model: t, original: n, shown: r = e.text }) {
+function ap({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Y(x, { children: [Y(ou, {
+	return Y(x, { children: [Y(cu, {
 		text: i ? i.text : r,
 		markdown: o
 	}), i && Y("p", {
@@ -2896,20 +2913,20 @@ function rp({ event: e, model: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var ip = ({ at: e }) => Y("time", {
+var op = ({ at: e }) => Y("time", {
 	dateTime: e,
-	title: di(e),
-	children: K(e)
+	title: fi(e),
+	children: G(e)
 });
-function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function sp({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Y(sp, {
+	if (r !== null) return Y(lp, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(ad, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(sd, {
 		event: o,
 		model: t,
 		customer: n
@@ -2919,24 +2936,24 @@ function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? Y(oc, {
+			!s && (c ? Y(cc, {
 				name: l?.nick ?? "",
 				highlighted: !f,
-				...f ? { icon: nc } : {}
+				...f ? { icon: ic } : {}
 			}) : Y("span", { class: "face none" })),
 			Y("div", {
 				class: "what",
 				children: [
-					Y(mf, {
+					Y(gf, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					Y(rp, {
+					Y(ap, {
 						event: o,
 						model: t,
 						original: a,
-						shown: u ? _c(o.text, u) : o.text
+						shown: u ? tl(o.text, u) : o.text
 					}),
 					!n && d
 				]
@@ -2944,49 +2961,49 @@ function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			n && d,
 			Y("span", {
 				class: "at",
-				children: [s && Y(op, {
+				children: [s && Y(cp, {
 					seq: o.seq,
 					model: t
-				}), Y(ip, { at: o.at })]
+				}), Y(op, { at: o.at })]
 			})
 		]
 	});
 }
-function op({ seq: e, model: t }) {
+function cp({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return Y(x, { children: [Y(n ? ds : ls, { size: "small" }), Y("span", {
+	return Y(x, { children: [Y(n ? ps : ds, { size: "small" }), Y("span", {
 		class: "mark",
-		children: G(n ? "talk.read" : "talk.sent")
+		children: W(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function sp({ event: e, to: t, ...n }) {
+function lp({ event: e, to: t, ...n }) {
 	return Y("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			Y(us, {}),
+			Y(fs, {}),
 			Y("div", {
 				class: "what",
-				children: [Y("b", { children: t }), Y(rp, {
+				children: [Y("b", { children: t }), Y(ap, {
 					event: e,
 					...n
 				})]
 			}),
 			Y("span", {
 				class: "at",
-				children: Y(ip, { at: e.at })
+				children: Y(op, { at: e.at })
 			})
 		]
 	});
 }
-function cp({ event: e, model: t }) {
+function up({ event: e, model: t }) {
 	let { url: n } = e;
 	return Y("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			G("talk.shared", { name: t.isMine(e.by) ? G("talk.you") : df(t.parties.value.get(e.by ?? 0)) }),
+			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : pf(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Y("a", {
 				href: n,
@@ -3002,58 +3019,58 @@ function cp({ event: e, model: t }) {
 	});
 }
 // src/conversation/timeline/rows.ts
-var lp = (e) => `e${e.seq}`;
-function up(e, { model: t, describe: n, unread: r }) {
+var dp = (e) => `e${e.seq}`;
+function fp(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = dp(s, t, n, a);
-		e && (o && fi(o.at, s.at) === 0 || i.push({
+		let e = pp(s, t, n, a);
+		e && (o && pi(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), fp(i.at(-1), e), i.push(e), o = s);
+		}), mp(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function dp(e, t, n, r) {
+function pp(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: lp(e),
+		key: dp(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: lp(e),
+		key: dp(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: lp(e),
+		key: dp(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: lp(e),
+		key: dp(e),
 		event: e,
 		text: i
 	};
 }
-function fp(e, t) {
+function mp(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var pp = 120, mp = 80;
-function hp({ model: e, events: t = e.events, Row: n = gp, describe: r = ff, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
-	let f = P(null), p = P(!0), m = P(0), h = P(0), g = H(pp), _ = !!s, v = F(() => dn(() => (e.parties.value, up(_ ? sd(t.value) : t.value, {
+var hp = 120, gp = 80;
+function _p({ model: e, events: t = e.events, Row: n = em, describe: r = mf, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
+	let f = P(null), p = P(!0), m = P(0), h = P(0), g = V(hp), _ = !!s, v = F(() => fn(() => (e.parties.value, fp(_ ? ld(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3063,18 +3080,18 @@ function hp({ model: e, events: t = e.events, Row: n = gp, describe: r = ff, whi
 		r,
 		c,
 		_
-	]), y = F(() => dn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
+	]), y = F(() => fn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
 		let { current: e } = f;
 		e && p.current && !l && (e.scrollTop = e.scrollHeight);
 	}, C = () => {
 		let { current: e } = f;
-		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += pp);
+		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += hp);
 	};
 	return rt(() => {
 		f.current && h.current && (f.current.scrollTop = f.current.scrollHeight - h.current), h.current = 0;
 	}, [g.value]), rt(() => {
 		y && (p.current = !0);
-	}, [y]), rt(S), rt(() => void (_l.peek() ? Promise.resolve() : tu ??= nu()), []), N(() => {
+	}, [y]), rt(S), rt(() => void (tu.peek() ? Promise.resolve() : ru ??= iu()), []), N(() => {
 		let { current: e } = f;
 		if (!e) return;
 		let t = new ResizeObserver(S);
@@ -3089,12 +3106,12 @@ function hp({ model: e, events: t = e.events, Row: n = gp, describe: r = ff, whi
 			if (!e) return;
 			let t = e.scrollTop < m.current;
 			m.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < mp;
-			p.current = n || p.current && !t, e.scrollTop < mp ? C() : p.current && g.value > pp && (g.value = pp);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < gp;
+			p.current = n || p.current && !t, e.scrollTop < gp ? C() : p.current && g.value > hp && (g.value = hp);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": G("talk.messages"),
+		"aria-label": W("talk.messages"),
 		children: Y("div", {
 			class: a ? "flow authored" : "flow",
 			children: [
@@ -3102,13 +3119,13 @@ function hp({ model: e, events: t = e.events, Row: n = gp, describe: r = ff, whi
 					type: "button",
 					class: "button bare earlier",
 					onClick: C,
-					children: G("talk.earlier")
+					children: W("talk.earlier")
 				}),
 				Y("div", {
 					class: "log",
 					id: u,
 					role: "log",
-					"aria-label": G("talk.messages"),
+					"aria-label": W("talk.messages"),
 					"aria-relevant": "additions",
 					children: b.map((t) => Y(n, {
 						row: t,
@@ -3124,23 +3141,23 @@ function hp({ model: e, events: t = e.events, Row: n = gp, describe: r = ff, whi
 		})
 	});
 }
-function gp({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function em({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Y(np, { at: e.at });
+		case "day": return Y(ip, { at: e.at });
 		case "new": return Y("p", {
 			class: "fresh",
-			children: G("talk.new")
+			children: W("talk.new")
 		});
 		case "line": return Y("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Y(cp, {
+		case "link": return Y(up, {
 			event: e.event,
 			model: t
 		});
-		case "file": return Y(gf, {
+		case "file": return Y(ep, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3148,7 +3165,7 @@ function gp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Y(ap, {
+		case "message": return Y(sp, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3159,13 +3176,13 @@ function gp({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/chat/notify/push.ts
-var _p = `push.${J.service}`, em = z(null);
-async function tm(e) {
-	e?.vapid_key && "PushManager" in window && (em.value = await W(() => import("./notify-subscription.js"), [], import.meta.url));
+var tm = `push.${J.service}`, nm = z(null);
+async function rm(e) {
+	e?.vapid_key && "PushManager" in window && (nm.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
 }
-var nm = class {
+var im = class {
 	constructor(e, t) {
-		this.choice = z(null), this.hasFailed = z(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(_p), V(() => {
+		this.choice = z(null), this.hasFailed = z(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(tm), B(() => {
 			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
 		});
 	}
@@ -3177,14 +3194,14 @@ var nm = class {
 	async toggle() {
 		let [e, t, { key: n }] = [
 			this.choice.value,
-			em.value,
+			nm.value,
 			this
 		];
 		if (this.hasFailed.value = !1, e) return this.choose(null), this.send(e, !1);
 		try {
-			let e = await (is ? t?.subscribeInWindow() : t?.subscribe(n));
+			let e = await (os ? t?.subscribeInWindow() : t?.subscribe(n));
 			e && this.choose({
-				device: gi(),
+				device: _i(),
 				key: n,
 				subscription: e
 			}), this.visit && this.follow(this.visit);
@@ -3193,7 +3210,7 @@ var nm = class {
 		}
 	}
 	choose(e) {
-		this.choice.value = e, e ? this.store.set(_p, e) : this.store.remove(_p);
+		this.choice.value = e, e ? this.store.set(tm, e) : this.store.remove(tm);
 	}
 	send({ device: e, subscription: t }, n) {
 		if (!this.visit) return;
@@ -3214,21 +3231,21 @@ var nm = class {
 			e === 422 && (this.choose(null), this.hasFailed.value = !0);
 		});
 	}
-}, rm = new so("localStorage", "holdfast."), im = z(rm.get("sound") ?? !0);
-V(() => rm.set("sound", im.value));
-var am = null;
-function om() {
-	if (im.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		am ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) sm(am, am.currentTime + e, t);
+}, am = new lo("localStorage", "holdfast."), om = z(am.get("sound") ?? !0);
+B(() => am.set("sound", om.value));
+var sm = null;
+function cm() {
+	if (om.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		sm ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) lm(sm, sm.currentTime + e, t);
 	} catch {}
 }
-function sm(e, t, n) {
+function lm(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/site/currentPage.ts
-var cm = 5e3, lm = 100, um = class {
+var um = 5e3, dm = 100, fm = class {
 	constructor(e) {
 		this.key = `page.${J.service}`, this.store = e;
 	}
@@ -3248,8 +3265,8 @@ var cm = 5e3, lm = 100, um = class {
 			count: 0,
 			at: 0
 		};
-		if (a.page === t || a.count >= lm) return;
-		let o = Math.min(a.at + cm - Date.now(), cm);
+		if (a.page === t || a.count >= dm) return;
+		let o = Math.min(a.at + um - Date.now(), um);
 		this.timer = setTimeout(() => {
 			let e = {
 				...a,
@@ -3258,7 +3275,7 @@ var cm = 5e3, lm = 100, um = class {
 			};
 			this.store.set(this.key, e);
 			let i = {
-				id: gi(),
+				id: _i(),
 				set: { "customer.page": t }
 			};
 			q("POST /v1/sessions/{session}/data", {
@@ -3274,25 +3291,25 @@ var cm = 5e3, lm = 100, um = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, dm = 512, fm = z(!is), pm = z({}), mm = z({}), hm = z("");
+}, pm = 512, mm = z(!os), hm = z({}), gm = z({}), _m = z("");
 function Q(e, t = {}) {
-	is && window.parent.postMessage({
+	os && window.parent.postMessage({
 		holdfast: e,
 		service: J.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && is && (t?.holdfast === "shown" && (fm.value = t.on), t?.holdfast === "identify" && (pm.value = {
-		...pm.value,
-		...gm(t.known)
-	}), t?.holdfast === "page" && (hm.value = String(t.page).slice(0, dm)), t?.holdfast === "set" && (mm.value = {
-		...mm.value,
-		...gm(t.data)
+	e === window.parent && os && (t?.holdfast === "shown" && (mm.value = t.on), t?.holdfast === "identify" && (hm.value = {
+		...hm.value,
+		...eh(t.known)
+	}), t?.holdfast === "page" && (_m.value = String(t.page).slice(0, pm)), t?.holdfast === "set" && (gm.value = {
+		...gm.value,
+		...eh(t.data)
 	}));
 });
-var gm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), _m = (e) => !!e?.session, eh = (e) => _m(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
-function th(e, t) {
+var eh = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), th = (e) => !!e?.session, nh = (e) => th(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
+function rh(e, t) {
 	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
 	if (o) return q("POST /v1/sessions/{session}/resume", {
 		path: { session: s },
@@ -3322,16 +3339,16 @@ function th(e, t) {
 		}
 	});
 }
-function nh(e, t) {
-	return t instanceof ra ? e.resume ? G("refused.link") : e.invitation && [
+function ih(e, t) {
+	return t instanceof K ? e.resume ? W("refused.link") : e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? G("refused.invitation") : ci(t.details) : ci({});
+	].includes(t.status) ? W("refused.invitation") : li(t.details) : li({});
 }
-var rh = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), ih = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
-async function ah(e, t) {
+var ah = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), oh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+async function sh(e, t) {
 	let { session: n, token: r } = e, i = await oa(() => q("POST /v1/sessions/{session}/reopen", {
 		token: r,
 		path: { session: n }
@@ -3341,12 +3358,12 @@ async function ah(e, t) {
 		...i
 	};
 }
-var oh = {
+var ch = {
 	live: 3,
 	asynchronous: 29
 };
-async function sh(e, t, n) {
-	let r = oh[n ? "asynchronous" : "live"];
+async function lh(e, t, n) {
+	let r = ch[n ? "asynchronous" : "live"];
 	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
 	let { session: i, token: a } = e, o = await q("POST /v1/sessions/{session}/token", {
 		token: a,
@@ -3355,7 +3372,7 @@ async function sh(e, t, n) {
 	}).catch(() => null);
 	o && t.get()?.session === i && t.keep(Object.assign(e, o));
 }
-var ch = class {
+var uh = class {
 	constructor(e, t) {
 		this.store = e, this.name = `visit.${t}`;
 	}
@@ -3364,7 +3381,7 @@ var ch = class {
 	}
 	begin(e) {
 		let t = {
-			key: gi(),
+			key: _i(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3381,7 +3398,7 @@ var ch = class {
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, lh = class {
+}, dh = class {
 	constructor() {
 		this.number = z(null), this.minutes = z(null), this.turn = 0;
 	}
@@ -3401,63 +3418,63 @@ var ch = class {
 	over() {
 		this.turn += 1, clearTimeout(this.timer), this.number.value = null, this.minutes.value = null;
 	}
-}, uh = class {
+}, fh = class {
 	constructor() {
 		this.left = z(null);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = ta.secondsUntil(e);
+			this.left.value = na.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, dh = [
+}, ph = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
 ];
-function fh(e, t) {
-	return e.type === "message" ? dh.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? ud(e) : e.type === "closed";
+function mh(e, t) {
+	return e.type === "message" ? ph.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? fd(e) : e.type === "closed";
 }
 // src/chat/chat.ts
-var $ = new so("localStorage", "holdfast."), ph = class {
+var $ = new lo("localStorage", "holdfast."), hh = class {
 	constructor(e) {
-		this.view = z("form"), this.model = z(null), this.line = z(""), this.ended = z(""), this.asks = z(!1), this.trouble = z(""), this.unread = z(0), this.peek = z(null), this.place = new lh(), this.idle = new uh(), this.question = mc($, `question.${J.service}`), this.text = mc($, `draft.${J.service}`), this.partner = dn(() => {
+		this.view = z("form"), this.model = z(null), this.line = z(""), this.ended = z(""), this.asks = z(!1), this.trouble = z(""), this.unread = z(0), this.peek = z(null), this.place = new dh(), this.idle = new fh(), this.question = gc($, `question.${J.service}`), this.text = gc($, `draft.${J.service}`), this.partner = fn(() => {
 			let { value: e } = this.model;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		}), this.canReopen = dn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new um($), this.isReopening = !1, this.connection = null, this.service = e, this.push = new nm($, e);
-		let t = new ch($, J.service), n = t.get(), r = eh(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
-		this.isInvited = !!i, this.visits = i ? new ch($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !eh(this.visit) && (this.visit = this.visits.begin({
+		}), this.canReopen = fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new fm($), this.isReopening = !1, this.connection = null, this.service = e, this.push = new im($, e);
+		let t = new uh($, J.service), n = t.get(), r = nh(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
+		this.isInvited = !!i, this.visits = i ? new uh($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !nh(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
 			invited: r.session
-		})), this.visits.watch((e) => this.elsewhere(e)), _m(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), V(() => this.looked()), V(() => {
-			let [e, t] = [hm.value, this.line.value === "connected"];
-			e && t && _m(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
-		}), V(() => {
+		})), this.visits.watch((e) => this.elsewhere(e)), th(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
+			let [e, t] = [_m.value, this.line.value === "connected"];
+			e && t && th(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
+		}), B(() => {
 			let t = !!e.value?.async;
-			this.model.value && _m(this.visit) && sh(this.visit, this.visits, t);
+			this.model.value && th(this.visit) && lh(this.visit, this.visits, t);
 		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = pm.value, a = {
-			...rh({
+		let { token: t, name: n, email: r, phone: i } = hm.value, a = {
+			...ah({
 				name: n,
 				email: r,
 				phone: i
 			}),
 			...e.contact
 		}, o = {
-			"customer.language": U.value,
-			...rh({ "customer.page": hm.value }),
-			...ih(mm.value),
+			"customer.language": H.value,
+			...ah({ "customer.page": _m.value }),
+			...oh(gm.value),
 			...e.data
 		}, s = {
-			...rh({
+			...ah({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
@@ -3472,7 +3489,7 @@ var $ = new so("localStorage", "holdfast."), ph = class {
 		this.create(this.visits.begin(s));
 	}
 	say(e) {
-		this.canReopen.value && !this.asks.value && _m(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
+		this.canReopen.value && !this.asks.value && th(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
 	}
 	typing(e, t) {
 		this.model.value?.thread.live && this.connection?.transmit({
@@ -3490,15 +3507,15 @@ var $ = new so("localStorage", "holdfast."), ph = class {
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), _m(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), th(this.visit) && this.open(this.visit);
 	}
 	leaveLink() {
-		this.isInvited = !1, this.visits = new ch($, J.service);
+		this.isInvited = !1, this.visits = new uh($, J.service);
 	}
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = await ah(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = await sh(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
 			if (!n) return this.again();
 			this.visits.keep(n), this.open(n), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), this.say(t));
@@ -3507,12 +3524,12 @@ var $ = new so("localStorage", "holdfast."), ph = class {
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
 		try {
-			let t = await oa(() => th(e, J.service), () => this.line.value = "reconnecting");
+			let t = await oa(so(() => rh(e, J.service)), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
 			let { key: n, nick: r } = e, i = {
 				...t,
 				key: n,
-				...rh({ nick: r })
+				...ah({ nick: r })
 			};
 			this.visits.keep(i), this.question.value = "", this.pages.created(t.session, e.data?.["customer.page"] ?? ""), this.open(i), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
@@ -3521,12 +3538,12 @@ var $ = new so("localStorage", "holdfast."), ph = class {
 	}
 	notCreated(e, t) {
 		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), ht(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = nh(e, t), this.view.value = "form", this.line.value = "";
+			this.question.value ||= e.text ?? "", this.trouble.value = ih(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new sf({
+		let { session: t, party: n } = e, r = new lf({
 			session: t,
 			store: $,
 			isMe: (e) => e.party === n,
@@ -3556,12 +3573,12 @@ var $ = new so("localStorage", "holdfast."), ph = class {
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && fh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
-		let r = od(e);
-		r === null || e.by === t.party || ta.now() - Date.parse(e.at) > 6e4 || (mh() || (this.unread.value += 1, fm.value || (this.peek.value = {
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && mh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		let r = cd(e);
+		r === null || e.by === t.party || na.now() - Date.parse(e.at) > 6e4 || (gh() || (this.unread.value += 1, mm.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), om()), queueMicrotask(() => this.looked()));
+		}), cm()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
@@ -3572,62 +3589,62 @@ var $ = new so("localStorage", "holdfast."), ph = class {
 		});
 	}
 	elsewhere(e) {
-		_m(e) && this.view.value === "form" && this.open(e);
+		th(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		fm.value && mh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		mm.value && gh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
-}, mh = () => fm.peek() && document.visibilityState === "visible" && (document.hasFocus() || !fm.peek());
+}, gh = () => mm.peek() && document.visibilityState === "visible" && (document.hasFocus() || !mm.peek());
 // src/i18n/names.ts
-function hh(e, t = e) {
+function _h(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var gh = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function _h(e) {
-	let t = (t) => e.isMine(t) ? G("talk.you") : e.party(t)?.nick || G("talk.someone");
-	return sd(e.events.value).flatMap((n) => {
-		if (n.type === "message") return [`${K(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${K(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = ff(n, e);
-		return r ? [`${K(n.at)} ${gh(r)}`] : [];
+var eg = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function tg(e) {
+	let t = (t) => e.isMine(t) ? W("talk.you") : e.party(t)?.nick || W("talk.someone");
+	return ld(e.events.value).flatMap((n) => {
+		if (n.type === "message") return [`${G(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${G(n.at)} ${t(n.by)}: ${n.url}`];
+		let r = mf(n, e);
+		return r ? [`${G(n.at)} ${eg(r)}`] : [];
 	});
 }
-function eg(e, t) {
+function ng(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		di(n),
+		fi(n),
 		"",
-		..._h(e),
+		...tg(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${G("copy.title", { day: gh(pi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${W("copy.title", { day: eg(mi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function tg({ chat: e, title: t }) {
+function rg({ chat: e, title: t }) {
 	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value, o = e.place.minutes.value;
 	return Y("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && Y(hp, {
+			n && Y(_p, {
 				model: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					Y(pf, { model: n }),
-					Y(cf, {
+					Y(hf, { model: n }),
+					Y(uf, {
 						model: n,
 						id: "pending",
-						onEdit: (t) => e.text.value = rg(e.text.value, t)
+						onEdit: (t) => e.text.value = ag(e.text.value, t)
 					}),
-					Y(hd, { model: n }),
+					Y(_d, { model: n }),
 					e.ended.value === "token" && Y("p", {
 						class: "event",
-						children: G("refused.gone")
+						children: W("refused.gone")
 					})
 				]
 			}, n.session),
@@ -3637,21 +3654,21 @@ function tg({ chat: e, title: t }) {
 				role: "status",
 				hidden: a === null,
 				children: [
-					a !== null && Y("b", { children: a ? G("wait.place", { count: a }) : G("wait.moment") }),
-					!!a && o !== null && Y("p", { children: G("wait.estimate", { count: o }) }),
+					a !== null && Y("b", { children: a ? W("wait.place", { count: a }) : W("wait.moment") }),
+					!!a && o !== null && Y("p", { children: W("wait.estimate", { count: o }) }),
 					!!a && Y("p", {
 						class: "soft",
-						children: G("wait.more")
+						children: W("wait.more")
 					})
 				]
 			}),
-			Y(ng, { chat: e }),
-			n && (!i || e.canReopen.value) && Y(dc, {
+			Y(ig, { chat: e }),
+			n && (!i || e.canReopen.value) && Y(pc, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: !i && Y(dd, { model: n }),
+				before: !i && Y(pd, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -3661,19 +3678,19 @@ function tg({ chat: e, title: t }) {
 				children: [Y(Z, {
 					primary: !0,
 					id: "again",
-					icon: ec,
+					icon: nc,
 					onClick: () => e.again(),
-					children: G("menu.new")
+					children: W("menu.new")
 				}), Y(Z, {
-					icon: gs,
-					onClick: () => n && eg(n, t),
-					children: G("menu.save")
+					icon: ec,
+					onClick: () => n && ng(n, t),
+					children: W("menu.save")
 				})]
 			})
 		]
 	});
 }
-function ng({ chat: e }) {
+function ig({ chat: e }) {
 	let t = e.idle.left.value;
 	return Y(x, { children: [
 		Y("p", {
@@ -3681,54 +3698,54 @@ function ng({ chat: e }) {
 			class: "notice",
 			role: "alert",
 			hidden: t === null,
-			children: t ? G("idle.left", { count: t }) : G("idle.over")
+			children: t ? W("idle.left", { count: t }) : W("idle.over")
 		}),
 		Y("p", {
 			class: "notice",
 			role: "status",
 			hidden: e.line.value !== "reconnecting",
-			children: G("line.reconnecting")
+			children: W("line.reconnecting")
 		}),
 		e.push.hasFailed.value && Y("p", {
 			id: "notify-failed",
 			class: "notice",
 			role: "alert",
-			children: G("notify.failed")
+			children: W("notify.failed")
 		})
 	] });
 }
-var rg = (e, t) => e.trim() ? `${t}
-${e}` : t, ig = new so("localStorage", "holdfast."), ag = [
+var ag = (e, t) => e.trim() ? `${t}
+${e}` : t, og = new lo("localStorage", "holdfast."), sg = [
 	"name",
 	"email",
 	"phone"
-], og = {
+], cg = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, sg = {
+}, lg = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, cg = () => [{
+}, ug = () => [{
 	name: "name",
-	label: G("form.name"),
+	label: W("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function lg(e, t) {
+function dg(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = G("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = G("form.email"));
+		a && !e ? n[r] = W("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = W("form.email"));
 	}
 	return n;
 }
-function ug({ chat: e, service: t, hidden: n }) {
-	let r = H({}), i = t?.fields.length ? t.fields : cg(), a = e.view.value === "starting";
+function fg({ chat: e, service: t, hidden: n }) {
+	let r = V({}), i = t?.fields.length ? t.fields : ug(), a = e.view.value === "starting";
 	return Y("form", {
 		id: "welcome",
 		class: "form",
@@ -3736,21 +3753,21 @@ function ug({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = lg(i, c);
+			e.question.value = l, r.value = dg(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => ag.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !ag.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => sg.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !sg.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			Y(ac, {
-				label: G("form.question"),
+			Y(sc, {
+				label: W("form.question"),
 				id: "first",
 				name: "first",
 				lines: 3,
@@ -3759,7 +3776,7 @@ function ug({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Y(dg, {
+			i.map((e) => Y(pg, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3773,20 +3790,20 @@ function ug({ chat: e, service: t, hidden: n }) {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: G(a ? "line.connecting" : "form.start")
+				children: W(a ? "line.connecting" : "form.start")
 			})
 		]
 	});
 }
-function dg({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = mc(ig, `field.${n}`), c = pm.value[n];
-	return Y(ac, {
+function pg({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = gc(og, `field.${n}`), c = hm.value[n];
+	return Y(sc, {
 		label: r,
-		hint: a ? "" : G("form.optional"),
+		hint: a ? "" : W("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: og[i],
-		autocomplete: sg[n] ?? "off",
+		type: cg[i],
+		autocomplete: lg[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3797,7 +3814,7 @@ function dg({ field: e, trouble: t }) {
 				value: e,
 				label: e
 			})),
-			emptyLabel: G("form.choose")
+			emptyLabel: W("form.choose")
 		} : {},
 		onInput: ({ currentTarget: e }) => {
 			s.value = e.value;
@@ -3805,10 +3822,10 @@ function dg({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function fg({ chat: e, title: t }) {
+function mg({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
 	return Y("header", { children: [
-		n && Y(oc, {
+		n && Y(cc, {
 			name: n.nick ?? "",
 			highlighted: !0
 		}),
@@ -3824,23 +3841,23 @@ function fg({ chat: e, title: t }) {
 				class: "cut",
 				role: "status",
 				"data-state": r,
-				children: r === "connected" && n ? `${t}, ${G("line.here")}` : r && r !== "reconnecting" ? G(`line.${r}`) : ""
+				children: r === "connected" && n ? `${t}, ${W("line.here")}` : r && r !== "reconnecting" ? W(`line.${r}`) : ""
 			})]
 		}),
-		e.model.value && Y(pg, {
+		e.model.value && Y(hg, {
 			chat: e,
 			title: t
 		}),
-		is && Y(Z, {
+		os && Y(Z, {
 			bare: !0,
-			iconLabel: G("menu.close"),
-			icon: ss,
+			iconLabel: W("menu.close"),
+			icon: ls,
 			onClick: () => Q("close")
 		})
 	] });
 }
-function pg({ chat: e, title: t }) {
-	let n = H(!1), r = P(null), i = e.model.value, a = !!e.push.choice.value;
+function hg({ chat: e, title: t }) {
+	let n = V(!1), r = P(null), i = e.model.value, a = !!e.push.choice.value;
 	N(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
@@ -3860,8 +3877,8 @@ function pg({ chat: e, title: t }) {
 		},
 		children: [Y(Z, {
 			bare: !0,
-			iconLabel: G("menu.open"),
-			icon: cs,
+			iconLabel: W("menu.open"),
+			icon: us,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
@@ -3872,83 +3889,83 @@ function pg({ chat: e, title: t }) {
 			children: [
 				Y(Z, {
 					bare: !0,
-					icon: gs,
-					onClick: o(() => i && eg(i, t)),
-					children: G("menu.save")
+					icon: ec,
+					onClick: o(() => i && ng(i, t)),
+					children: W("menu.save")
 				}),
 				Y(Z, {
 					bare: !0,
-					icon: ic,
-					"aria-pressed": im.value,
+					icon: oc,
+					"aria-pressed": om.value,
 					onClick: () => {
-						im.value = !im.value;
+						om.value = !om.value;
 					},
-					children: [G("menu.sound"), im.value ? Y(ls, {}) : null]
+					children: [W("menu.sound"), om.value ? Y(ds, {}) : null]
 				}),
-				em.value && !e.ended.value && Y(Z, {
+				nm.value && !e.ended.value && Y(Z, {
 					bare: !0,
 					id: "notify",
-					icon: ec,
+					icon: nc,
 					"aria-pressed": a,
 					onClick: () => e.push.toggle(),
-					children: [G("notify.button"), a ? Y(ls, {}) : null]
+					children: [W("notify.button"), a ? Y(ds, {}) : null]
 				}),
 				e.ended.value ? Y(Z, {
 					bare: !0,
-					icon: ec,
+					icon: nc,
 					onClick: o(() => e.again()),
-					children: G("menu.new")
+					children: W("menu.new")
 				}) : Y(Z, {
 					bare: !0,
 					id: "end",
-					icon: _s,
+					icon: tc,
 					onClick: o(() => e.end()),
-					children: G("menu.end")
+					children: W("menu.end")
 				})
 			]
 		})]
 	});
 }
-function mg({ name: e, text: t, onClose: n }) {
+function gg({ name: e, text: t, onClose: n }) {
 	return Y("div", {
 		class: "peek",
 		children: [
-			Y(oc, {
+			Y(cc, {
 				name: e,
 				highlighted: !0
 			}),
 			Y("button", {
 				type: "button",
 				class: "said",
-				"aria-label": G("peek.open"),
+				"aria-label": W("peek.open"),
 				onClick: () => Q("open"),
 				children: [Y("b", {
 					dir: "auto",
 					children: e
 				}), Y("span", {
 					dir: "auto",
-					children: cu(t)
+					children: uu(t)
 				})]
 			}),
 			Y(Z, {
 				bare: !0,
-				iconLabel: G("menu.close"),
-				icon: _s,
+				iconLabel: W("menu.close"),
+				icon: tc,
 				onClick: n
 			})
 		]
 	});
 }
-function hg({ service: e }) {
+function _g({ service: e }) {
 	var t;
 	let n = e?.open === !1;
 	return Y("div", {
 		class: "hello",
 		children: [
-			Y("h2", { children: n ? (t = e.opens_at) ? fi(Date.now(), t) === 0 ? G("form.opensToday", { time: K(t) }) : G("form.opens", {
-				day: pi(t),
-				time: K(t)
-			}) : G("form.closed") : G("form.hello") }),
+			Y("h2", { children: n ? (t = e.opens_at) ? pi(Date.now(), t) === 0 ? W("form.opensToday", { time: G(t) }) : W("form.opens", {
+				day: mi(t),
+				time: G(t)
+			}) : W("form.closed") : W("form.hello") }),
 			e?.greeting && !n && Y("p", {
 				dir: "auto",
 				children: e.greeting
@@ -3964,23 +3981,23 @@ function hg({ service: e }) {
 	});
 }
 // src/chat/main.tsx
-var gg = document.documentElement;
-gg.classList.toggle("framed", is), ["light", "dark"].includes(J.theme) && gg.classList.add(J.theme);
-function _g() {
-	let e = J.theme ? J.theme === "dark" : e_.matches;
-	for (let [t, n] of Object.entries(go(J.accent, e) ?? {})) gg.style.setProperty(t, n);
+var e_ = document.documentElement;
+e_.classList.toggle("framed", os), ["light", "dark"].includes(J.theme) && e_.classList.add(J.theme);
+function t_() {
+	let e = J.theme ? J.theme === "dark" : n_.matches;
+	for (let [t, n] of Object.entries(es(J.accent, e) ?? {})) e_.style.setProperty(t, n);
 }
-var e_ = matchMedia("(prefers-color-scheme: dark)");
-e_.addEventListener("change", _g), _g();
-var t_ = document.getElementById("page"), n_ = z(null), r_ = J.notify || J.unsubscribe ? null : new ph(n_), i_ = async function(e, t) {
-	let n = mr(e, t);
+var n_ = matchMedia("(prefers-color-scheme: dark)");
+n_.addEventListener("change", t_), t_();
+var r_ = document.getElementById("page"), i_ = z(null), a_ = J.notify || J.unsubscribe ? null : new hh(i_), o_ = async function(e, t) {
+	let n = hr(e, t);
 	try {
-		await Promise.all(dr.map((e) => e(n)));
+		await Promise.all(fr.map((e) => e(n)));
 	} catch {
-		await Promise.all(dr.map((e) => e("en")));
+		await Promise.all(fr.map((e) => e("en")));
 	}
-	U.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = U.value, document.documentElement.dir = ur.includes(n) ? "rtl" : "ltr";
-}([J.language, ...navigator.languages].filter(Boolean), ii), a_ = async function(e) {
+	H.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = H.value, document.documentElement.dir = dr.includes(n) ? "rtl" : "ltr";
+}([J.language, ...navigator.languages].filter(Boolean), ai), s_ = async function(e) {
 	let t = { language: J.language || navigator.language };
 	try {
 		return await oa(() => q("GET /v1/services/{service}", {
@@ -3988,24 +4005,24 @@ var t_ = document.getElementById("page"), n_ = z(null), r_ = J.notify || J.unsub
 			query: t
 		}));
 	} catch (e) {
-		if (e instanceof ra) return null;
+		if (e instanceof K) return null;
 		throw e;
 	}
 }(J.service).then((e) => {
-	n_.value = e, e?.track_page && Q("track"), tm(e);
+	i_.value = e, e?.track_page && Q("track"), rm(e);
 });
-gg.classList.add("early"), Promise.race([Promise.all([i_, a_]), ea(500)]).then(() => gg.classList.remove("early")), t_ && function(t, n) {
+e_.classList.add("early"), Promise.race([Promise.all([o_, s_]), ta(500)]).then(() => e_.classList.remove("early")), r_ && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
-}(r_ ? Y(
+}(a_ ? Y(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = J.title || hh(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = J.title || _h(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = fm.value ? null : e.peek.value;
+		let a = mm.value ? null : e.peek.value;
 		return N(() => Q("unread", { count: i }), [i]), N(() => {
 			document.documentElement.classList.toggle("peeks", !!a), Q("peek", { on: !!a });
-		}, [!!a]), a ? Y(mg, {
+		}, [!!a]), a ? Y(gg, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : Y("main", {
@@ -4014,17 +4031,17 @@ gg.classList.add("early"), Promise.race([Promise.all([i_, a_]), ea(500)]).then((
 				e.key === "Escape" && Q("close");
 			},
 			children: [
-				Y(fg, {
+				Y(mg, {
 					chat: e,
 					title: n
 				}),
-				r && Y(hg, { service: t }),
-				Y(ug, {
+				r && Y(_g, { service: t }),
+				Y(fg, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Y(tg, {
+				Y(rg, {
 					chat: e,
 					title: n
 				})
@@ -4032,14 +4049,14 @@ gg.classList.add("early"), Promise.race([Promise.all([i_, a_]), ea(500)]).then((
 		});
 	},
 	{
-		chat: r_,
-		service: n_
+		chat: a_,
+		service: i_
 	}
 ) : Y(
 	// src/chat/notify/Prompt.tsx
 	function({ service: { value: e } }) {
-		let t = H("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || hh(J.service, e?.title), a = async () => {
-			if (!n) return em.value?.subscribeForOpener(e?.vapid_key ?? "");
+		let t = V("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || _h(J.service, e?.title), a = async () => {
+			if (!n) return nm.value?.subscribeForOpener(e?.vapid_key ?? "");
 			let { session: t, token: r } = n;
 			await oa(() => q("POST /v1/sessions/{session}/unsubscribe", {
 				path: { session: t },
@@ -4055,21 +4072,21 @@ gg.classList.add("early"), Promise.race([Promise.all([i_, a_]), ea(500)]).then((
 				}),
 				Y("p", {
 					role: "status",
-					children: G(`${r}.${t.value}`)
+					children: W(`${r}.${t.value}`)
 				}),
 				Y(Z, {
 					primary: !0,
 					hidden: t.value === "done",
-					disabled: !n && !em.value,
+					disabled: !n && !nm.value,
 					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
-					children: G(`${r}.button`)
+					children: W(`${r}.button`)
 				})
 			]
 		});
 	},
-	{ service: n_ }
-), t_), Q("ready"), window.addEventListener("hashchange", () => location.reload());
-var o_ = () => {
+	{ service: i_ }
+), r_), Q("ready"), window.addEventListener("hashchange", () => location.reload());
+var c_ = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", o_), o_(), V(() => Q("talking", { on: !!r_?.model.value && !r_.ended.value }));
+window.addEventListener("focus", c_), c_(), B(() => Q("talking", { on: !!a_?.model.value && !a_.ended.value }));
