@@ -67,10 +67,10 @@ fn overrides_change_only_what_they_name() {
         let alert = expected.iter_mut().find(|alert| alert["alert"] == name).expect(name);
         let condition = alert["expr"].as_str().and_then(|expr| expr.strip_suffix(default)).expect(name);
         alert["expr"] = json!(format!("{condition}{threshold}"));
-        alert["for"] = json!("2m");
+        alert["for"] = json!("1h30m");
         alert["labels"]["team"] = json!("chat");
         overrides
-            .insert(name.into(), json!({"threshold": threshold, "for": "2m", "labels": {"team": "chat"}}));
+            .insert(name.into(), json!({"threshold": threshold, "for": "1h30m", "labels": {"team": "chat"}}));
     }
     assert_eq!(alerts(&format!("monitoring.rules.overrides={}", json!(overrides))), expected);
 }

@@ -6,7 +6,7 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Values on top of a cluster's, and what the refusal says.
-const OF_A_CLUSTER: [(&str, &str); 30] = [
+const OF_A_CLUSTER: [(&str, &str); 31] = [
     ("cassandra.contactPoints=null", "cassandra.contactPoints is missing"),
     ("cassandra.datacenter=", "nodetool status"),
     ("center.secretName=", "kubectl create secret generic holdfast-center --from-file=center.toml"),
@@ -48,6 +48,10 @@ const OF_A_CLUSTER: [(&str, &str); 30] = [
     (
         "monitoring.rules.enabled=true,monitoring.rules.overrides.HoldfastUndeliverable.threshold=20",
         "must be below 1",
+    ),
+    (
+        "monitoring.rules.enabled=true,monitoring.rules.overrides.HoldfastAbsent.labels.my-team=a",
+        "label name",
     ),
 ];
 

@@ -58,8 +58,9 @@ groups:
           runbook_url: docs/runbook/alerts.md#holdfaststorefull
       - alert: HoldfastQueueStuck
         expr: |-
-          sum by (namespace, job, queue) (holdfast_queue_waiting) > 0
-          unless sum by (namespace, job, queue) (increase(holdfast_queue_wait_seconds_count{outcome="answered"}[15m])) > 0
+          (sum by (namespace, job, queue) (holdfast_queue_waiting)
+            unless sum by (namespace, job, queue) (increase(holdfast_queue_wait_seconds_count{outcome="answered"}[15m])) > 0
+          ) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -140,7 +141,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A node is failing over repeatedly.
-          description: '{{ $labels.instance }} lost its shards {{ $value | humanize }} times within an hour.'
+          description: '{{ $labels.instance }} lost its shards {{ $value | printf "%.0f" }} times within an hour.'
           runbook_url: docs/runbook/alerts.md#holdfastnodelostrepeatedly
       - alert: HoldfastNodeBehind
         expr: |-
@@ -160,7 +161,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A node stalls long enough to risk missing its heartbeat timeout.
-          description: '{{ $labels.instance }} stalled for {{ $value }} microseconds; 500 ms can trigger a failover.'
+          description: '{{ $labels.instance }} stalled for {{ $value | printf "%.0f" }} microseconds; 500 ms can trigger a failover.'
           runbook_url: docs/runbook/alerts.md#holdfastnodestalls
       - alert: HoldfastPeersTurnedAway
         expr: max by (namespace, job) (holdfast_links{state="turned_away"}) > 0

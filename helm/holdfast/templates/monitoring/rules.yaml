@@ -22,6 +22,9 @@
 {{- $_ := set $rule "expr" (regexReplaceAll $threshold $rule.expr (printf "${1} %v" .threshold)) }}
 {{- end }}
 {{- with .for }}{{ $_ := set $rule "for" . }}{{ end }}
+{{- range $name, $_ := .labels }}
+{{- if not (regexMatch "^[a-zA-Z_][a-zA-Z0-9_]*$" $name) }}{{ fail (printf "monitoring.rules.overrides: the label name %q of %s is invalid. Use letters, digits and underscores, and do not start with a digit." $name $rule.alert) }}{{ end }}
+{{- end }}
 {{- with .labels }}{{ $_ := set $rule "labels" (merge (dict) . ($rule.labels | default dict)) }}{{ end }}
 {{- end }}
 {{- if not (has (.alert | default "") $wanted.disabled) }}{{ $rules = append $rules . }}{{ end }}
