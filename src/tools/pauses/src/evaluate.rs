@@ -71,7 +71,8 @@ impl Evaluator {
             Check::Recovers => none("conversations that never recovered", &|round| {
                 round.pauses(Group::All).filter(|pause| pause.is_infinite()).count()
             }),
-            Check::NoEviction => none("evictions proposed", &|round| round.fault.evictions),
+            Check::NoEviction => none("evictions proposed", &|round| round.fault.evictions)
+                .map(|finding| Finding { unit: "nodes", ..finding }),
             Check::Rejoins => none("nodes that did not rejoin", &|round| usize::from(!round.fault.rejoined)),
             Check::ClientsReconnect => none("clients that did not reconnect", &|round| round.not_reconnected),
             Check::LastReconnection(most) => {
