@@ -32,6 +32,6 @@ test("a throttled copy does not end the original", async () => {
   expect(await run(succeeds(2000, "original"), fails(10, 429))).toEqual(["original", 2]);
 });
 
-test("a slow store costs two copies over all retries", async () => {
-  expect(await run(fails(9000, 503), hangs, hangs, succeeds(9000, "retry"))).toEqual(["retry", 4]);
+test("a slow store costs three copies over all retries", async () => {
+  expect(await run(fails(9000, 503), hangs, hangs, hangs, succeeds(9000, "retry"))).toEqual(["retry", 5]);
 });

@@ -3,11 +3,11 @@
 import { Problem } from "./http.ts";
 
 /** The silence before each copy. */
-const DELAYS_MS = [1000, 2000];
+const DELAYS_MS = [1000, 2000, 2000];
 
 /**
  * Wraps an idempotent request for `withRetry`. All attempts share the copies, so that a slow store or network
- * costs at most two extra requests.
+ * costs at most three extra requests.
  */
 export function hedged<T>(send: () => Promise<T>): () => Promise<T> {
   let copies = 0;

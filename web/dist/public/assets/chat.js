@@ -1521,7 +1521,11 @@ var io = {
 			clearTimeout(d);
 		}
 	}
-}, oo = [1e3, 2e3];
+}, oo = [
+	1e3,
+	2e3,
+	2e3
+];
 function so(e) {
 	let t = 0;
 	return () => {
