@@ -45,7 +45,7 @@ impl Messaging {
 
     /// Exports a destination's delivery counters, starting at zero.
     pub fn declare_destination(&self, kind: &str, name: &str) {
-        for outcome in ["sent", "possibly_duplicated", "failed"] {
+        for outcome in ["sent", "possibly_duplicated", "failed", "undelivered"] {
             self.deliveries.with_label_values(&[kind, name, outcome]);
         }
     }

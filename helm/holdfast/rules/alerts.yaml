@@ -90,8 +90,8 @@ groups:
           runbook_url: docs/runbook/alerts.md#holdfastdeliverybacklog
       - alert: HoldfastUndeliverable
         expr: |-
-          sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome="failed"}[30m])) >= 10
-          and sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome="failed"}[30m]))
+          sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome=~"failed|undelivered"}[30m])) >= 10
+          and sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome=~"failed|undelivered"}[30m]))
             / sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome=~"sent|possibly_duplicated|failed"}[30m])) > 0.2
         for: 5m
         labels: {severity: warning}

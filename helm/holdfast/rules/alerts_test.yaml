@@ -389,6 +389,19 @@ tests:
         eval_time: 40m
         exp_samples:
           - {labels: '{alertname="HoldfastUndeliverable", severity="warning", job="bad"}', value: 1}
+  - name: a provider accepts all messages, and its receipts report many or few failures
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="sent",job="bad"}', values: 0+9x60}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="undelivered",job="bad"}', values: 0+2x60}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="sent",job="good"}', values: 0+11x60}
+      - {series: 'holdfast_deliveries_total{kind="channel",name="wa",outcome="undelivered",job="good"}', values: 0+2x60}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="HoldfastUndeliverable", severity="warning", job="bad"}', value: 1}
   - name: a channel has the wrong secret, or gets a few forged requests
     interval: 1m
     input_series:

@@ -5,6 +5,7 @@ use std::future::ready;
 use holdfast_simulator::{Action, Fault, Kind, Phone};
 use serde_json::Value;
 
+use super::gateway::has_metric;
 use super::support::Harness;
 use crate::support::http::ask;
 use crate::support::wait::until;
@@ -86,6 +87,24 @@ async fn an_acknowledged_part_is_encrypted_and_survives_a_kill() {
         "{texts:?}"
     );
     assert!(!texts[0].contains("4111 1111"), "the joined text is masked: {texts:?}");
+}
+
+#[tokio::test]
+async fn a_failure_that_only_a_receipt_reports_is_counted_and_logged() {
+    let (harness, phone) = start().await;
+    phone.text("Hello").await;
+    let session = harness.session(&phone).await;
+    harness.agent(&session).await;
+    let seq = harness.reply(&session, "First").await;
+    outcome(&harness, &session, seq, ("status", "delivered")).await;
+
+    harness.simulator.inject(Kind::Smpp, Fault::Undeliverable, 1);
+    let seq = harness.reply(&session, "Second").await;
+    outcome(&harness, &session, seq, ("status", "failed")).await;
+    assert!(has_metric(&harness, &["holdfast_deliveries_total", "smpp", "undelivered"], 1).await);
+    assert!(has_metric(&harness, &["holdfast_deliveries_total", "smpp", "failed"], 0).await);
+    let is_warning = |line: &str| line.contains("a delivery failed") && line.contains("UNDELIV 001");
+    until("the warning", || ready(harness.node.log().lines().any(is_warning).then_some(()))).await;
 }
 
 #[tokio::test]

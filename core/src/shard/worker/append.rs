@@ -267,6 +267,9 @@ fn record_metrics(session: &Session, event: &Event) {
         EventKind::DeliveryRecorded(record) => {
             return super::effects::delivery::record_delivery_metrics(session, record);
         }
+        EventKind::DeliveryStatus(receipt) => {
+            return super::effects::delivery::record_receipt_metrics(session, receipt);
+        }
         EventKind::Parked(_) => return shard.parked.inc(),
         EventKind::Unparked(unparked) => {
             return shard.unparked.with_label_values(&[unparked.why.label()]).inc();

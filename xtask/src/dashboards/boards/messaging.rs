@@ -28,7 +28,10 @@ pub const BOARD: Board = Board {
                 number(
                     ("Failed", "none"),
                     "Deliveries that failed permanently in the selected range.",
-                    &[(r#"sum(increase(holdfast_deliveries_total{outcome="failed"}[$__range]))"#, "")],
+                    &[(
+                        r#"sum(increase(holdfast_deliveries_total{outcome=~"failed|undelivered"}[$__range]))"#,
+                        "",
+                    )],
                 ),
                 number(
                     ("Possibly sent twice", "none"),

@@ -6,7 +6,9 @@ use super::Situation;
 use super::run::{Deliveries, Run};
 use crate::center::Center;
 use crate::metrics::{self, BacklogEntry};
-use crate::session::event::{DeliveryOutcome, DeliveryRecorded, TargetId, TargetKind};
+use crate::session::event::{
+    DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus, ReceiptStatus, TargetId, TargetKind,
+};
 use crate::session::{Session, TargetState};
 use crate::shard::worker::Worker;
 use crate::shard::worker::journal::OpenJournal;
@@ -83,13 +85,28 @@ pub(crate) fn record_delivery_metrics(session: &Session, record: &DeliveryRecord
         DeliveryOutcome::Unknown => "unknown",
         DeliveryOutcome::Skipped => "skipped",
         DeliveryOutcome::Failed => {
-            let reason = record.reason.map(|reason| format!("{reason:?}"));
-            let error = reason.iter().chain(&record.code).cloned().collect::<Vec<_>>().join(" ");
-            tracing::warn!(outside = target.name, session = %session.id(), error, "a delivery failed");
+            log_failure(session, &target.name, record.reason, record.code.as_ref());
             "failed"
         }
     };
     count(target.kind, &target.name, outcome);
+}
+
+/// Counts a failure that a provider reports after it accepted the message. It has its own outcome, because the
+/// attempt is already counted as sent.
+pub(crate) fn record_receipt_metrics(session: &Session, receipt: &DeliveryStatus) {
+    if receipt.status == ReceiptStatus::Failed
+        && let Some(TargetState { target, .. }) = session.target(receipt.target)
+    {
+        log_failure(session, &target.name, receipt.reason, receipt.code.as_ref());
+        count(target.kind, &target.name, "undelivered");
+    }
+}
+
+fn log_failure(session: &Session, name: &str, reason: Option<DeliveryReason>, code: Option<&String>) {
+    let reason = reason.map(|reason| format!("{reason:?}"));
+    let error = reason.iter().chain(code).cloned().collect::<Vec<_>>().join(" ");
+    tracing::warn!(outside = name, session = %session.id(), error, "a delivery failed");
 }
 
 /// Ends the alerts of channels and webhooks that a new configuration has removed.

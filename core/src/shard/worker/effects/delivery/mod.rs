@@ -21,7 +21,9 @@ mod webhook;
 use std::sync::Arc;
 use std::time::Duration;
 
-pub(crate) use self::meter::{PendingGauges, forget_removed_destinations, record_delivery_metrics};
+pub(crate) use self::meter::{
+    PendingGauges, forget_removed_destinations, record_delivery_metrics, record_receipt_metrics,
+};
 pub(crate) use self::run::Deliveries;
 use self::run::{Run, Status};
 use crate::center::Center;
