@@ -270,6 +270,7 @@ impl Outbox {
             not_before,
             status: None,
             failed_part: None,
+            first_part: queued.part,
         });
         &mut self.tracked[index]
     }

@@ -288,8 +288,13 @@ impl Outbox {
     /// The message whose status the receipt advances; for a watermark, the latest such message.
     fn advanced_by(&self, receipt: &ChannelReceipt) -> Option<&TrackedMessage> {
         let mut advanced = self.tracked.iter().filter(|tracked| tracked.is_advanced_by(receipt.status));
-        if let Some(Correlation { seq, .. }) = receipt.correlation {
-            return advanced.find(|tracked| tracked.position == seq || tracked.message == seq);
+        if let Some(Correlation { seq, part }) = receipt.correlation {
+            // The failure of an earlier attempt matters only for a part that was not resent.
+            let still_applies = |tracked: &TrackedMessage| {
+                receipt.status != ReceiptStatus::Failed || part < tracked.first_part
+            };
+            return advanced
+                .find(|tracked| tracked.position == seq || tracked.message == seq && still_applies(tracked));
         }
         let watermark = receipt.watermark.filter(|_| receipt.status != ReceiptStatus::Failed)?;
         advanced.rfind(|tracked| tracked.follows_watermarks() && tracked.not_before <= watermark)

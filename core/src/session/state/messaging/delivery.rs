@@ -129,6 +129,9 @@ pub(crate) struct TrackedMessage {
     /// Set if it has failed: the part at which a resend starts.
     #[store(5)]
     pub(crate) failed_part: Option<u32>,
+    /// The part at which the attempt at `position` started. Earlier parts were not resent.
+    #[store(6, default)]
+    pub(crate) first_part: u32,
 }
 
 /// The next request of the channel target.
@@ -262,6 +265,13 @@ impl Session {
             (queued.at == first.at && bytes <= JOINED_BYTES_MAX).then_some(queued.message)
         });
         Some(joined.collect())
+    }
+
+    /// The position of the message's latest resend, if the delivery record at `recorded` belongs to it.
+    /// Otherwise the message's own position.
+    pub(crate) fn attempt_position(&self, message: Seq, recorded: Seq) -> Seq {
+        let tracked = self.messaging.delivery.outbox.as_ref().and_then(|outbox| outbox.find(message));
+        tracked.map(|known| known.position).filter(|position| *position < recorded).unwrap_or(message)
     }
 
     /// Whether a receipt has reported what became of a message that the provider accepted.

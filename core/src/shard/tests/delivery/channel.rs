@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::super::life::{Node, accepted, auditor, live, staff};
 use super::{CHANNEL, Call, World, accept, configure, open_on_channel, receive, records};
-use crate::session::event::{DeliveryReason, ReceiptStatus};
+use crate::session::event::{DeliveryReason, EventKind, ReceiptStatus};
 use crate::session::input::Act;
 use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
 use crate::shard::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
@@ -19,6 +19,29 @@ async fn receipt(node: &Node, session: SessionId, seq: u64, status: ReceiptStatu
     let receipt =
         InboundReceipt { status, target: None, correlation, watermark: None, reason: None, code: None };
     receive(&*node.router, 1, &format!("out-{seq}"), InboundKind::Receipt(receipt)).await;
+}
+
+/// Reports the failure of a part, by its correlation id or by the provider's. Returns whether it was recorded.
+async fn report_failure(node: &Node, id: CorrelationId, is_correlated: bool) -> bool {
+    let statuses = async || {
+        let page = node.router.page(auditor(), id.session, Seq(0), 500).await.unwrap();
+        page.events.iter().filter(|event| matches!(event.what, EventKind::DeliveryStatus(_))).count()
+    };
+    let (before, provider_id) = (statuses().await, format!("p-{}.{}.{}", id.session, id.seq, id.part));
+    let receipt = InboundReceipt {
+        status: ReceiptStatus::Failed,
+        target: Some(provider_id.clone()),
+        correlation: is_correlated.then_some(id),
+        watermark: None,
+        reason: None,
+        code: None,
+    };
+    receive(&*node.router, 1, &provider_id, InboundKind::Receipt(receipt)).await;
+    statuses().await > before
+}
+
+async fn resend(node: &Node, id: SessionId, seq: u64) -> u64 {
+    accepted(&node.ask(&auditor(), id, ("again", None, Act::Resend { seq: Seq(seq) })).await).0
 }
 
 fn message(call: &Call) -> &OutgoingMessage {
@@ -163,11 +186,57 @@ fn after_a_crash_only_the_first_unrecorded_message_is_in_doubt_and_an_agent_can_
     live(async {
         let (node, _) = world.start("").await;
         assert_eq!(world.outcomes((&node, id), 3, 500).await, ["Unknown Timeout", "Failed Timeout", "Sent"]);
-        let (position, _) =
-            accepted(&node.ask(&auditor(), id, ("again", None, Act::Resend { seq: Seq(first) })).await);
+        let position = resend(&node, id, first).await;
         assert_eq!(world.calls(3, 0).await[2].id, format!("{id}.{position}.0"));
         assert_eq!(world.receiver.texts(), ["first", "second", "first"]);
     });
+}
+
+#[test]
+fn a_late_failure_of_the_first_attempt_does_not_fail_the_resend() {
+    for is_correlated in [true, false] {
+        let world = World::new();
+        live(async {
+            let (node, _) = world.start(CHANNEL).await;
+            let session = open_on_channel(&*node.router, 1).await;
+            let fail = |seq, part| {
+                report_failure(&node, CorrelationId { session, seq: Seq(seq), part }, is_correlated)
+            };
+            let first = reply(&node, session, "a|b").await;
+            world.outcomes((&node, session), 2, 0).await;
+            assert!(fail(first, 0).await);
+            let second = resend(&node, session, first).await;
+            world.outcomes((&node, session), 4, 0).await;
+            assert!(!fail(first, 1).await, "the resend has replaced this part");
+            assert!(fail(second, 1).await, "the resend itself can fail");
+        });
+    }
+}
+
+#[test]
+fn a_part_that_was_not_resent_can_still_fail() {
+    for is_correlated in [true, false] {
+        let world = World::new();
+        let mut is_rejected = [false, true].into_iter();
+        world.receiver.respond(move |call| {
+            if is_rejected.next() == Some(true) {
+                Outcome::failed(DeliveryReason::Rejected)
+            } else {
+                accept(call)
+            }
+        });
+        live(async {
+            let (node, _) = world.start(CHANNEL).await;
+            let session = open_on_channel(&*node.router, 1).await;
+            let seq = reply(&node, session, "a|b").await;
+            world.outcomes((&node, session), 2, 0).await;
+            resend(&node, session, seq).await;
+            assert_eq!(world.outcomes((&node, session), 3, 0).await, ["Sent+", "Failed Rejected", "Sent"]);
+            assert!(
+                report_failure(&node, CorrelationId { session, seq: Seq(seq), part: 0 }, is_correlated).await
+            );
+        });
+    }
 }
 
 #[test]

@@ -152,7 +152,7 @@ fn resolve(
     });
     let must_wait = event.may_wait && journal.is_sending();
     let is_unmatched = if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
-        receipt.correlation = receipt.correlation.or_else(|| found.and_then(sent_part));
+        receipt.correlation = receipt.correlation.or_else(|| attempted_part(session, found?));
         receipt.correlation.is_none() && receipt.watermark.is_none()
     } else if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind {
         *correlation = echoed_part(journal, epoch, message).filter(|_| !must_wait);
@@ -178,6 +178,12 @@ fn referenced(session: &Session, found: &Event) -> Option<Referenced> {
 const fn sent_part(found: &Event) -> Option<Correlation> {
     let EventKind::DeliveryRecorded(record) = &found.what else { return None };
     Some(Correlation { seq: record.seq, part: record.part })
+}
+
+/// The correlation of the request that a delivery record reports.
+fn attempted_part(session: &Session, found: &Event) -> Option<Correlation> {
+    let sent = sent_part(found)?;
+    Some(Correlation { seq: session.attempt_position(sent.seq, found.seq), ..sent })
 }
 
 /// The number of further events of the same provider message, as far as their ids are in memory.
