@@ -170,9 +170,8 @@ metrics! {
     CHANNEL_BILLABLE = Counter "holdfast_channel_billable_messages_total" ["channel"] "messages"
         "Messages that a `paid` channel's provider accepted. An SMS counts once per segment.";
     DELIVERIES = Counter "holdfast_deliveries_total" ["kind", "name", "outcome"] "attempts"
-        "Delivery attempts by kind (channel, webhook, push, email), configured name and outcome: sent, \
-         possibly_duplicated, retrying, unknown, failed, skipped. A sent message also counts as undelivered \
-         if a receipt then reports a failure.";
+        "Delivery attempts by kind (channel, webhook, push, email), name and outcome: sent, \
+         possibly_duplicated, retrying, unknown, failed, skipped, undelivered.";
     DELIVERIES_PENDING = Gauge "holdfast_deliveries_pending" ["kind", "name"] "targets"
         "Conversations on this node with events that are not yet delivered to this destination.";
     DELIVERY_OLDEST = Gauge "holdfast_delivery_oldest_timestamp_seconds" ["kind", "name"] "unix time"
