@@ -151,10 +151,14 @@ impl Drill<'_> {
 
     fn wait_for_search(&self, people: &People) -> anyhow::Result<()> {
         eprintln!("--- wait for the search indexes");
-        wait_until(|| {
-            let items = self.admin.get(&format!("/v1/contacts/items?q={}", VICTIM[0]))?;
-            Ok((items["total"] != 1).then(|| format!("the search for the contact's item finds {items}")))
-        })?;
+        // Each node has its own index, and the scan may ask any of them.
+        for node in &self.cluster.plan.nodes {
+            let admin = Staff::new(vec![node.staff()], self.key.to_owned());
+            wait_until(|| {
+                let items = admin.get(&format!("/v1/contacts/items?q={}", VICTIM[0]))?;
+                Ok((items["total"] != 1).then(|| format!("the search for the contact's item finds {items}")))
+            })?;
+        }
         wait_until(|| {
             let hits = places::search_hits(self, VICTIM[0])?;
             let is_indexed = hits.iter().all(|hits| *hits >= u64::from(people.closed));
