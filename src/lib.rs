@@ -27,8 +27,8 @@
 //! | [`json`] | The public JSON types and errors |
 //! | [`outbound`] | Bots, webhooks and email |
 //! | [`edge`] | The API: HTTP, WebSocket, tokens and pages |
-//! | [`node`] | The process: settings, listeners, startup, shutdown and operations |
 //! | [`tools`] | `load`, `check` and `drill`, which use only the public API |
+//! | [`node`] | The process: settings, listeners, startup, shutdown and operations |
 //!
 //! A module imports only those above it, which `tests/tidy/arrows.rs` enforces. [`masking`] to [`routing`] are
 //! pure: no I/O, clock, randomness or async. Everything above [`cassandra`] is the crate `holdfast-core`, so
@@ -47,9 +47,9 @@ pub mod files;
 pub mod json;
 pub mod node;
 pub mod outbound;
-pub mod tools;
 
 pub use holdfast_core::{
     agent, center, codec, contact, flow, limits, masking, metrics, routing, runtime, session, shard, store,
     text, types,
 };
+pub use holdfast_tools as tools;

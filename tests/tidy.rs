@@ -9,7 +9,6 @@ mod tidy {
     mod dead;
     mod dependencies;
     mod documents;
-    mod functions;
     mod header;
     mod logs;
     mod phrases;

@@ -3,7 +3,7 @@
 
 use std::process::{Child, Command, Stdio};
 
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;

@@ -14,7 +14,7 @@ const INTERNAL: [&str; 6] = [
     "StopForErasure",
 ];
 
-const DECLARATION: &str = "core/src/session/input.rs";
+const DECLARATION: &str = "crates/core/src/session/input.rs";
 
 fn text<'a>(tree: &'a Tree, path: &str) -> &'a str {
     &tree.0.iter().find(|file| file.path == path).unwrap_or_else(|| panic!("{path} is missing")).text
@@ -37,14 +37,14 @@ fn check(tree: &Tree) -> Vec<String> {
     let is_api = |file: &&File| file.path.starts_with("src/json/") || file.path.starts_with("src/edge/");
     let api: Vec<_> = tree.ending(".rs").filter(is_api).filter(|file| !file.is_test()).collect();
     let tests: Vec<_> =
-        tree.ending(".rs").filter(|file| file.path.starts_with("core/src/session/tests/")).collect();
+        tree.ending(".rs").filter(|file| file.path.starts_with("crates/core/src/session/tests/")).collect();
     let mut findings = Vec::new();
     for variant in variants(tree) {
         if !INTERNAL.contains(&variant) && !api.iter().any(|file| mentions(file, variant)) {
             findings.push(format!("Act::{variant}: add it to ACTS in src/edge/acts, or list it as INTERNAL"));
         }
         if !tests.iter().any(|file| mentions(file, variant)) {
-            findings.push(format!("Act::{variant}: test it in core/src/session/tests"));
+            findings.push(format!("Act::{variant}: test it in crates/core/src/session/tests"));
         }
     }
     findings

@@ -3,7 +3,7 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 22] = [
+const MAP: [&str; 21] = [
     "codec",
     "limits",
     "metrics",
@@ -25,7 +25,6 @@ const MAP: [&str; 22] = [
     "outbound",
     "edge",
     "node",
-    "tools",
 ];
 
 /// The folders of `shard`, in the same way.
@@ -47,7 +46,7 @@ const SHARD: [&str; 14] = [
 ];
 
 /// Modules that may use less than what stands above them, by path.
-const NARROW: [(&str, &[&str]); 12] = [
+const NARROW: [(&str, &[&str]); 11] = [
     // Nouns have no behaviour of others in them.
     ("src/types/", &["codec"]),
     ("src/text/", &[]),
@@ -62,20 +61,15 @@ const NARROW: [(&str, &[&str]); 12] = [
     ("src/contact/", &["codec", "types", "text", "center"]),
     ("src/flow/", &["types", "limits", "center"]),
     ("src/session/", &["codec", "types", "text", "limits", "masking", "center", "contact", "flow"]),
-    // The proof that people run goes through the public API; clock and tasks it shares.
-    ("src/tools/", &["limits", "types", "text", "masking", "runtime"]),
     ("src/metrics/", &[]),
 ];
 
-/// The command line is the one place that hands people over to the tools.
-const WIDE: [(&str, &str); 1] = [("src/node/cli/", "tools")];
+/// The modules of the core that `crates/tools` may use: it tests a node only through the public API.
+const TOOLS: [&str; 5] = ["limits", "types", "text", "masking", "runtime"];
 
 fn allowed(file: &File, used: &str) -> bool {
     let module = file.module();
     if used == module || ["lib", "main"].contains(&module) {
-        return true;
-    }
-    if WIDE.iter().any(|(path, more)| file.place().starts_with(path) && *more == used) {
         return true;
     }
     if let Some((_, modules)) = NARROW.iter().find(|(path, _)| file.place().starts_with(path)) {
@@ -123,7 +117,22 @@ fn check(tree: &Tree) -> Vec<String> {
             }
         }
     }
+    for file in tree.shipped().filter(|file| file.path.starts_with("crates/tools/")) {
+        for (at, line) in file.code() {
+            for used in named(line, "holdfast_core::").filter(|used| !TOOLS.contains(used)) {
+                findings.push(format!("{}:{at}: the tools may not use {used:?}", file.path));
+            }
+        }
+    }
     findings
+}
+
+#[test]
+fn the_import_rules_name_existing_folders() {
+    let tree = Tree::repository();
+    expect_none(&tree.unmatched(MAP.map(|module| format!("src/{module}"))));
+    expect_none(&tree.unmatched(NARROW.map(|(path, _)| path)));
+    assert!(tree.holds("crates/tools/src"));
 }
 
 #[test]
@@ -157,7 +166,7 @@ fn an_arrow_the_wrong_way_is_found() {
         ("src/session/b.rs", "use crate::store::rows::Rows;\n"),
         ("src/store/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
         ("src/edge/a.rs", "use crate::node::config::Settings;\n"),
-        ("src/tools/a.rs", "use crate::edge::Shared;\n"),
+        ("crates/tools/src/a.rs", "use holdfast_core::shard::X;\n"),
         ("src/agent/a.rs", "use crate::{types, limits};\n"),
         ("src/types/mod.rs", "use crate::limits::X;\n"),
         ("src/shard/worker/a.rs", "use crate::shard::router::X;\n"),
@@ -173,7 +182,7 @@ fn an_arrow_the_wrong_way_is_found() {
             "use crate::shard::api::X;\nmod tests {\n    use crate::shard::start::X;\n}\n",
         ),
         ("src/edge/a.rs", "use crate::shard::api::Door;\n// use crate::node::cli;\n"),
-        ("src/node/cli/a.rs", "use crate::tools::load;\n"),
+        ("src/node/cli/a.rs", "use holdfast_tools::load;\n"),
         ("src/session/tests.rs", "use crate::shard::api::Door;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));

@@ -25,15 +25,12 @@ const IMPURE: [&str; 13] = [
 
 /// Libraries, and the only places that may name them.
 const OWNED: [(&str, &[&str]); 8] = [
-    ("serde_json::", &["src/edge/", "src/json/", "src/node/", "src/outbound/", "src/tools/"]),
+    ("serde_json::", &["src/edge/", "src/json/", "src/node/", "src/outbound/"]),
     ("axum::", &["src/edge/", "src/node/"]),
     ("hyper::", &["src/node/listeners/"]),
     ("redb::", &["src/store/rows/embedded/"]),
     ("minicbor::", &["src/codec/", "src/store/"]),
-    (
-        "reqwest::",
-        &["src/tools/", "src/node/", "src/outbound/", "src/edge/auth/oidc/", "src/edge/gms/upstream"],
-    ),
+    ("reqwest::", &["src/node/", "src/outbound/", "src/edge/auth/oidc/", "src/edge/gms/upstream"]),
     ("prometheus::", &["src/metrics/"]),
     ("figment::", &["src/node/config/"]),
 ];
@@ -92,4 +89,10 @@ fn a_banned_word_is_found() {
         ("src/edge/a.rs", "use axum::Router;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));
+}
+
+#[test]
+fn the_purity_rules_name_existing_folders() {
+    expect_none(&Tree::repository().unmatched(PURE));
+    assert_eq!(Tree::of(&[("moved/src/session/a.rs", "")]).unmatched(["src/session/"]).len(), 1);
 }

@@ -9,7 +9,7 @@ fn root(path: &str) -> bool {
     let alone = |folder: &str| {
         path.split_once(folder).is_some_and(|(before, rest)| before.is_empty() && !rest.contains('/'))
     };
-    begins || ["tests/", "benches/", "core/benches/", "src/bin/", "examples/"].into_iter().any(alone)
+    begins || ["tests/", "benches/", "crates/core/benches/", "src/bin/", "examples/"].into_iter().any(alone)
 }
 
 /// The files that may declare this one, and the name they would use.

@@ -1,4 +1,4 @@
-//! Every dependency says above its line why it is there.
+//! Every dependency says above its line why it is there. An inherited one is explained in the workspace.
 
 use super::tree::{File, Tree, expect_none};
 
@@ -9,7 +9,7 @@ fn unexplained(file: &File) -> Vec<String> {
         let entry = line.contains('=') && line.starts_with(|c: char| c.is_ascii_alphabetic());
         if line.starts_with('[') {
             inside = line.trim_end_matches(']').ends_with("dependencies");
-        } else if inside && entry && !above.starts_with("# ") {
+        } else if inside && entry && !line.contains("workspace = true") && !above.starts_with("# ") {
             let name = line.split([' ', '=', '.']).next().unwrap_or_default();
             findings.push(format!("{}:{}: say above {name} what it is for", file.path, at + 1));
         }
@@ -29,7 +29,7 @@ fn every_dependency_has_a_reason() {
 
 #[test]
 fn an_unexplained_dependency_is_found() {
-    let text = "[package]\nname = \"x\"\n\n[dependencies]\n# Because.\na = \"1\"\nb = \"1\"\n\n[dev-dependencies]\nc.workspace = true\n";
+    let text = "[package]\nname = \"x\"\n\n[dependencies]\n# Because.\na = \"1\"\nb = \"1\"\n\n[dev-dependencies]\nc = \"1\"\nd.workspace = true\n";
     let found = check(&Tree::of(&[("Cargo.toml", text)]));
     assert_eq!(
         found,

@@ -64,7 +64,7 @@ fn unknown(file: &File) -> Vec<String> {
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    tree.server().flat_map(unknown).collect()
+    tree.shipped().flat_map(unknown).collect()
 }
 
 #[test]

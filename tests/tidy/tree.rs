@@ -61,6 +61,26 @@ impl Tree {
         self.ending(".rs").filter(|file| file.place().starts_with("src/") && !file.is_test())
     }
 
+    /// The Rust sources of every crate that is part of the binary, without tests.
+    pub fn shipped(&self) -> impl Iterator<Item = &File> {
+        let is_unpublished = |folder: &str| {
+            let path = format!("{folder}Cargo.toml");
+            self.0.iter().any(|file| file.path == path && file.text.contains("publish = false"))
+        };
+        self.ending(".rs").filter(move |file| {
+            !file.is_test() && file.path.split_once("src/").is_some_and(|(folder, _)| !is_unpublished(folder))
+        })
+    }
+
+    /// A finding for each of a rule's paths that matches no source. After a move, the rule would check nothing.
+    pub fn unmatched(&self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
+        let is_matched = |path: &str| self.server().any(|file| file.place().starts_with(path));
+        let unmatched = paths.into_iter().filter(|path| !is_matched(path.as_ref()));
+        unmatched
+            .map(|path| format!("{}: a rule names this path, but it has no source", path.as_ref()))
+            .collect()
+    }
+
     /// Whether a path is there, as a file or a folder.
     pub fn holds(&self, path: &str) -> bool {
         let folder = format!("{path}/");
@@ -83,7 +103,7 @@ impl File {
 
     /// Where it stands in the server, whose core is a crate of its own: the rules tell modules apart, not crates.
     pub fn place(&self) -> &str {
-        self.path.strip_prefix("core/").unwrap_or(&self.path)
+        self.path.strip_prefix("crates/core/").unwrap_or(&self.path)
     }
 
     /// The module of a server file: the first part below `src/`.

@@ -9,7 +9,7 @@ use holdfast_cluster::transport::local::Network;
 use holdfast_cluster::transport::tcp::Tcp;
 use holdfast_cluster::transport::{BoxFuture, Peer, Transport};
 use holdfast_cluster::{Cluster, Config, OpenError};
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 use parking_lot::Mutex;
 use tempfile::TempDir;
 use tokio::net::TcpListener;

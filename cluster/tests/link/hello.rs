@@ -144,7 +144,7 @@ async fn a_closed_port_and_a_foreign_server_are_told_apart() {
     let a = dialer("a");
     let (dialed, _socket) = tokio::join!(a.dial(&addr, to("b"), ConnectionKind::Calls), foreign);
     assert!(matches!(dialed, Err(DialError::Hello(HelloError::Foreign))), "{dialed:?}");
-    let closed = holdfast_ports::Reserved::loopback();
+    let closed = holdfast_testkit::ports::Reserved::loopback();
     let dialed = dialer("a").dial(&closed.address().to_string(), to("b"), ConnectionKind::Calls).await;
     assert!(matches!(dialed, Err(DialError::PortClosed)), "{dialed:?}");
 }

@@ -11,7 +11,7 @@ use holdfast_cluster::link::{
     Addressee, Calls, ConnectionKind, DialError, Dialer, DialerTls, Handler, Identity, LinkCounters,
     LinkFigures, PeerId, Pipe, PipeHandler, PipeLane, Port, Push, Refused, Services,
 };
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 use rustls::ServerConfig;
 use tokio::net::TcpListener;
 use tokio::sync::{Notify, Semaphore};

@@ -10,7 +10,7 @@ use holdfast_cluster::detector::{Detector, Reason};
 use holdfast_cluster::link::{
     Dialer, DialerTls, Handler, Identity, LinkCounters, Links, Peer, PeerId, Port, Services,
 };
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 use parking_lot::Mutex;
 use rustls::ServerConfig;
 use tokio::net::TcpListener;

@@ -28,10 +28,10 @@ use super::assembly::Build;
 use super::config::Role;
 use super::exit::Exit;
 use super::ops::drill::hold;
-use crate::tools::check::CheckArgs;
-use crate::tools::corpus::CorpusArgs;
-use crate::tools::drill::{self, DrillArgs, mend};
-use crate::tools::load::LoadArgs;
+use holdfast_tools::check::CheckArgs;
+use holdfast_tools::corpus::CorpusArgs;
+use holdfast_tools::drill::{self, DrillArgs, mend};
+use holdfast_tools::load::LoadArgs;
 
 /// A highly available contact-center chat server.
 #[derive(Debug, Parser)]

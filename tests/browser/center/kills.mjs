@@ -10,7 +10,7 @@ import { story } from "./story.mjs";
 
 const rounds = Number(process.argv[3] ?? 2);
 
-/** Places a session id, or the word "contacts", as `core/src/shard/api/place.rs` does. */
+/** Places a session id, or the word "contacts", as `crates/core/src/shard/api/place.rs` does. */
 async function ownerOf(cluster, key) {
   if (cluster.nodes.length === 1) return cluster.nodes[0];
   const bytes = key === "contacts" ? Buffer.from(key) : Buffer.from(key.replaceAll("-", ""), "hex");

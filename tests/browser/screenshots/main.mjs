@@ -8,7 +8,7 @@ import http from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { Admin } from "../center/admin/support.mjs";
+import { Admin } from "../admin/support.mjs";
 import { ReportsPage } from "../reports/page.mjs";
 import { withSampleData } from "../reports/sample.mjs";
 import { withBrowser } from "../support/browser.mjs";

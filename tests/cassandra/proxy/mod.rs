@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::Relaxed;
 
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 use parking_lot::Mutex;
 use tokio::net::TcpListener;
 use tokio::sync::watch;

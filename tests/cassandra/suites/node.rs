@@ -8,7 +8,7 @@ use std::net::{SocketAddr, TcpStream, ToSocketAddrs as _};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 
 use super::fresh::Fresh;
 

@@ -7,8 +7,8 @@ use super::scripts;
 
 /// The models, for the names of their mutations.
 const MODELS: [&str; 2] = [
-    include_str!("../../../core/tests/model/journal/config.rs"),
-    include_str!("../../../core/tests/model/list/mod.rs"),
+    include_str!("../../../crates/core/tests/model/journal/config.rs"),
+    include_str!("../../../crates/core/tests/model/list/mod.rs"),
 ];
 
 /// The traces of the protocol's section 6; those of several parts with a letter for each.

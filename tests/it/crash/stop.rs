@@ -175,7 +175,7 @@ async fn no_other_test_can_take_the_ports_of_a_stopped_node() {
     assert!(node.stop().await.success());
     for url in [node.public(), node.staff(), node.ops(), node.addresses().peer.clone()] {
         let address = url.trim_start_matches("http://").parse().expect("an address");
-        let error = holdfast_ports::Reserved::at(address).expect_err("the port is reserved");
+        let error = holdfast_testkit::ports::Reserved::at(address).expect_err("the port is reserved");
         assert_eq!(error.kind(), std::io::ErrorKind::AddrInUse);
     }
 }

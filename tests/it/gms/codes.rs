@@ -3,7 +3,7 @@
 use std::io::{Read as _, Write as _};
 use std::net::{Shutdown, TcpListener, TcpStream};
 
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};
 
 use super::super::support::Node;

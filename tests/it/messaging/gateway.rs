@@ -237,7 +237,7 @@ async fn a_rejected_renewable_token_is_replaced_within_the_attempt() {
 
 #[tokio::test]
 async fn a_request_that_was_never_written_is_retried_and_an_unanswered_one_is_unknown() {
-    let closed = holdfast_ports::Reserved::loopback();
+    let closed = holdfast_testkit::ports::Reserved::loopback();
     let url = format!("http://{}", closed.address());
     let table = whatsapp_toml("down", APP_SECRET, &Mock { url, received: Arc::default() });
     let harness = Harness::builder(&[Kind::Telegram]).tables(&table).start().await;

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Output, Stdio};
 
 use holdfast::node::addresses::{self, Addresses};
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 
 use super::http::{Ask, ask};
 use super::wait::until;

@@ -64,7 +64,7 @@ const ADMIN_TESTS: [&str; 5] =
 /// The scripts in `tests/browser`. The longest come first, so that both workers finish together.
 const BROWSER_TESTS: [(&str, &str); 24] = [
     ("contacts, consults and workbins", "center/desk.mjs"),
-    ("the admin console", "center/admin/console.mjs"),
+    ("the admin console", "admin/console.mjs"),
     ("reports and the wallboard", "reports/reports.mjs"),
     ("search", "reports/search.mjs"),
     ("CometD clients", "genesys/comet.mjs"),
@@ -77,15 +77,15 @@ const BROWSER_TESTS: [(&str, &str); 24] = [
     ("single sign-on", "sso/oidc-provider.mjs"),
     ("links, Markdown and history", "messages.mjs"),
     ("the responses page", "center/responses.mjs"),
-    ("the audit log and passwords", "center/admin/audit.mjs"),
-    ("the getting-started guide", "center/admin/guide.mjs"),
+    ("the audit log and passwords", "admin/audit.mjs"),
+    ("the getting-started guide", "admin/guide.mjs"),
     ("a hung connection", "center/hung.mjs"),
     ("embedded pages", "center/embedding.mjs"),
     ("notifications and resume links", "center/notify.mjs"),
     ("routing reasons and takeover", "center/supervisor.mjs"),
     ("channels on the desk", "center/channels.mjs"),
-    ("spreadsheet import", "center/admin/import.mjs"),
-    ("redaction and the Privacy page", "center/admin/privacy.mjs"),
+    ("spreadsheet import", "admin/import.mjs"),
+    ("redaction and the Privacy page", "admin/privacy.mjs"),
     ("agents and a supervisor", "floor.mjs"),
 ];
 

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use bytes::Bytes;
 use holdfast_cluster::Config;
 use holdfast_cluster::transport::local::Network;
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 use parking_lot::Mutex;
 use tempfile::TempDir;
 

@@ -9,7 +9,7 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
 use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, Peer};
-use holdfast_ports::Reserved;
+use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tower::ServiceExt as _;

@@ -9,8 +9,8 @@ use super::{admin, start};
 use crate::support::Node;
 use crate::support::wait::until;
 
-const COMPACT: &str = include_str!("../../../../admin/records/tests/records/ucs/compact.xml");
-const MODERN: &str = include_str!("../../../../admin/records/tests/records/ucs/modern.xml");
+const COMPACT: &str = include_str!("../../../../crates/records/tests/records/ucs/compact.xml");
+const MODERN: &str = include_str!("../../../../crates/records/tests/records/ucs/modern.xml");
 
 /// The exit code, and the output with the errors.
 async fn records(node: &Node, arguments: &str) -> (Option<i32>, String) {

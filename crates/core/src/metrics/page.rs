@@ -1,0 +1,38 @@
+//! The documentation of all metrics, made from the table. Never touches a file.
+
+use std::fmt::Write as _;
+
+use super::table::{ALL, Kind, PATIENCE, SECONDS};
+
+/// The page as it stands in `docs/reference/metrics.md`.
+#[must_use]
+pub fn page() -> String {
+    let mut page = String::from(
+        "# Metrics\n\n\
+         Prometheus metrics are served at `/metrics` on the ops listener, together with the standard `process_*`\n\
+         metrics. Labels have few values, and never contain chat text, userdata, tokens or names of people.\n\n\
+         This page is generated from `crates/core/src/metrics/table.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\
+         | Name | Type | Labels | Unit | Description |\n|---|---|---|---|---|\n",
+    );
+    for metric in ALL {
+        let kind = match metric.kind {
+            Kind::Counter => "counter",
+            Kind::Gauge => "gauge",
+            Kind::Histogram | Kind::Waits => "histogram",
+        };
+        let labels: Vec<String> = metric.labels.iter().map(|label| format!("`{label}`")).collect();
+        let labels = if labels.is_empty() { "none".to_owned() } else { labels.join(", ") };
+        let _ =
+            writeln!(page, "| `{}` | {kind} | {labels} | {} | {} |", metric.name, metric.unit, metric.help);
+    }
+    let bounds = |bounds: &[f64]| bounds.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+    let waits = ALL.iter().filter(|metric| metric.kind == Kind::Waits);
+    let waits: Vec<String> = waits.map(|metric| format!("`{}`", metric.name)).collect();
+    let (machines, people) = (bounds(&SECONDS), bounds(&PATIENCE));
+    let _ = write!(
+        page,
+        "\nHistogram buckets, in seconds: {machines}.\n\nBuckets of {}: {people}.\n",
+        waits.join(", ")
+    );
+    page
+}

@@ -1,0 +1,156 @@
+//! `#[derive(Section)]`: implements `Section` and `Default` for a table of `center.toml`. The generated code
+//! only builds a `Key` for each field and calls it. `crates/core/src/center/reader/mod.rs` documents the attributes.
+
+mod member;
+
+use proc_macro2::TokenStream;
+use quote::quote;
+use syn::{Data, DataEnum, DataStruct, DeriveInput, Error, Expr, Result};
+
+use self::member::{Code, Member, summary};
+
+/// The arguments of `#[section(…)]`.
+#[derive(Default)]
+struct Options {
+    validate: bool,
+    /// The tag has no default.
+    required: bool,
+    tag: Option<Expr>,
+    select: Option<Expr>,
+}
+
+impl Options {
+    fn parse(input: &DeriveInput) -> Result<Self> {
+        let mut options = Self::default();
+        for attribute in input.attrs.iter().filter(|attribute| attribute.path().is_ident("section")) {
+            attribute.parse_nested_meta(|meta| {
+                match meta.path.require_ident()?.to_string().as_str() {
+                    "validate" => options.validate = true,
+                    "required" => options.required = true,
+                    "tag" => options.tag = Some(meta.value()?.parse()?),
+                    "select" => options.select = Some(meta.value()?.parse()?),
+                    _ => return Err(meta.error("expected `validate`, `required`, `tag` or `select`")),
+                }
+                Ok(())
+            })?;
+        }
+        Ok(options)
+    }
+}
+
+/// Generates both implementations.
+pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
+    let options = Options::parse(input)?;
+    let Code { default, read, write, describe, visit_secrets } = match &input.data {
+        Data::Struct(data) => of_struct(data)?,
+        Data::Enum(data) => of_enum(input, data, &options)?,
+        Data::Union(_) => return Err(Error::new_spanned(input, "a section is a struct or an enum")),
+    };
+    let name = &input.ident;
+    let validate = options.validate.then(|| quote!(self.validate(table);));
+    Ok(quote! {
+        const _: () = {
+            use crate::center::reader;
+
+            impl Default for #name {
+                fn default() -> Self { #default }
+            }
+
+            impl reader::Section for #name {
+                fn read(&mut self, table: &mut reader::Table<'_>) { #read #validate }
+                fn write(&self, keys: &mut reader::Keys) { #write }
+                fn describe(info: &mut reader::TableInfo) { #describe }
+                fn visit_secrets(&mut self, visitor: &mut reader::SecretVisitor<'_>) -> bool {
+                    let mut usable = true;
+                    #visit_secrets
+                    usable
+                }
+            }
+        };
+    })
+}
+
+fn of_struct(data: &DataStruct) -> Result<Code> {
+    let (mut all, mut read_last) = (Code::default(), TokenStream::new());
+    for field in &data.fields {
+        let ident = field.ident.as_ref().ok_or_else(|| Error::new_spanned(field, "a key needs a name"))?;
+        let member = Member::parse(ident, &field.attrs)?.ok_or_else(|| {
+            Error::new_spanned(ident, "expected `#[key(FORMAT, …)]`, `#[key(flatten)]` or `#[key(skip)]`")
+        })?;
+        let Code { default, read, write, describe, visit_secrets } =
+            member.code(&field.ty, &quote!(self.#ident));
+        all.default.extend(quote!(#ident: #default,));
+        let is_last = matches!(&member, Member::Key(key) if key.read_last);
+        if is_last { &mut read_last } else { &mut all.read }.extend(read);
+        all.write.extend(write);
+        all.describe.extend(describe);
+        all.visit_secrets.extend(visit_secrets);
+    }
+    all.read.extend(read_last);
+    let defaults = all.default;
+    Ok(Code { default: quote!(Self { #defaults }), ..all })
+}
+
+/// An expression that reads the tag. Without a valid required one, the other keys cannot be judged.
+fn read_tag(tag: &TokenStream, default: Option<&String>, required: bool) -> TokenStream {
+    let if_invalid = required.then(|| {
+        quote!(if !is_valid {
+            return table.allow_any_key();
+        })
+    });
+    let result = if required { quote!(is_valid) } else { quote!(_) };
+    quote!({ let mut name = #default; let #result = #tag.read(table, &mut name); #if_invalid name })
+}
+
+/// The first variant is the default, unless the tag is required.
+fn of_enum(input: &DeriveInput, data: &DataEnum, options: &Options) -> Result<Code> {
+    let names: Vec<String> = data.variants.iter().map(|variant| member::key_name(&variant.ident)).collect();
+    let (first, doc) = (names.first(), summary(&input.ident, &input.attrs)?);
+    let required = options.required.then(|| quote!(.required()));
+    let tag = options.tag.as_ref().map(|tag| {
+        quote!(reader::Key::<_, &str>::new(#tag, #doc, reader::Choice(&[#((#names, #names)),*]), || #first) #required)
+    });
+    let (mut arms, mut defaults) = (Code::default(), Vec::new());
+    for (variant, name) in data.variants.iter().zip(&names) {
+        let (ident, doc) = (&variant.ident, summary(&variant.ident, &variant.attrs)?);
+        let member = Member::parse(ident, &variant.attrs)?.unwrap_or(Member::Flatten);
+        let code = variant.fields.iter().next().map(|field| member.code(&field.ty, &quote!((*value))));
+        let pattern = if code.is_some() { quote!(Self::#ident(value)) } else { quote!(Self::#ident) };
+        let arguments = code.as_ref().map(|Code { default, .. }| quote!((#default)));
+        defaults.push(quote!(Self::#ident #arguments));
+        let Code { read, write, describe, visit_secrets, .. } = code.unwrap_or_default();
+        let write_tag = tag.as_ref().map(|tag| quote!(#tag.write(&#name, keys);));
+        arms.read.extend(quote!(#pattern => { #read }));
+        arms.write.extend(quote!(#pattern => { #write_tag #write }));
+        arms.describe.extend(quote!(info.add_variant(#name, #doc, |info| { #describe });));
+        arms.visit_secrets.extend(quote!(#pattern => { #visit_secrets }));
+    }
+    let (select, describe_tag) = match (&tag, &options.select) {
+        (Some(tag), None) => (
+            read_tag(tag, first, options.required),
+            quote!(#tag.describe(info); info.tag = info.keys.last().map(|key| key.name);),
+        ),
+        (None, Some(select)) => (quote!(#select(table)), quote!()),
+        _ => {
+            return Err(Error::new_spanned(
+                &input.ident,
+                "expected `#[section(tag = …)]` or `#[section(select = …)]`",
+            ));
+        }
+    };
+    let Code { read, write, describe, visit_secrets, .. } = arms;
+    Ok(Code {
+        default: defaults.first().cloned().unwrap_or_default(),
+        read: quote! {
+            table.variant = #select;
+            *self = match table.variant {
+                #(#names => #defaults,)*
+                other => unreachable!("there is no variant `{other}`"),
+            };
+            match self { #read }
+        },
+        write: quote!(match self { #write }),
+        describe: quote!(#describe_tag #describe),
+        visit_secrets: quote!(match self { #visit_secrets }),
+    })
+}

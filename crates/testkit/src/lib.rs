@@ -1,0 +1,4 @@
+//! Shared support for tests, drills and benchmarks. It is never shipped, and depends on neither the core nor
+//! the server, because xtask builds before them.
+
+pub mod ports;

@@ -1,0 +1,44 @@
+//! P6: what an event announces happens when it is due, whoever owns the session by then. Believes the times of the events.
+
+use crate::check::findings::{Findings, Kind};
+use crate::check::model::{Run, Seen, View};
+use crate::history::Micros;
+
+/// What ends an offer, and what a session that falls silent comes to.
+const ANSWERS: [(&str, &[&str]); 2] = [
+    ("offered", &["offer_ended", "assigned", "closed", "stopped"]),
+    ("idle_alert", &["message", "notice", "back", "closed", "stopped"]),
+];
+
+/// Looks at one whole view of each session, the one that shows most; `most` is how late anything may be.
+pub(super) fn judge(run: &Run, most: Micros, findings: &mut Findings) {
+    for session in run.sessions.values() {
+        let whole = session.present.iter().map(|(_, presence)| &presence.view);
+        let widest = whole.filter(|view| view.whole.is_some()).max_by_key(|view| view.events.len());
+        let Some(view) = widest else { continue };
+        for (place, due) in &view.due {
+            let (event, came) = (&view.events[*place as usize], answer(run, view, *place));
+            // Without an answer it is late only if the run went on for long enough.
+            let late = came.unwrap_or(run.ended).saturating_sub(*due);
+            if late > most {
+                let (id, kind) = (&session.id, &run.kinds[event.content.kind as usize]);
+                let ms = late / 1_000;
+                findings.add(Kind::Late, || {
+                    format!(
+                        "session {id} seq {}: the timer announced by {kind} fired {ms} ms late",
+                        event.seq
+                    )
+                });
+            }
+        }
+    }
+}
+
+/// When what an event announces came.
+fn answer(run: &Run, view: &View, place: u32) -> Option<Micros> {
+    let kind = |seen: &Seen| &*run.kinds[seen.content.kind as usize];
+    let announced = kind(&view.events[place as usize]);
+    let (_, answers) = ANSWERS.iter().find(|(kind, _)| *kind == announced)?;
+    let mut later = view.events[place as usize + 1..].iter();
+    later.find(|seen| answers.contains(&kind(seen))).map(|seen| seen.at)
+}

@@ -1,0 +1,14 @@
+//! P5: a shard has one owner in each epoch. Knows nothing of what owners did.
+
+use crate::check::findings::{Findings, Kind};
+use crate::check::model::Run;
+
+/// Looks at every epoch that was seen.
+pub(super) fn judge(run: &Run, findings: &mut Findings) {
+    for ((shard, epoch), names) in run.owners.iter().filter(|(_, names)| names.len() > 1) {
+        let (generation, counter) = (epoch >> 32, epoch & u64::from(u32::MAX));
+        findings.add(Kind::TwoOwners, || {
+            format!("shard {shard} in epoch {generation}.{counter}: {}", names.join(" and "))
+        });
+    }
+}

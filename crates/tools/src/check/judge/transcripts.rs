@@ -1,0 +1,161 @@
+//! What was read back: every acknowledged message once, where it was acknowledged, byte for byte, in every view.
+
+use std::collections::{HashMap, HashSet};
+
+use crate::check::findings::{Findings, Kind};
+use crate::check::model::{MESSAGE, Message, MessageIndex, Named, Run, Session, View};
+use crate::history::Side;
+
+/// Seq at which each message stands in the transcripts, if it does.
+pub(super) type Stands = HashMap<MessageIndex, u64>;
+
+/// Makes every view searchable by seq, and looks at its order. A view that was cut off is as good as none.
+pub(super) fn index(run: &mut Run, findings: &mut Findings) {
+    for session in run.sessions.values_mut() {
+        for (actor, presence) in &mut session.present {
+            let view = &mut presence.view;
+            if view.whole.is_none_or(|count| count != view.events.len() as u64) {
+                *view = View::default();
+                continue;
+            }
+            index_view(view, &session.id, *actor, findings);
+        }
+    }
+}
+
+fn index_view(view: &mut View, session: &str, actor: u32, findings: &mut Findings) {
+    let mut last = 0;
+    for (place, event) in view.events.iter().enumerate() {
+        let seq = event.seq;
+        if view.places.insert(seq, u32::try_from(place).unwrap_or(u32::MAX)).is_some() {
+            findings.add(Kind::Duplicated, || {
+                format!("session {session}: the transcript of actor {actor} has seq {seq} twice")
+            });
+        } else if seq <= last {
+            findings.add(Kind::Reordered, || {
+                format!("session {session}: the transcript of actor {actor} has seq {seq} after {last}")
+            });
+        }
+        last = last.max(seq);
+    }
+}
+
+/// Compares every message with every whole view of its session.
+pub(super) fn judge(run: &Run, findings: &mut Findings) -> Stands {
+    let mut stands = Stands::new();
+    let mut occurrences: HashMap<MessageIndex, Vec<Occurrence>> = HashMap::new();
+    let mut views: HashMap<u32, Views> = HashMap::new();
+    for (&number, session) in &run.sessions {
+        views.insert(number, collect(run, session, &mut occurrences));
+        unasked(session, findings);
+    }
+    for (index, message) in (0..).zip(&run.messages) {
+        let found = occurrences.remove(&index).unwrap_or_default();
+        if let Some(occurrence) = found.first() {
+            stands.insert(index, occurrence.seq);
+        }
+        let whole = views.get(&message.session).copied().unwrap_or_default();
+        judge_message(run, message, &found, whole.of(message), findings);
+    }
+    stands
+}
+
+/// How many whole views a session has.
+#[derive(Clone, Copy, Default)]
+struct Views {
+    all: u32,
+    staff: u32,
+}
+
+impl Views {
+    /// In how many of them a message must be.
+    const fn of(self, message: &Message) -> u32 {
+        if message.aside { self.staff } else { self.all }
+    }
+}
+
+/// Where and how often a message occurs in one view.
+struct Occurrence {
+    view: u32,
+    seq: u64,
+    same: bool,
+    times: u32,
+}
+
+/// Adds the occurrences of all messages of a session; returns how many complete views it has.
+fn collect(run: &Run, session: &Session, occurrences: &mut HashMap<MessageIndex, Vec<Occurrence>>) -> Views {
+    let mut views = Views::default();
+    for (actor, presence) in session.present.iter().filter(|(_, p)| p.view.whole.is_some()) {
+        for event in &presence.view.events {
+            let Named::Typed(message) = event.content.message else { continue };
+            let typed = &run.messages[message as usize];
+            let same = [Some(typed.digest), typed.masked].contains(&Some(event.content.digest));
+            let found = occurrences.entry(message).or_default();
+            match found.last_mut() {
+                Some(occurrence) if occurrence.view == views.all => {
+                    occurrence.times += 1;
+                    occurrence.same &= same;
+                }
+                _ => found.push(Occurrence { view: views.all, seq: event.seq, same, times: 1 }),
+            }
+        }
+        views.all += 1;
+        views.staff += u32::from(run.side(*actor) == Some(Side::Agent));
+    }
+    views
+}
+
+fn judge_message(run: &Run, message: &Message, found: &[Occurrence], views: u32, findings: &mut Findings) {
+    let here = || run.place(message);
+    if found.iter().any(|occurrence| occurrence.times > 1) {
+        findings.add(Kind::Duplicated, || format!("{}: more than once in a transcript", here()));
+    }
+    if found.windows(2).any(|pair| pair[0].seq != pair[1].seq) {
+        findings.add(Kind::Reordered, || format!("{}: at different seqs in two transcripts", here()));
+    }
+    if found.iter().any(|occurrence| !occurrence.same) {
+        findings.add(Kind::Changed, || format!("{}: the transcript has different text", here()));
+    }
+    match message.acked {
+        Some(_) if views == 0 => {
+            findings.add(Kind::Lost, || format!("{}: no transcript could be read back", here()));
+        }
+        Some((seq, _)) if (found.len() as u64) < u64::from(views) => {
+            findings.add(Kind::Lost, || format!("{}: acknowledged at seq {seq}, but missing", here()));
+        }
+        Some((seq, _)) => {
+            if let Some(occurrence) = found.iter().find(|occurrence| occurrence.seq != seq) {
+                findings.add(Kind::Reordered, || {
+                    format!("{}: acknowledged at seq {seq}, but stored at {}", here(), occurrence.seq)
+                });
+            }
+        }
+        None if message.refused && !found.is_empty() => {
+            findings.add(Kind::Ghost, || format!("{}: rejected, but present in the transcript", here()));
+        }
+        None => {}
+    }
+}
+
+/// Messages of our own parties that nobody typed: a repeat that was stored under another id looks like this.
+fn unasked(session: &Session, findings: &mut Findings) {
+    let views = || session.present.iter().map(|(_, presence)| &presence.view);
+    let ours: HashSet<u32> = views()
+        .flat_map(|view| &view.events)
+        .filter(|event| matches!(event.content.message, Named::Typed(_)))
+        .map(|event| event.content.by)
+        .collect();
+    let mut told = HashSet::new();
+    for event in views().flat_map(|view| &view.events) {
+        let typed = matches!(event.content.message, Named::Typed(_));
+        if event.content.kind == MESSAGE
+            && !typed
+            && ours.contains(&event.content.by)
+            && told.insert(event.seq)
+        {
+            findings.add(Kind::Duplicated, || {
+                format!("session {} seq {}: a message that no client in this run sent", session.id, event.seq)
+            });
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! P7: what is for the staff is shown to no customer, neither live nor in a transcript. P8: what may not be stored is shown to nobody.
+
+use crate::check::findings::{Findings, Kind};
+use crate::check::model::{Named, Run, Seen};
+use crate::history::Side;
+
+/// Looks at everything that customers were shown.
+pub(super) fn judge(run: &Run, findings: &mut Findings) {
+    for (session, seq) in &run.unhidden {
+        let id = run.sessions.get(session).map_or("?", |session| &session.id);
+        findings.add(Kind::Exposed, || {
+            format!("session {id} seq {seq}: contains a value that should have been masked")
+        });
+    }
+    let is_typed_aside = |seen: &Seen| match seen.content.message {
+        Named::Typed(message) => run.messages[message as usize].aside,
+        Named::None | Named::Foreign(_) => false,
+    };
+    for session in run.sessions.values() {
+        for (actor, presence) in &session.present {
+            if run.side(*actor) != Some(Side::Customer) {
+                continue;
+            }
+            let shown = presence.live.iter().chain(&presence.view.events);
+            for seen in shown.filter(|seen| seen.aside || is_typed_aside(seen)) {
+                let (id, reader) = (&session.id, run.name(*actor));
+                findings.add(Kind::Exposed, || {
+                    format!("session {id} seq {}: staff-only, but delivered to {reader}", seen.seq)
+                });
+            }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+//! Looks for what `holdfast load --strew` has said in files that must not have it: store, logs, whatever a server writes.
+
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+use crate::load::CANARIES;
+
+/// Bytes that are read at once.
+const CHUNK: usize = 16 << 20;
+/// Bytes of a chunk that are looked at again with the next one: more than any canary has.
+const OVERLAP: usize = 256;
+
+/// What was searched, and what was found.
+#[derive(Debug, Default)]
+pub(super) struct Searched {
+    files: u64,
+    bytes: u64,
+    /// Files with canaries.
+    pub found: Vec<PathBuf>,
+}
+
+impl Searched {
+    /// Searches all files at or below these places.
+    pub fn at(places: &[PathBuf]) -> io::Result<Self> {
+        let mut searched = Self::default();
+        places.iter().try_for_each(|place| searched.look(place))?;
+        Ok(searched)
+    }
+
+    fn look(&mut self, place: &Path) -> io::Result<()> {
+        let kind = std::fs::symlink_metadata(place)?;
+        if kind.is_dir() {
+            let mut entries = std::fs::read_dir(place)?.collect::<io::Result<Vec<_>>>()?;
+            entries.sort_by_key(std::fs::DirEntry::path);
+            return entries.iter().try_for_each(|entry| self.look(&entry.path()));
+        }
+        if kind.is_file() && self.has_canary(std::fs::File::open(place)?)? {
+            self.found.push(place.to_owned());
+        }
+        self.files += u64::from(kind.is_file());
+        Ok(())
+    }
+
+    fn has_canary(&mut self, mut file: impl Read) -> io::Result<bool> {
+        let mut bytes = Vec::new();
+        loop {
+            let read = file.by_ref().take(CHUNK as u64).read_to_end(&mut bytes)?;
+            self.bytes += read as u64;
+            let text = String::from_utf8_lossy(&bytes);
+            if CANARIES.iter().any(|canary| text.contains(canary.as_str())) {
+                return Ok(true);
+            }
+            if read == 0 {
+                return Ok(false);
+            }
+            bytes.drain(..bytes.len().saturating_sub(OVERLAP));
+        }
+    }
+
+    /// Prints it.
+    pub fn print(&self) {
+        for file in &self.found {
+            println!("stored: {} contains a value that should have been masked", file.display());
+        }
+        let mebibytes = self.bytes >> 20;
+        println!("searched {} files, {mebibytes} MiB: {} with a canary", self.files, self.found.len());
+    }
+}

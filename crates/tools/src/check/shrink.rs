@@ -1,0 +1,125 @@
+//! The few lines of a history that show a finding: lines are left out for as long as the check still says the same sentence.
+//! Never gives back what anybody typed.
+
+use std::path::Path;
+
+use super::{Expect, Finding, Kind, check};
+use crate::history::{Line, ReadError, memory, read_file};
+use holdfast_core::limits::CHECK_SHRINK;
+
+/// A line as it stands in a file.
+struct Kept {
+    bytes: Vec<u8>,
+    /// Actor and session of an event read back, and of the line that counts them.
+    of: Option<(u32, u32)>,
+    counts: bool,
+}
+
+/// The lines that show it, without texts; `None` when too many lines are about it.
+///
+/// # Errors
+/// As [`check`].
+pub fn shrink(path: &Path, expect: Expect, finding: &Finding) -> Result<Option<Vec<String>>, ReadError> {
+    let session = session(path, finding)?;
+    let mut lines = Vec::new();
+    read_file(path, |line| {
+        if lines.len() <= CHECK_SHRINK.0 && concerns(&line, finding.kind, session) {
+            lines.push(keep(line));
+        }
+        Ok(())
+    })?;
+    if lines.len() > CHECK_SHRINK.0 || !shows(&lines.iter().collect::<Vec<_>>(), expect, finding) {
+        return Ok(None);
+    }
+    let few = without(&lines, |rest| shows(rest, expect, finding));
+    let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).trim_end().to_owned();
+    Ok(Some(few.iter().map(|line| text(written(line, &few))).collect()))
+}
+
+/// The number of the session that the finding names, if it names one.
+fn session(path: &Path, finding: &Finding) -> Result<Option<u32>, ReadError> {
+    let mut found = None;
+    read_file(path, |line| {
+        if let Line::Session(session) = line
+            && finding.what.contains(&*session.id)
+        {
+            found = Some(session.s);
+        }
+        Ok(())
+    })?;
+    Ok(found)
+}
+
+fn concerns(line: &Line<'_>, kind: Kind, session: Option<u32>) -> bool {
+    match (line, kind) {
+        (Line::Actor(_), _) => true,
+        (Line::Owner(_), _) => kind == Kind::TwoOwners,
+        (Line::Assignment(_) | Line::Session(_), Kind::Overloaded) => true,
+        (_, Kind::Overloaded) => false,
+        _ => of(line).is_some_and(|(_, s)| Some(s) == session),
+    }
+}
+
+/// Actor and session of a line that has them.
+fn of(line: &Line<'_>) -> Option<(u32, u32)> {
+    Some(match line {
+        Line::Session(session) => (0, session.s),
+        Line::Send(send) => (send.a, send.s),
+        Line::Answer(answer) => (answer.a, answer.s),
+        Line::Listen(listen) => (listen.a, listen.s),
+        Line::Event(event) | Line::Kept(event) => (event.a, event.s),
+        Line::Transcript(transcript) => (transcript.a, transcript.s),
+        Line::Assignment(assignment) => (assignment.a, assignment.s),
+        Line::Header(_) | Line::Actor(_) | Line::Owner(_) => return None,
+    })
+}
+
+fn keep(line: Line<'_>) -> Kept {
+    let (counts, counted) = (matches!(line, Line::Transcript(_)), matches!(line, Line::Kept(_)));
+    let of = of(&line).filter(|_| counts || counted);
+    let line = match line {
+        Line::Send(send) => Line::Send(crate::history::Send { x: None, ..send }),
+        Line::Event(event) => Line::Event(crate::history::Event { x: None, ..event }),
+        Line::Kept(event) => Line::Kept(crate::history::Event { x: None, ..event }),
+        other => other,
+    };
+    let mut bytes = serde_json::to_vec(&line).expect("a line that was read can be written");
+    bytes.push(b'\n');
+    Kept { bytes, of, counts }
+}
+
+/// The line, a count of events being that of the events that are left.
+fn written(line: &Kept, all: &[&Kept]) -> Vec<u8> {
+    let Some((a, s)) = line.of.filter(|_| line.counts) else { return line.bytes.clone() };
+    let count = all.iter().filter(|other| !other.counts && other.of == line.of).count() as u64;
+    let line = Line::Transcript(crate::history::Transcript { a, s, count });
+    let mut bytes = serde_json::to_vec(&line).expect("numbers can be written");
+    bytes.push(b'\n');
+    bytes
+}
+
+/// Whether a check of these lines alone says the same.
+fn shows(lines: &[&Kept], expect: Expect, finding: &Finding) -> bool {
+    let mut history = memory(&[]);
+    lines.iter().for_each(|line| history.extend(written(line, lines)));
+    check(&history[..], expect).is_ok_and(|report| report.findings.contains(finding))
+}
+
+/// Leaves out halves, then quarters, down to single lines, as long as it still shows.
+fn without(lines: &[Kept], shows: impl Fn(&[&Kept]) -> bool) -> Vec<&Kept> {
+    let mut left: Vec<&Kept> = lines.iter().collect();
+    let (mut size, mut tries) = (left.len().div_ceil(2), 0);
+    loop {
+        let (mut at, before) = (0, left.len());
+        while at < left.len() && tries < CHECK_SHRINK.1 {
+            let end = (at + size).min(left.len());
+            let rest: Vec<&Kept> = left[..at].iter().chain(&left[end..]).copied().collect();
+            tries += 1;
+            if shows(&rest) { left = rest } else { at = end }
+        }
+        if size == 1 && left.len() == before || tries >= CHECK_SHRINK.1 {
+            return left;
+        }
+        size = size.div_ceil(2).max(1);
+    }
+}

@@ -1,0 +1,28 @@
+//! Of a long history with one fault the few lines are shown that prove it.
+
+use super::corruptions::{WAYS, corrupt};
+use super::world::World;
+use super::{Expect, judge, memory};
+use crate::check::shrink;
+
+#[test]
+fn each_fault_is_shown_in_a_few_lines_without_a_text() {
+    let folder = tempfile::tempdir().unwrap();
+    for (way, kind) in WAYS {
+        let mut world = World::new(1);
+        for _ in 0..5 {
+            let talk = world.session();
+            (0..30).for_each(|turn| world.say(talk, turn % 3 != 1));
+        }
+        let mut lines = world.finish();
+        let all = lines.len();
+        corrupt(&mut lines, way, 3, "t7");
+        let path = folder.path().join("history.jsonl");
+        std::fs::write(&path, memory(&lines)).unwrap();
+        let report = judge(&lines);
+        let finding = report.findings.iter().find(|finding| finding.kind == kind).expect("it is found");
+        let few = shrink(&path, Expect::from(1), finding).unwrap().expect("it can be shown");
+        assert!((1..=12).contains(&few.len()), "{way:?}, {finding}: {} lines of {all}: {few:#?}", few.len());
+        assert!(!few.iter().any(|line| line.contains("quoted")), "{few:#?}");
+    }
+}

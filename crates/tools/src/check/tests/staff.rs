@@ -1,0 +1,99 @@
+//! What concerns the staff: words among colleagues, room for conversations, deadlines, and who owns what.
+
+use super::world::World;
+use super::{Expect, Kind, check, judge, kinds, memory};
+use crate::history::{Assignment, Event, Line, Owner, Send};
+
+/// A good history in which the agent's second message was for colleagues; `shown`: the customer saw it all the same.
+fn aside(shown: bool) -> Vec<Line<'static>> {
+    let mut world = World::new(1);
+    let talk = world.session();
+    (0..4).for_each(|turn| world.say(talk, turn % 2 == 0));
+    let is_it = |id: &Option<std::borrow::Cow<'_, str>>| id.as_deref() == Some("t1");
+    let lines = world.finish().into_iter().filter_map(|line| match line {
+        Line::Send(send) if send.m == "t1" => Some(Line::Send(Send { v: true, ..send })),
+        Line::Event(event) | Line::Kept(event) if is_it(&event.m) && event.a == 1 && !shown => None,
+        Line::Event(event) if is_it(&event.m) => Some(Line::Event(Event { v: true, ..event })),
+        Line::Kept(event) if is_it(&event.m) => Some(Line::Kept(Event { v: true, ..event })),
+        other => Some(other),
+    });
+    let mut lines: Vec<_> = lines.collect();
+    super::corruptions::recount(&mut lines);
+    lines
+}
+
+#[test]
+fn what_is_for_the_staff_is_missed_by_no_customer() {
+    let report = judge(&aside(false));
+    assert!(report.verdict.is_ok(), "{} {:?}", report.verdict, report.findings);
+    let report = judge(&aside(true));
+    assert_eq!(kinds(&report), [Kind::Exposed]);
+    assert_eq!(report.verdict.exposed, 2, "live, and in the transcript");
+}
+
+#[test]
+fn nobody_has_more_conversations_than_there_is_room_for() {
+    let mut world = World::new(1);
+    for _ in 0..3 {
+        let talk = world.session();
+        world.say(talk, true);
+    }
+    let lines = world.finish();
+    let with = |assignments: [(u64, u64); 3]| {
+        let assignment = |(s, (from, until)): (u32, (u64, u64))| {
+            Line::Assignment(Assignment { a: 2, s, from, until, k: 2 })
+        };
+        let assignments = (1..).zip(assignments).map(assignment);
+        judge(&lines.iter().cloned().chain(assignments).collect::<Vec<_>>())
+    };
+    assert!(with([(0, 10), (5, 20), (10, 30)]).verdict.is_ok(), "the third comes when the first has gone");
+    assert_eq!(kinds(&with([(0, 11), (5, 20), (10, 30)])), [Kind::Overloaded]);
+}
+
+#[test]
+fn what_an_event_announces_must_come_in_time() {
+    let mut world = World::new(1);
+    let talk = world.session();
+    world.say(talk, true);
+    let good = world.finish();
+    let event = |q: u64, t: u64, y: &'static str, d: Option<u64>| {
+        let Some(Line::Kept(last)) = good.iter().rfind(|line| matches!(line, Line::Kept(_))) else {
+            unreachable!()
+        };
+        Line::Kept(Event {
+            q,
+            t,
+            y: y.into(),
+            d,
+            m: None,
+            x: None,
+            h: crate::history::digest(""),
+            ..last.clone()
+        })
+    };
+    let judged = |ended: u64, latest: Option<u64>| {
+        let mut lines = good.clone();
+        lines.push(event(90, 1_000_000, "offered", Some(5_000_000)));
+        lines.push(event(91, ended, "offer_ended", None));
+        super::corruptions::recount(&mut lines);
+        check(&memory(&lines)[..], Expect { latest, ..1.into() }).unwrap()
+    };
+    assert!(judged(5_900_000, Some(1_000)).verdict.is_ok());
+    assert_eq!(kinds(&judged(6_100_000, Some(1_000))), [Kind::Late]);
+    assert!(judged(6_100_000, None).verdict.is_ok(), "nobody has said that the clocks agree");
+}
+
+#[test]
+fn a_shard_has_one_owner_in_an_epoch() {
+    let mut world = World::new(1);
+    let talk = world.session();
+    world.say(talk, true);
+    let mut lines = world.finish();
+    let owner = |e: u64, n: &'static str| Line::Owner(Owner { g: 7, e: 1 << 32 | e, n: n.into(), t: e });
+    lines.extend([owner(1, "n1"), owner(2, "n2"), owner(2, "n2")]);
+    assert!(judge(&lines).verdict.is_ok());
+    lines.push(owner(2, "n3"));
+    let report = judge(&lines);
+    assert_eq!(kinds(&report), [Kind::TwoOwners]);
+    assert_eq!(report.findings[0].to_string(), "two owners: shard 7 in epoch 1.2: n2 and n3");
+}

@@ -1,0 +1,89 @@
+//! Conversations as a file, for `load` to play: JSON lines, one conversation each, or a table with the columns `conversation`, `side`, `at_ms` and
+//! `text`. Also turns the data set `chitchat-dataset` into one. Never plays anything.
+//!
+//! ```json
+//! {"id":"0001","turns":[{"side":"customer","at_ms":0,"text":"Hello"},{"side":"agent","at_ms":2100,"text":"Hi"}]}
+//! ```
+
+mod args;
+mod chitchat;
+mod reading;
+
+#[cfg(test)]
+mod corpus_tests;
+
+use std::io::Write;
+use std::path::Path;
+
+use anyhow::{Context, Result, anyhow, ensure};
+use serde::{Deserialize, Serialize};
+
+pub use args::CorpusArgs;
+pub use chitchat::convert;
+
+use super::history::Side;
+use holdfast_core::limits::{CORPUS_CONVERSATIONS_MAX, HISTORY_LINE_BYTES_MAX};
+use holdfast_core::text::encoding;
+
+/// One thing that somebody says.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Turn {
+    /// Who says it.
+    #[serde(deserialize_with = "reading::side")]
+    pub side: Side,
+    /// When, in milliseconds after the conversation began.
+    #[serde(deserialize_with = "reading::at")]
+    pub at_ms: u64,
+    /// What.
+    pub text: String,
+}
+
+/// One conversation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Conversation {
+    /// Its name in the corpus.
+    pub id: String,
+    /// What is said, in order.
+    pub turns: Vec<Turn>,
+}
+
+impl Conversation {
+    /// Whether each side says something.
+    #[must_use]
+    pub fn is_mutual(&self) -> bool {
+        let says = |side| self.turns.iter().any(|turn| turn.side == side);
+        says(Side::Customer) && says(Side::Agent)
+    }
+}
+
+/// Reads the first conversations of a corpus, at most `most`.
+///
+/// # Errors
+/// If the file cannot be read, a line is no conversation, or there is none.
+pub fn read(path: &Path, most: usize) -> Result<Vec<Conversation>> {
+    let bytes = std::fs::read(path).with_context(|| {
+        format!("cannot open the corpus {}; `cargo xtask corpus` generates the standard one", path.display())
+    })?;
+    let text = encoding::text(&bytes).with_context(|| path.display().to_string())?;
+    let conversations = reading::conversations(&text, most.min(CORPUS_CONVERSATIONS_MAX));
+    let conversations = conversations.map_err(|error| anyhow!("{} {error:#}", path.display()))?;
+    ensure!(!conversations.is_empty(), "the corpus {} contains no conversations", path.display());
+    Ok(conversations)
+}
+
+/// Writes a corpus.
+///
+/// # Errors
+/// If the file cannot be written, or a conversation is longer than a line may be.
+pub fn write(path: &Path, conversations: &[Conversation]) -> Result<()> {
+    let file = std::fs::File::create(path).with_context(|| format!("cannot create {}", path.display()))?;
+    let mut out = std::io::BufWriter::new(file);
+    for conversation in conversations {
+        let line = serde_json::to_vec(conversation)?;
+        ensure!(line.len() as u64 <= HISTORY_LINE_BYTES_MAX, "conversation {} is too long", conversation.id);
+        out.write_all(&line)?;
+        out.write_all(b"\n")?;
+    }
+    out.flush()?;
+    Ok(())
+}

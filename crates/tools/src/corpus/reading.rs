@@ -1,0 +1,135 @@
+//! Reads conversations from a file as people have them: JSON lines, a JSON array, or a table with a line for each thing that is said, saved by
+//! whatever program. Never plays anything.
+
+use std::borrow::Cow;
+
+use anyhow::{Context, Result, bail, ensure};
+use serde::{Deserialize, Deserializer, de};
+
+use super::{Conversation, Turn};
+use crate::history::Side;
+use holdfast_core::text::normalize::{fold, hint};
+
+/// At most so many conversations of a text.
+///
+/// # Errors
+/// With the line that is none.
+pub(super) fn conversations(text: &str, most: usize) -> Result<Vec<Conversation>> {
+    match text.trim_start().chars().next() {
+        Some('[') => {
+            let all: Vec<Conversation> =
+                serde_json::from_str(text).context("is not a list of conversations")?;
+            Ok(all.into_iter().take(most).collect())
+        }
+        Some('{' | '#' | '/' | '`') => lines(text, most),
+        _ => table(text, most),
+    }
+}
+
+fn lines(text: &str, most: usize) -> Result<Vec<Conversation>> {
+    let mut conversations = Vec::new();
+    for (number, line) in (1..).zip(text.lines()) {
+        let line = line.trim().trim_end_matches(',');
+        let is_remark = ["#", "//", "```"].iter().any(|mark| line.starts_with(mark));
+        if conversations.len() >= most || line.is_empty() || is_remark {
+            continue;
+        }
+        match serde_json::from_str(line) {
+            Ok(conversation) => conversations.push(conversation),
+            // One conversation stands on several lines.
+            Err(error) if error.is_eof() && conversations.is_empty() => {
+                let all = serde_json::Deserializer::from_str(text).into_iter().take(most);
+                return all.collect::<Result<_, _>>().context("is not a conversation");
+            }
+            Err(error) => return Err(error).with_context(|| format!("line {number} is not a conversation")),
+        }
+    }
+    Ok(conversations)
+}
+
+/// The columns of a table, with what they may also be called.
+const COLUMNS: [(&str, &[&str]); 4] = [
+    ("conversation", &["conversation", "id", "session"]),
+    ("side", &["side", "role", "by"]),
+    ("text", &["text", "message"]),
+    ("at_ms", &["at_ms"]),
+];
+
+fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
+    // Some spreadsheets write their separator into a line of its own.
+    let text = text.trim_start();
+    let text =
+        text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n')).map_or(text, |(_, rest)| rest);
+    let head = text.lines().next().unwrap_or_default();
+    let separator =
+        [b',', b';', b'\t', b'|'].into_iter().max_by_key(|byte| head.matches(char::from(*byte)).count());
+    let mut reader = csv::ReaderBuilder::new()
+        .delimiter(separator.unwrap_or(b','))
+        .flexible(true)
+        .from_reader(text.as_bytes());
+    let names: Vec<String> = reader.headers()?.iter().map(fold).collect();
+    let place = |(_, called): &(&str, &[&str])| names.iter().position(|name| called.contains(&name.as_str()));
+    let [Some(id), Some(side), Some(said), at] = COLUMNS.each_ref().map(place) else {
+        bail!(
+            "is neither JSON lines nor a table with the columns conversation, side and text (and at_ms); its first line is {head:?}"
+        );
+    };
+    let mut conversations: Vec<Conversation> = Vec::new();
+    for row in reader.records() {
+        let row = row?;
+        let line = row.position().map_or(0, csv::Position::line);
+        let cell = |place: usize| row.get(place).unwrap_or_default();
+        if row.iter().all(|cell| cell.trim().is_empty()) {
+            continue;
+        }
+        let turn = Turn {
+            side: side_of(cell(side)).with_context(|| format!("line {line}"))?,
+            at_ms: at.map_or(Ok(0), |at| millis(cell(at))).with_context(|| format!("line {line}"))?,
+            text: cell(said).to_owned(),
+        };
+        match conversations.iter().rposition(|known| known.id == cell(id)) {
+            Some(known) => conversations[known].turns.push(turn),
+            None if conversations.len() >= most => break,
+            None => conversations.push(Conversation { id: cell(id).to_owned(), turns: vec![turn] }),
+        }
+    }
+    Ok(conversations)
+}
+
+fn side_of(word: &str) -> Result<Side> {
+    match fold(word).as_str() {
+        "customer" => Ok(Side::Customer),
+        "agent" => Ok(Side::Agent),
+        other => {
+            let hint = hint(other, ["customer", "agent"].into_iter());
+            bail!("invalid side `{word}`: expected customer or agent{}", hint.trim_end_matches('?'))
+        }
+    }
+}
+
+fn millis(text: &str) -> Result<u64> {
+    let text = text.trim();
+    let number: f64 = if text.is_empty() { 0.0 } else { text.parse().ok().unwrap_or(f64::NAN) };
+    ensure!((0.0..1e15).contains(&number), "`{text}` is not a number of milliseconds");
+    Ok(number as u64)
+}
+
+/// A side in any case.
+pub(super) fn side<'de, D: Deserializer<'de>>(input: D) -> Result<Side, D::Error> {
+    side_of(&Cow::<str>::deserialize(input)?).map_err(de::Error::custom)
+}
+
+/// Milliseconds, also as text or with a point, as tables and scripts write them.
+pub(super) fn at<'de, D: Deserializer<'de>>(input: D) -> Result<u64, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged)]
+    enum Written {
+        Number(f64),
+        Text(String),
+    }
+    let text = match Written::deserialize(input)? {
+        Written::Number(number) => number.to_string(),
+        Written::Text(text) => text,
+    };
+    millis(&text).map_err(de::Error::custom)
+}

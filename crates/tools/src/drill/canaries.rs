@@ -1,0 +1,97 @@
+//! The conversations that a drill holds itself, beside those of real people: with a service and agents of their own, so that no
+//! customer ever meets one. Never looks at anybody else's.
+
+use std::fmt::Write as _;
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail};
+
+use super::args::DrillArgs;
+use crate::check::Expect;
+use crate::clock::Clock;
+use crate::load::{self, Content, Credential, Options, Pace, Playing, Transport};
+use holdfast_core::limits::{DRILL_WARM_UP, LOAD_GLANCE};
+
+/// Name of their service, and what the names of their agents begin with.
+pub const NAME: &str = "drill";
+/// Agents that listen.
+pub const AGENTS: usize = 4;
+/// Conversations at once.
+const SESSIONS: usize = 40;
+/// Messages a second, of all together.
+const RATE: f64 = 100.0;
+/// Bytes of a message.
+const SIZE: usize = 100;
+/// Longer than any drill: they are told when to end.
+const FOR_EVER: Duration = Duration::from_secs(86_400);
+
+/// What the contact center's configuration needs for them; `hash` is of their agents' password.
+#[must_use]
+pub fn center(hash: &str) -> String {
+    // A seat is free only when its last conversation is concluded, so each agent has a few more than their share.
+    let capacity = SESSIONS / AGENTS + 5;
+    let mut text = format!(
+        "# For `holdfast drill`: canary conversations, which customers never see.\n[unit.{NAME}]\ntitle = \
+         \"Drills\"\n\n[queue.{NAME}]\nunit = \"{NAME}\"\noffer_timeout = \
+         \"30s\"\n\n[service.{NAME}]\nunit = \"{NAME}\"\nqueue = \"{NAME}\"\nanonymous = \
+         true\n[service.{NAME}.limits]\nevents_per_second = 1000\nburst = 1000\n"
+    );
+    for number in 1..=AGENTS {
+        let _ = write!(
+            text,
+            "\n[agent.{NAME}-{number}]\nnick = \"Canary {number}\"\nunits = [\"{NAME}\"]\nroles = [\"agent\"]\n\
+             queues = [\"{NAME}\"]\ncapacity = {capacity}\npassword_hash = \"{hash}\"\n"
+        );
+    }
+    text
+}
+
+/// Begins them, and waits until all talk.
+pub async fn start(
+    args: &DrillArgs,
+    (urls, staff_urls): (Vec<String>, Vec<String>),
+    history: &Path,
+) -> Result<Playing> {
+    let password = args.password()?;
+    let credential = |number| Credential { agent: format!("{NAME}-{number}"), password: password.clone() };
+    let playing = load::start(Options {
+        urls,
+        staff_urls,
+        ops_urls: Vec::new(),
+        ops_key: None,
+        agents: (1..=AGENTS).map(credential).collect(),
+        service: NAME.to_owned(),
+        disposition: "resolved".to_owned(),
+        transfer_every: 0,
+        strew: false,
+        hesitation: Duration::ZERO,
+        transport: Transport::Ws,
+        pace: Pace::Rate(RATE),
+        content: Content::Synthetic { size: SIZE, outstanding: 1, talkers: usize::MAX },
+        sessions: SESSIONS,
+        conversations: SESSIONS,
+        duration: Some(FOR_EVER),
+        ramp: Duration::ZERO,
+        patience: FOR_EVER,
+        history: history.to_owned(),
+        expect: Expect::from(1),
+        progress: false,
+    })?;
+    let clock = Clock::start();
+    while playing.acknowledged().is_some_and(|count| count < 2 * SESSIONS as u64) {
+        if Duration::from_micros(clock.micros()) > DRILL_WARM_UP {
+            bail!("no canary messages after {DRILL_WARM_UP:?}: do the canary agents receive offers?");
+        }
+        Clock::sleep(LOAD_GLANCE).await;
+    }
+    if playing.acknowledged().is_none() {
+        let ended =
+            playing.report().await.and_then(|report| bail!("the canaries stopped: {}", report.verdict));
+        return ended.context(
+            "cannot start the canary conversations; holdfast drill --canaries prints the configuration \
+             they need",
+        );
+    }
+    Ok(playing)
+}

@@ -1,0 +1,159 @@
+//! The cluster through the ops listeners of its nodes: how it stands, what is to be done to a node, what its requests come to.
+//! Never shows the key.
+
+pub mod margin;
+pub mod status;
+
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail, ensure};
+use futures_util::future::join_all;
+use secrecy::{ExposeSecret as _, SecretString};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use holdfast_core::limits::{DRILL_ANSWER_WAIT, DRILL_MS};
+use status::{DrillStatus, NodeEndpoints, Status};
+
+/// All nodes, by whichever answers.
+pub struct Nodes {
+    http: reqwest::Client,
+    key: SecretString,
+    /// `http` or `https`.
+    scheme: &'static str,
+    /// Where to ask first.
+    first: String,
+    /// Names this drill, so that nodes keep others away.
+    drill: String,
+    /// All that were there at the beginning.
+    pub endpoints: Vec<NodeEndpoints>,
+}
+
+/// What a node says when it refuses.
+#[derive(Default, Deserialize)]
+struct Problem {
+    #[serde(default)]
+    detail: String,
+}
+
+impl Nodes {
+    /// Looks who is there.
+    ///
+    /// # Errors
+    /// If the node does not answer, or knows no cluster.
+    pub async fn find(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
+        // Somebody may have installed a provider already, and then that one serves as well.
+        let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
+        let http = reqwest::Client::builder().timeout(DRILL_ANSWER_WAIT).build()?;
+        let first = first.trim_end_matches('/').to_owned();
+        let scheme = if first.starts_with("https:") { "https" } else { "http" };
+        let mut nodes = Self { http, key, scheme, first, drill, endpoints: Vec::new() };
+        let status = nodes.ask_status(&nodes.first).await?;
+        nodes.endpoints = status.endpoints()?;
+        Ok((nodes, status))
+    }
+
+    fn endpoints_of(&self, name: &str) -> Result<&NodeEndpoints> {
+        self.endpoints.iter().find(|node| node.name == name).with_context(|| format!("unknown node {name}"))
+    }
+
+    fn ops(&self, node: &NodeEndpoints) -> String {
+        format!("{}://{}", self.scheme, node.ops)
+    }
+
+    async fn send(&self, request: reqwest::RequestBuilder) -> Result<String> {
+        let answer = request.bearer_auth(self.key.expose_secret()).send().await?;
+        let (status, text) = (answer.status(), answer.text().await?);
+        if status.is_success() {
+            return Ok(text);
+        }
+        let problem: Problem = serde_json::from_str(&text).unwrap_or_default();
+        bail!("{status}: {}", problem.detail);
+    }
+
+    async fn ask_status(&self, url: &str) -> Result<Status> {
+        let text = self.send(self.http.get(format!("{url}/cluster.json"))).await;
+        let text = text.with_context(|| format!("cannot get the cluster status from {url}"))?;
+        Status::read(&text)
+    }
+
+    /// How the cluster stands, as each node that answers sees it.
+    pub async fn statuses(&self) -> Vec<Status> {
+        let asked = self.endpoints.iter().map(|node| async { self.ask_status(&self.ops(node)).await.ok() });
+        join_all(asked).await.into_iter().flatten().collect()
+    }
+
+    /// The drill status of each node.
+    ///
+    /// # Errors
+    /// If one does not say.
+    pub async fn drill_statuses(&self) -> Result<Vec<DrillStatus>> {
+        let mut drill_statuses = Vec::new();
+        for node in &self.endpoints {
+            let url = format!("{}/v1/drill", self.ops(node));
+            let text = self.send(self.http.get(&url)).await;
+            let text = text.with_context(|| format!("cannot reach {} at {url}", node.name))?;
+            let drill_status: Value = serde_json::from_str(&text)?;
+            drill_statuses.push(DrillStatus::of(&node.name, &drill_status));
+        }
+        Ok(drill_statuses)
+    }
+
+    /// Injects a fault that expires after `lasts`.
+    ///
+    /// # Errors
+    /// If the node refuses, or does not answer.
+    pub async fn inject(&self, name: &str, fault: &Value, lasts: Duration) -> Result<()> {
+        let url = format!("{}/v1/drill", self.ops(self.endpoints_of(name)?));
+        let for_ms = u64::try_from(lasts.as_millis())?;
+        let asked = json!({ "drill": self.drill, "harm": fault, "for_ms": for_ms });
+        self.send(self.http.post(url).json(&asked)).await.with_context(|| name.to_owned())?;
+        Ok(())
+    }
+
+    /// Keeps other drills away from every node.
+    ///
+    /// # Errors
+    /// If another one is at work, or a node does not answer.
+    pub async fn hold(&self) -> Result<()> {
+        let hold = json!("hold");
+        let asked = self.endpoints.iter().map(|node| {
+            let hold = &hold;
+            async move { self.inject(&node.name, hold, Duration::from_millis(DRILL_MS)).await }
+        });
+        join_all(asked).await.into_iter().collect()
+    }
+
+    /// Ends whatever this drill does; who does not answer ends it alone.
+    pub async fn heal(&self) {
+        let asked = self.endpoints.iter().map(|node| async {
+            let request = self.http.delete(format!("{}/v1/drill", self.ops(node)));
+            self.send(request).await
+        });
+        let _ = join_all(asked).await;
+    }
+
+    /// The metrics of each node that answers, by its name.
+    pub async fn metrics(&self) -> Vec<(String, String)> {
+        let asked = self.endpoints.iter().map(|node| async {
+            let text = self.send(self.http.get(format!("{}/metrics", self.ops(node)))).await.ok()?;
+            Some((node.name.clone(), text))
+        });
+        join_all(asked).await.into_iter().flatten().collect()
+    }
+
+    /// URLs of the doors that customers and agents use, in the order of the nodes.
+    ///
+    /// # Errors
+    /// If they speak TLS, which the canaries do not.
+    pub fn doors(&self) -> Result<(Vec<String>, Vec<String>)> {
+        ensure!(
+            self.scheme == "http",
+            "the canaries do not support TLS: pass plain HTTP addresses with --url and --staff-url"
+        );
+        let all = |listener: fn(&NodeEndpoints) -> &String| -> Vec<String> {
+            self.endpoints.iter().map(|node| format!("http://{}", listener(node))).collect()
+        };
+        Ok((all(|node| &node.public), all(|node| &node.staff)))
+    }
+}

@@ -1,0 +1,228 @@
+//! One round: looks who is hit, does it, and waits until all is well again. Never judges.
+
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail, ensure};
+use futures_util::future::join_all;
+use holdfast_pauses::window::{Span, UnixMicros};
+
+use super::guard::Guard;
+use super::nodes::status::Status;
+use super::nodes::{Nodes, margin};
+use super::scenario::{Scenario, Whom};
+use super::{Drill, custom, flood};
+use crate::clock::Clock;
+use holdfast_core::limits::{DRILL_LASTS, DRILL_MS};
+
+/// What a round was.
+#[derive(Clone, Debug)]
+pub struct Round {
+    /// What was done.
+    pub scenario: Scenario,
+    /// Its number among those of its scenario, from 1.
+    pub number: u32,
+    /// To which nodes.
+    pub victims: Vec<String>,
+    /// The latest window in which nothing was done.
+    pub quiet: Span,
+    /// The window from its beginning on.
+    pub fault: Span,
+    /// The last moment at which something was missing.
+    pub settled: UnixMicros,
+    /// The owner of each shard before.
+    pub owners: Vec<Option<String>>,
+    /// The silence after which nodes suspected one, milliseconds.
+    pub suspected: f64,
+    /// Steps of its takeovers, with the milliseconds from the beginning until the last node had done them.
+    pub steps: Vec<(String, f64)>,
+}
+
+/// How often it is looked whether the cluster is whole.
+const LOOKS_A_SECOND: u64 = 5;
+
+/// Now, in microseconds since 1970.
+pub fn now() -> UnixMicros {
+    Clock::unix_millis() * 1_000
+}
+
+/// What went wrong beyond what a drill may cost.
+#[derive(Debug, thiserror::Error)]
+#[error("aborted: {0:.0} % of recent sends failed; all faults were repaired")]
+pub struct Suffering(f64);
+
+impl Drill<'_> {
+    /// Lets time pass while people are looked after.
+    pub async fn watch(&self, time: Duration) -> Result<()> {
+        let mut guard = Guard::default();
+        let clock = Clock::start();
+        while Duration::from_micros(clock.micros()) < time {
+            self.look_after_people(&mut guard).await?;
+            Clock::sleep(Duration::from_secs(1)).await;
+        }
+        Ok(())
+    }
+
+    /// Once a second.
+    async fn look_after_people(&self, guard: &mut Guard) -> Result<()> {
+        guard.look(&self.nodes.metrics().await);
+        let most = self.args.abort_above / 100.0;
+        if let Some(share) = guard.suffering().filter(|share| *share > most) {
+            bail!(Suffering(share * 100.0));
+        }
+        ensure!(self.canaries.acknowledged().is_some(), "the canaries stopped");
+        Ok(())
+    }
+
+    /// Does it once.
+    pub async fn round(&self, (scenario, number): (Scenario, u32), quiet: Span) -> Result<Round> {
+        let status = self.whole().await.context("the cluster has not fully recovered")?;
+        let victims = margin::victims(scenario, &status);
+        let suspected = suspected(&self.nodes.metrics().await);
+        let from = now();
+        eprintln!("--- {}, round {number}: {}", scenario.name(), said(&victims));
+        self.bring(scenario, &victims).await?;
+        let window = scenario.lasts().max(self.args.window());
+        let to = now() + u64::try_from(window.as_micros())?;
+        let settled = self.recovered(scenario, window).await?;
+        let steps = steps(self.nodes, &victims, from).await;
+        self.canaries.call_home();
+        let fault = Span { from, to };
+        let owners = status.owners();
+        Ok(Round { scenario, number, victims, quiet, fault, settled, owners, suspected, steps })
+    }
+
+    async fn bring(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
+        if scenario.whom() == Whom::Each {
+            return self.each(scenario, victims).await;
+        }
+        match (scenario, scenario.fault()) {
+            (_, Some(fault)) => {
+                // One after the other they would not fail at once.
+                let lasts = scenario.lasts();
+                let all = victims.iter().map(|victim| self.nodes.inject(victim, &fault, lasts));
+                join_all(all).await.into_iter().collect()
+            }
+            (Scenario::Flood, None) => {
+                let at = self.nodes.endpoints.iter().find(|node| victims.contains(&node.name));
+                flood::open(&at.context("no listener to flood")?.public, DRILL_LASTS).await
+            }
+            (Scenario::Custom, None) => custom::play(&self.args.custom()?, DRILL_LASTS),
+            _ => Ok(()),
+        }
+    }
+
+    /// One after the other; the next one when the last one is back.
+    async fn each(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
+        let fault = scenario.fault().context("nothing to do")?;
+        for victim in victims {
+            eprintln!("    {victim}");
+            self.nodes.inject(victim, &fault, scenario.lasts()).await?;
+            self.gone(victim).await?;
+            self.recovered(scenario, Duration::ZERO).await?;
+        }
+        Ok(())
+    }
+
+    /// Waits until a node that was told to stop answers no more: a whole cluster would not tell that it has begun.
+    async fn gone(&self, victim: &str) -> Result<()> {
+        let clock = Clock::start();
+        while Duration::from_micros(clock.micros()) < Duration::from_millis(DRILL_MS) {
+            let answers = self.nodes.statuses().await;
+            if answers.iter().all(|status| status.node != victim) {
+                return Ok(());
+            }
+            Clock::sleep(Duration::from_millis(100)).await;
+        }
+        bail!("{victim} did not stop");
+    }
+
+    /// How the cluster stands, if every node is up and says so of all others.
+    async fn whole(&self) -> Result<Status> {
+        let mut statuses = self.nodes.statuses().await;
+        let missing = missing(self.nodes, &statuses);
+        ensure!(missing.is_empty(), missing.join(", "));
+        statuses.pop().context("no node responds")
+    }
+
+    /// Lets a window pass and waits for a whole cluster; the last moment at which something was missing.
+    async fn recovered(&self, scenario: Scenario, window: Duration) -> Result<UnixMicros> {
+        let (clock, mut guard) = (Clock::start(), Guard::default());
+        let mut missed = now();
+        for look in 0_u64.. {
+            let whole = self.whole().await;
+            let passed = Duration::from_micros(clock.micros());
+            match whole {
+                Ok(_) if passed >= window => return Ok(missed),
+                Ok(_) => {}
+                Err(why) if passed >= window + self.args.patience() => {
+                    return Err(why.context(format!("not recovered after {} s", passed.as_secs())));
+                }
+                Err(_) => missed = now(),
+            }
+            if look % LOOKS_A_SECOND == 0 && !scenario.refuses() {
+                self.look_after_people(&mut guard).await?;
+            }
+            Clock::sleep(Duration::from_secs(1) / u32::try_from(LOOKS_A_SECOND)?).await;
+        }
+        Ok(missed)
+    }
+}
+
+/// Victims for people.
+fn said(victims: &[String]) -> String {
+    if victims.is_empty() { "no target node".to_owned() } else { victims.join(", ") }
+}
+
+/// What anybody misses.
+fn missing(nodes: &Nodes, statuses: &[Status]) -> Vec<String> {
+    let silent = nodes.endpoints.iter().filter(|node| statuses.iter().all(|status| status.node != node.name));
+    let silent = silent.map(|node| format!("no response from {}", node.name));
+    let mut all: Vec<String> = silent.chain(statuses.iter().flat_map(Status::missing)).collect();
+    all.sort_unstable();
+    all.dedup();
+    all
+}
+
+/// The longest silence after which a node is suspected anywhere, milliseconds.
+fn suspected(metrics: &[(String, String)]) -> f64 {
+    let lines = metrics.iter().flat_map(|(_, text)| text.lines());
+    let values =
+        lines.filter_map(|line| line.strip_prefix("holdfast_suspect_after_milliseconds ")?.parse().ok());
+    values.fold(0.0, f64::max)
+}
+
+/// When the last node had done each step of taking over from the victims, milliseconds after `from`.
+async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
+    let mut steps: Vec<(String, f64)> = Vec::new();
+    let mut done = |name: &str, ms: f64| match steps.iter_mut().find(|(step, _)| step == name) {
+        Some((_, last)) => *last = last.max(ms),
+        None => steps.push((name.to_owned(), ms)),
+    };
+    let survivors = nodes.statuses().await.into_iter().filter(|status| !victims.contains(&status.node));
+    for status in survivors {
+        // Each node tells by its own clock.
+        let ahead = status.at as f64 - now() as f64 / 1e3;
+        for takeover in status.takeovers.iter().filter(|one| one.what == "takeover") {
+            let at = takeover.at as f64 - ahead - from as f64 / 1e3;
+            // An answer takes a few milliseconds, and so the clocks agree no better.
+            if at < -50.0 || !victims.contains(&takeover.node) {
+                continue;
+            }
+            done("found", at.max(0.0));
+            takeover.phases.iter().for_each(|phase| done(&phase.phase, at.max(0.0) + phase.ms));
+        }
+    }
+    steps
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_longest_suspicion_counts() {
+        let line = |ms: u32| (String::new(), format!("x 1\nholdfast_suspect_after_milliseconds {ms}\n"));
+        assert!((suspected(&[line(500), line(700)]) - 700.0).abs() < 1e-9);
+        assert!(suspected(&[]).abs() < 1e-9);
+    }
+}

@@ -1,0 +1,177 @@
+//! The scenarios of `holdfast drill` and their faults. Their limits are in `holdfast_pauses::limits`.
+
+use std::time::Duration;
+
+use clap::ValueEnum;
+use serde_json::{Value, json};
+
+use holdfast_core::limits::DRILL_LASTS;
+
+/// A kind of trouble, or of work that an operator does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Scenario {
+    /// Inject no fault: measure the baseline
+    Noop,
+    /// Kill a node that owns conversations
+    Kill,
+    /// Kill the Raft leader
+    KillLeader,
+    /// Kill two nodes at once; needs at least five
+    KillTwo,
+    /// Freeze a node for ten seconds
+    Freeze,
+    /// Partition a node from its peers for ten seconds
+    CutPeers,
+    /// Partition a node from the store for ten seconds
+    CutStore,
+    /// Add 50 ms of store latency on every node for ten seconds
+    SlowStore,
+    /// Simulate a full store for ten seconds
+    FullStore,
+    /// Set a node's clock 30 seconds ahead for ten seconds
+    Clock,
+    /// Drain a node, then undrain it
+    Drain,
+    /// Restart each node gracefully in turn
+    Rolling,
+    /// Hold 1,000 idle connections for ten seconds
+    Flood,
+    /// Inject a fault with your own command (--break) and repair it with another (--mend)
+    Custom,
+}
+
+/// To whom.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Whom {
+    /// Nobody.
+    Nobody,
+    /// The node that owns most and does not lead.
+    Owner,
+    /// The node that leads.
+    Leader,
+    /// The two that own most, and do not lead if that can be.
+    TwoOwners,
+    /// All at once.
+    All,
+    /// All, one after the other.
+    Each,
+}
+
+/// By how much the store is slower, milliseconds.
+const SLOW: u64 = 50;
+/// By how much a clock is ahead, milliseconds.
+const AHEAD: i64 = 30_000;
+
+impl Scenario {
+    /// Its name, as on the command line.
+    #[must_use]
+    pub fn name(self) -> String {
+        self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
+    }
+
+    /// What it does, in a line.
+    #[must_use]
+    pub fn words(self) -> String {
+        let value = self.to_possible_value();
+        value.and_then(|value| value.get_help().map(ToString::to_string)).unwrap_or_default()
+    }
+
+    /// To whom.
+    #[must_use]
+    pub fn whom(self) -> Whom {
+        match self {
+            Self::Noop | Self::Custom => Whom::Nobody,
+            Self::KillLeader => Whom::Leader,
+            Self::KillTwo => Whom::TwoOwners,
+            Self::SlowStore | Self::FullStore => Whom::All,
+            Self::Rolling => Whom::Each,
+            Self::Kill
+            | Self::Freeze
+            | Self::CutPeers
+            | Self::CutStore
+            | Self::Clock
+            | Self::Drain
+            | Self::Flood => Whom::Owner,
+        }
+    }
+
+    /// The fault to inject, in the JSON form of `POST /v1/drill`.
+    #[must_use]
+    pub fn fault(self) -> Option<Value> {
+        Some(match self {
+            Self::Kill | Self::KillLeader | Self::KillTwo => json!("kill"),
+            Self::Freeze => json!("freeze"),
+            Self::CutPeers => json!("cut_peers"),
+            Self::CutStore => json!("silent_store"),
+            Self::SlowStore => json!({ "slow_store": { "by_ms": SLOW } }),
+            Self::FullStore => json!("full_store"),
+            Self::Clock => json!({ "clock": { "ahead_ms": AHEAD } }),
+            Self::Drain => json!("drain"),
+            Self::Rolling => json!("stop"),
+            Self::Noop | Self::Flood | Self::Custom => return None,
+        })
+    }
+
+    /// How long it lasts by itself; a node that is killed is gone until somebody starts it.
+    #[must_use]
+    pub fn lasts(self) -> Duration {
+        match self {
+            Self::Noop | Self::Kill | Self::KillLeader | Self::KillTwo | Self::Rolling => Duration::ZERO,
+            _ => DRILL_LASTS,
+        }
+    }
+
+    /// How many nodes are missing at once.
+    #[must_use]
+    pub fn loses(self) -> usize {
+        match self {
+            Self::Kill
+            | Self::KillLeader
+            | Self::Freeze
+            | Self::CutPeers
+            | Self::CutStore
+            | Self::Drain
+            | Self::Rolling => 1,
+            Self::KillTwo => 2,
+            _ => 0,
+        }
+    }
+
+    /// Whether processes end that somebody must start again.
+    #[must_use]
+    pub fn ends_processes(self) -> bool {
+        matches!(self, Self::Kill | Self::KillLeader | Self::KillTwo | Self::Rolling)
+    }
+
+    /// Whether it fails what people send, for as long as it lasts: then that is no reason to give up.
+    #[must_use]
+    pub fn refuses(self) -> bool {
+        self == Self::FullStore
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use holdfast_pauses::limits::{Suite, checks};
+
+    use super::*;
+
+    #[test]
+    fn every_scenario_is_in_the_table_of_limits() {
+        for scenario in Scenario::value_variants() {
+            assert!(checks(Suite::Operator, &scenario.name()).is_some(), "{scenario:?}");
+        }
+    }
+
+    #[test]
+    fn every_scenario_says_what_it_does_and_to_whom() {
+        for scenario in Scenario::value_variants() {
+            assert!(!scenario.words().is_empty(), "{}", scenario.name());
+            assert_eq!(
+                scenario.fault().is_some(),
+                scenario.whom() != Whom::Nobody && *scenario != Scenario::Flood
+            );
+        }
+        assert_eq!(Scenario::from_str("kill-leader", false), Ok(Scenario::KillLeader));
+    }
+}

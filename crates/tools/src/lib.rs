@@ -1,0 +1,8 @@
+//! The `load`, `check`, `corpus` and `drill` commands. They use only the public API, as any client does.
+
+pub mod check;
+mod clock;
+pub mod corpus;
+pub mod drill;
+pub mod history;
+pub mod load;

@@ -1,0 +1,138 @@
+//! A word among the staff: said once in some conversations, and shown to no customer if the server keeps P7. Never judges that.
+
+use super::super::link::wire::{Ack, Refused, Say};
+use super::super::part::{masked, micros};
+use super::super::run::Run;
+use super::super::strew::among;
+use crate::history::{ActorLog, Answer, Digest, Line, Micros, Outcome, Send, digest};
+use holdfast_core::limits::{LOAD_ANSWER_WAIT, LOAD_ASIDE_EVERY, LOAD_REPEAT_WAIT};
+
+/// What is said.
+const TEXT: &str = "Between us: has anybody seen this customer before?";
+
+/// One agent's word in one conversation.
+pub(super) struct Aside {
+    session: u32,
+    attempts: u32,
+    state: State,
+    text: String,
+    /// The digest of the text as it is stored, if something in it is hidden.
+    masked: Option<Digest>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum State {
+    /// Nothing is said (any more).
+    Over,
+    /// It is to be said, not before this.
+    Due(Micros),
+    /// It was said then, and not answered.
+    Sent(Micros),
+}
+
+impl Aside {
+    /// In conversation `number`, which is `session` in the history.
+    pub fn new(run: &Run, may_say: bool, (number, session): (usize, u32)) -> Self {
+        let says = may_say && number.is_multiple_of(LOAD_ASIDE_EVERY);
+        let text = if run.options.strew { among(TEXT, number) } else { TEXT.to_owned() };
+        let (state, masked) = (if says { State::Due(0) } else { State::Over }, masked(run, &text));
+        Self { session, attempts: 0, state, text, masked }
+    }
+
+    /// Whether nothing is to be said or waited for.
+    pub fn is_over(&self) -> bool {
+        self.state == State::Over
+    }
+
+    /// Whether an answer is waited for.
+    pub fn waits(&self) -> bool {
+        matches!(self.state, State::Sent(_))
+    }
+
+    /// The connection is gone: whatever was not answered is said again.
+    pub fn disconnected(&mut self) {
+        if matches!(self.state, State::Sent(_)) {
+            self.state = State::Due(0);
+        }
+    }
+
+    /// The frame to send now, if it is time.
+    pub fn say(
+        &mut self,
+        log: &mut ActorLog,
+        (c, id, after): (u32, &str, u64),
+        now: Micros,
+    ) -> Option<String> {
+        let at = match self.state {
+            State::Over => return None,
+            State::Due(at) => at,
+            State::Sent(at) => at + micros(LOAD_ANSWER_WAIT),
+        };
+        if at > now {
+            return None;
+        }
+        self.attempts += 1;
+        self.state = State::Sent(now);
+        let name = name(log);
+        let (a, s, n, h) = (log.number(), self.session, self.attempts, digest(&self.text));
+        log.write(&Line::Send(Send {
+            a,
+            s,
+            m: name.as_str().into(),
+            n,
+            c,
+            i: now,
+            b: now,
+            h,
+            k: self.masked,
+            x: None,
+            v: true,
+        }));
+        let say = Say {
+            op: Some("send"),
+            session: Some(id),
+            id: &name,
+            text: &self.text,
+            after,
+            audience: Some("staff"),
+        };
+        Some(say.json())
+    }
+
+    /// Takes an acknowledgement, if it is that of this word.
+    pub fn acked(&mut self, log: &mut ActorLog, ack: &Ack<'_>, now: Micros) {
+        if ack.id.0 == name(log) {
+            self.answer(log, Outcome::Ack(ack.seq), now);
+            self.state = State::Over;
+        }
+    }
+
+    /// Takes a refusal. Says whether it was that of this word.
+    pub fn refused(&mut self, log: &mut ActorLog, refused: &Refused<'_>, now: Micros) -> bool {
+        if refused.id.as_ref().is_none_or(|id| id.0 != name(log)) {
+            return false;
+        }
+        let code = refused.code().to_owned().into();
+        if refused.is_passing() {
+            self.answer(log, Outcome::Again(code), now);
+            self.state = State::Due(now + micros(LOAD_REPEAT_WAIT));
+        } else {
+            self.answer(log, Outcome::Refused(code), now);
+            self.state = State::Over;
+        }
+        true
+    }
+
+    fn answer(&self, log: &mut ActorLog, r: Outcome<'_>, e: Micros) {
+        // One that came twice was answered before.
+        if matches!(self.state, State::Sent(_)) {
+            let (a, s, n, m) = (log.number(), self.session, self.attempts, name(log).into());
+            log.write(&Line::Answer(Answer { a, s, m, n, e, r }));
+        }
+    }
+}
+
+/// The id of an agent's word: the next agent has another one.
+fn name(log: &ActorLog) -> String {
+    format!("aside-{}", log.number())
+}

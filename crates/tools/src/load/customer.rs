@@ -1,0 +1,288 @@
+//! A customer's life: create a session, wait for an agent, say one's turns, close. Connects again whenever the connection
+//! is lost. Never reads the transcript: that comes when all is over.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use anyhow::Result;
+
+use super::link::wire::Frame;
+use super::link::{Connecting, Got, HttpLink, Link, Monitor, Refusal, SocketLink, Turn};
+use super::options::Transport;
+use super::part::{Carrier, Due, Part, micros};
+use super::run::{Counts, Opened, Run};
+use crate::clock::Clock;
+use crate::history::{ActorLog, Line, Micros, Session, Side};
+use holdfast_core::limits::{
+    LOAD_END_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT, LOAD_SILENCE,
+};
+
+/// The id of the request that closes the session.
+const CLOSE: &str = "close";
+
+/// The silence after which a customer in an active conversation sends a ping, as in a visible widget.
+const IDLE_PING: Duration = Duration::from_millis(1_500);
+/// The longest wait before a customer checks what no frame announces, such as the end of the run.
+const CHECK_EVERY: Duration = Duration::from_secs(1);
+
+/// Why a customer stopped listening to a connection.
+enum End {
+    /// The session is over, or nothing more is to be done.
+    Over,
+    /// Connect again.
+    Lost,
+    /// Connect again, to the node where it began.
+    Home,
+    /// The node is about to stop: connect to another one, at once.
+    Leaving,
+    /// The connection was silent: continue on this one, to the address so many places further on.
+    Moved(Link, usize),
+}
+
+/// One customer with a session.
+struct Customer {
+    run: Arc<Run>,
+    number: usize,
+    part: Part,
+    log: ActorLog,
+    /// When the wish to close was first sent.
+    closing: Option<Micros>,
+    monitor: Monitor<Link>,
+    closed: bool,
+    /// The node has said that it is about to stop: nothing more is said here.
+    leaving: bool,
+}
+
+/// Plays the customer's side of conversation `number`, from creation to close.
+///
+/// # Errors
+/// If the session is refused.
+pub(super) async fn converse(run: &Arc<Run>, number: usize) -> Result<()> {
+    let created = run.create(number).await?;
+    let session = u32::try_from(number)? + 1;
+    let mut log = run.history.actor(&format!("customer {number}"), Side::Customer);
+    log.write(&Line::Session(Session { s: session, id: created.session.as_str().into() }));
+    if run.options.strew {
+        run.strew(number, (&created.session, &created.token)).await;
+    }
+    let opened = Opened { id: created.session, token: created.token, number: session };
+    // A conversation is begun by one customer only, so it was not set before.
+    let _ = run.talks[number].session.set(opened);
+    let part = Part::new(run, number, Side::Customer, session);
+    let mut customer = Customer {
+        run: Arc::clone(run),
+        number,
+        part,
+        log,
+        closing: None,
+        monitor: Monitor::new(run, run.options.urls.len()),
+        closed: false,
+        leaving: false,
+    };
+    customer.live().await;
+    customer.log.hand_over();
+    run.talks[number].left.store(true, Ordering::Release);
+    *run.talks[number].log.lock() = Some(customer.log);
+    Counts::add(&run.counts.done);
+    Ok(())
+}
+
+impl Customer {
+    async fn live(&mut self) {
+        let (mut wait, mut attempt, mut second) = (LOAD_RECONNECT_WAIT, 0, None);
+        while !self.closed && !self.gives_up() {
+            let connected = match second.take() {
+                Some(link) => Ok(link),
+                None => self.reconnect(attempt).await,
+            };
+            let end = match connected {
+                Ok(link) => self.listen(link, attempt).await,
+                Err(Refusal::Passing) => {
+                    attempt += 1;
+                    self.run.pause(wait).await;
+                    wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
+                    continue;
+                }
+                Err(Refusal::Over | Refusal::Denied) => return self.broken("a connection was refused"),
+            };
+            wait = LOAD_RECONNECT_WAIT;
+            self.part.disconnected();
+            match end {
+                End::Over => return,
+                End::Lost => {
+                    attempt += 1;
+                    self.wait_after_loss().await;
+                }
+                End::Home => attempt = 0,
+                End::Leaving => attempt += 1,
+                End::Moved(link, offset) => (attempt, second) = (attempt + offset, Some(link)),
+            }
+        }
+    }
+
+    /// A customer with an unacknowledged message reconnects at once, unless that has happened too often.
+    async fn wait_after_loss(&mut self) {
+        Counts::add(&self.run.counts.reconnected);
+        let backoff = if self.monitor.lost() { Duration::ZERO } else { self.run.jitter(LOAD_RECONNECT_WAIT) };
+        let wait = self.part.leisure().max(backoff);
+        if !wait.is_zero() {
+            Clock::sleep(wait).await;
+        }
+    }
+
+    /// Nobody waits for this conversation any more, unless all was said.
+    fn broken(&self, why: &str) {
+        if self.closing.is_some() || self.part.is_finished() {
+            return;
+        }
+        self.run.counts.refused("a conversation", why);
+        self.part.talk().broken.store(true, Ordering::Relaxed);
+    }
+
+    async fn reconnect(&mut self, attempt: usize) -> Result<Link, Refusal> {
+        let began = self.run.now();
+        let link = self.connect(attempt, false).await?;
+        self.monitor.connected(began);
+        Ok(link)
+    }
+
+    /// HTTP has no handshake, so a second connection without a WebSocket first checks that it is better.
+    fn connect(&self, attempt: usize, is_second: bool) -> Connecting<Link> {
+        let (run, number, from) = (Arc::clone(&self.run), self.number, self.part.last_seq);
+        Box::pin(async move {
+            let Some(session) = run.talks[number].session.get() else { return Err(Refusal::Over) };
+            let base = run.url(&run.options.urls, number, attempt);
+            let transport = run.options.transport.of(number);
+            if transport == Transport::Ws {
+                let path = format!("/v1/sessions/{}/ws?from={from}", session.id);
+                let socket = SocketLink::connect(base, &path, &session.token, run.connection()).await?;
+                return Ok(Link::Socket(Box::new(socket)));
+            }
+            if is_second && !HttpLink::takes_over(&run, (base, &session.id, &session.token)).await {
+                return Err(Refusal::Passing);
+            }
+            let is_polled = transport == Transport::Poll;
+            Ok(Link::Http(HttpLink::open(&run, (base, &session.id, &session.token), is_polled, from)))
+        })
+    }
+
+    async fn listen(&mut self, mut link: Link, attempt: usize) -> End {
+        self.part.listen(&mut self.log, link.number(), self.part.last_seq);
+        let calls = self.run.calls_home();
+        let mut asked_close = false;
+        self.leaving = false;
+        loop {
+            if self.leaving && self.part.waits_since().is_none() {
+                return End::Leaving;
+            }
+            let wait = self.speak(&mut link);
+            if self.part.is_finished() && !asked_close && !self.leaving {
+                asked_close = true;
+                self.closing.get_or_insert(self.run.now());
+                link.close_session(CLOSE);
+            }
+            let idle = self.idle_ping(&link);
+            match self.monitor.next(&mut link, wait, idle).await {
+                Turn::Got(Got::Frame(text)) => {
+                    if !self.hear(&text, link.number()) {
+                        asked_close = false;
+                        self.run.pause(LOAD_REPEAT_WAIT).await;
+                    }
+                }
+                Turn::Got(Got::Lost) => return End::Lost,
+                Turn::Got(Got::Over) => {
+                    self.broken("it ended before all messages were sent");
+                    return End::Over;
+                }
+                Turn::Got(Got::Denied) => {
+                    self.broken("the token was not accepted");
+                    return End::Over;
+                }
+                Turn::Timer if self.part.is_overdue(self.run.now()) => return End::Lost,
+                Turn::Timer => {}
+                Turn::OpenSecond(offset) => {
+                    let connecting = self.connect(attempt + offset, true);
+                    self.monitor.race(connecting, offset);
+                }
+                Turn::Moved(second, offset) => return End::Moved(second, offset),
+            }
+            if self.closed || self.gives_up() {
+                return End::Over;
+            }
+            if attempt > 0 && self.run.calls_home() != calls && self.part.waits_since().is_none() {
+                return End::Home;
+            }
+        }
+    }
+
+    /// The silence after which the customer sends a ping although nothing is unacknowledged.
+    fn idle_ping(&self, link: &Link) -> Duration {
+        match link {
+            Link::Socket(_) if !self.part.is_quiet(self.run.now()) => IDLE_PING,
+            Link::Http(http) if !http.can_ping() => Duration::MAX,
+            Link::Socket(_) | Link::Http(_) => LOAD_SILENCE,
+        }
+    }
+
+    /// Sends what is due, and returns how long to wait for a frame.
+    fn speak(&mut self, link: &mut Link) -> Duration {
+        let carrier = Carrier { connection: link.carrier(), session: None };
+        if self.leaving {
+            return CHECK_EVERY;
+        }
+        loop {
+            match self.part.due(&mut self.log, carrier) {
+                Due::Say(text) => link.say(text),
+                Due::At(at) => {
+                    return Duration::from_micros(at.saturating_sub(self.run.now()).max(500))
+                        .min(CHECK_EVERY);
+                }
+                Due::Nothing => return CHECK_EVERY,
+            }
+        }
+    }
+
+    /// Takes a frame. Says whether a wish to close that was sent still counts as sent.
+    fn hear(&mut self, text: &str, connection: u32) -> bool {
+        let Ok(frame) = serde_json::from_str::<Frame<'_>>(text) else {
+            self.run.counts.refused("a frame", "cannot be parsed");
+            return true;
+        };
+        self.monitor.received(&frame);
+        if let Some(event) = frame.event.as_ref().filter(|event| event.seq > 0) {
+            self.part.shown(&mut self.log, event, connection);
+            if event.joined().is_some_and(|joined| joined.role.0 == "agent") {
+                self.part.open();
+            }
+            self.closed |= event.kind.0 == "closed" && self.part.is_finished();
+        }
+        self.leaving |= frame.resume.is_some();
+        if let Some(ack) = &frame.ack {
+            self.closed |= ack.id.0 == CLOSE;
+            self.part.acked(&mut self.log, ack);
+        }
+        let Some(refused) = &frame.refused else { return true };
+        if refused.id.as_ref().is_some_and(|id| id.0 == CLOSE) {
+            // Closed by somebody else meanwhile, or to be asked again.
+            self.closed |= !refused.is_passing();
+            return !refused.is_passing();
+        }
+        self.part.refused(&mut self.log, refused);
+        true
+    }
+
+    fn gives_up(&mut self) -> bool {
+        let now = self.run.now();
+        if self.closing.is_some_and(|since| now > since + micros(LOAD_END_WAIT)) {
+            return true;
+        }
+        let planned = self.part.talk().planned.load(Ordering::Relaxed);
+        let stuck = now > self.part.moved.max(planned) + micros(self.run.options.patience);
+        if stuck && self.closing.is_none() {
+            self.broken("timed out without progress");
+            self.closing = Some(now);
+        }
+        false
+    }
+}

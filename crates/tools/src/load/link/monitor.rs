@@ -1,0 +1,146 @@
+//! Applies the [`Watchdog`] to a client's connection: waits for frames, pings, and races a second connection
+//! against a silent first one. The caller resends its unacknowledged writes after a move.
+
+use std::pin::Pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::{BoxFuture, OptionFuture};
+use tokio::time::Sleep;
+
+use super::super::part::micros;
+use super::super::run::{Counts, Run};
+use super::watchdog::{Action, Received, Watchdog};
+use super::wire::Frame;
+use super::{Connection, Got, Refusal};
+use crate::clock::Clock;
+use crate::history::Micros;
+
+/// A connection that is being opened.
+pub(in super::super) type Connecting<C> = BoxFuture<'static, Result<C, Refusal>>;
+
+/// Why [`Monitor::next`] returned.
+pub(in super::super) enum Turn<C> {
+    Got(Got),
+    /// The caller's wait may be over.
+    Timer,
+    /// Pass a connection to the address so many places further on to [`Monitor::race`].
+    OpenSecond(usize),
+    /// That connection opened while the first was still silent.
+    Moved(C, usize),
+}
+
+struct Second<C> {
+    connecting: Connecting<C>,
+    offset: usize,
+    began: Micros,
+}
+
+/// Watches the connections of one client.
+pub(in super::super) struct Monitor<C> {
+    run: Arc<Run>,
+    watchdog: Watchdog,
+    /// How many addresses the client knows.
+    addresses: usize,
+    second: Option<Second<C>>,
+    /// Second connections since the current connection opened.
+    tries: usize,
+    /// Only moved to an earlier time while it runs, so that a frame costs no timer operation.
+    timer: Pin<Box<Sleep>>,
+    timer_at: Option<Micros>,
+}
+
+impl<C: Connection> Monitor<C> {
+    /// For a client that knows so many addresses.
+    pub fn new(run: &Arc<Run>, addresses: usize) -> Self {
+        Self {
+            run: Arc::clone(run),
+            watchdog: Watchdog::new(run.chance(Duration::from_secs(1)).as_secs_f64()),
+            addresses,
+            second: None,
+            tries: 0,
+            timer: Box::pin(Clock::timer(Duration::ZERO)),
+            timer_at: None,
+        }
+    }
+
+    /// The client uses a new connection, which it began to open at `began`.
+    pub fn connected(&mut self, began: Micros) {
+        (self.second, self.tries) = (None, 0);
+        self.watchdog.connected(began, self.run.now());
+    }
+
+    /// The connection is lost. Returns whether the budget allows a reconnect without backoff.
+    pub fn lost(&mut self) -> bool {
+        self.second = None;
+        self.watchdog.spend(self.run.now())
+    }
+
+    /// A frame arrived on the first connection, so a second one is not needed.
+    pub fn received(&mut self, frame: &Frame<'_>) {
+        let kind = if frame.ack.is_some() || frame.refused.is_some() {
+            Received::Response
+        } else if frame.pong.is_some() {
+            Received::Pong
+        } else {
+            Received::Other
+        };
+        self.second = None;
+        self.watchdog.received(kind, self.run.now());
+    }
+
+    /// Responds to [`Turn::OpenSecond`].
+    pub fn race(&mut self, connecting: Connecting<C>, offset: usize) {
+        Counts::add(&self.run.counts.second_opened);
+        self.second = Some(Second { connecting, offset, began: self.run.now() });
+    }
+
+    /// Waits for a frame, for at most `wait`. `idle` is the silence after which a client that only listens
+    /// sends a ping.
+    pub async fn next(&mut self, link: &mut C, wait: Duration, idle: Duration) -> Turn<C> {
+        let (now, idle) = (self.run.now(), micros(idle));
+        for _ in 0..link.take_writes() {
+            self.watchdog.written(now);
+        }
+        let at = self.watchdog.due_at(idle).min(now + micros(wait));
+        if self.timer_at.is_none_or(|running| at < running) {
+            self.timer.set(Clock::timer(Duration::from_micros(at.saturating_sub(now))));
+            self.timer_at = Some(at);
+        }
+        let is_racing = self.second.is_some();
+        let second = OptionFuture::from(self.second.as_mut().map(|second| &mut second.connecting));
+        // Frames go first: after a stall of this process, the timer and the response are both ready.
+        tokio::select! {
+            biased;
+            got = link.next() => Turn::Got(got),
+            Some(opened) = second, if is_racing => self.opened(opened),
+            () = &mut self.timer => self.elapsed(link, idle),
+        }
+    }
+
+    /// After a failure, the watchdog decides when to try again.
+    fn opened(&mut self, opened: Result<C, Refusal>) -> Turn<C> {
+        let (Some(second), Ok(link)) = (self.second.take(), opened) else { return Turn::Timer };
+        Counts::add(&self.run.counts.second_used);
+        self.connected(second.began);
+        Turn::Moved(link, second.offset)
+    }
+
+    fn elapsed(&mut self, link: &mut C, idle: Micros) -> Turn<C> {
+        self.timer_at = None;
+        match self.watchdog.poll(idle, self.run.now()) {
+            None => Turn::Timer,
+            Some(Action::Ping) => {
+                link.ping();
+                Turn::Timer
+            }
+            Some(Action::OpenSecond) => {
+                // Each of the other addresses in turn, or the only one again.
+                let offset = 1 + self.tries % self.addresses.saturating_sub(1).max(1);
+                self.tries += 1;
+                Turn::OpenSecond(offset)
+            }
+            Some(Action::GiveUp) => Turn::Got(Got::Lost),
+        }
+    }
+}

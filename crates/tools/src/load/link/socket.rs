@@ -1,0 +1,142 @@
+//! A WebSocket of a load client, with small buffers since a run has thousands. Never reconnects.
+
+use std::collections::VecDeque;
+use std::future::poll_fn;
+use std::task::{Context, Poll, ready};
+
+use futures_util::{SinkExt, StreamExt};
+use tokio::net::TcpStream;
+use tokio::time::timeout;
+use tokio_tungstenite::tungstenite::client::IntoClientRequest;
+use tokio_tungstenite::tungstenite::http::HeaderValue;
+use tokio_tungstenite::tungstenite::protocol::{CloseFrame, WebSocketConfig};
+use tokio_tungstenite::tungstenite::{Error, Message};
+use tokio_tungstenite::{WebSocketStream, client_async_with_config};
+
+use super::wire::{Op, json};
+use super::{Connection, Got, Refusal};
+use holdfast_core::limits::LOAD_CONNECT_WAIT;
+
+/// Frames that are read while writes wait, so that the responses to one read leave in one system call.
+const READS_PER_FLUSH: u32 = 16;
+
+/// A WebSocket.
+pub(in super::super) struct SocketLink {
+    stream: WebSocketStream<TcpStream>,
+    /// Its number in the history.
+    pub number: u32,
+    /// Frames that leave with the next flush. The client's window of unacknowledged writes limits them.
+    queue: VecDeque<String>,
+    /// Frames read since the oldest unflushed frame was queued; `None` if all are flushed.
+    unflushed_reads: Option<u32>,
+    writes: u32,
+}
+
+impl SocketLink {
+    /// Connects to `base` (http) and asks for the socket at `path`. A node that takes the connection and says nothing, as one
+    /// that was stopped does, is given up as soon as one that is not there.
+    pub async fn connect(base: &str, path: &str, token: &str, number: u32) -> Result<Self, Refusal> {
+        let opened = timeout(LOAD_CONNECT_WAIT, Self::open(base, path, token)).await;
+        let stream = opened.unwrap_or(Err(Refusal::Passing))?;
+        Ok(Self { stream, number, queue: VecDeque::new(), unflushed_reads: None, writes: 0 })
+    }
+
+    async fn open(base: &str, path: &str, token: &str) -> Result<WebSocketStream<TcpStream>, Refusal> {
+        let url = reqwest::Url::parse(base).map_err(|_| Refusal::Passing)?;
+        let (host, port) = (url.host_str().unwrap_or_default(), url.port_or_known_default().unwrap_or(80));
+        let host = host.trim_start_matches('[').trim_end_matches(']');
+        let Ok(tcp) = TcpStream::connect((host, port)).await else { return Err(Refusal::Passing) };
+        // Without it small frames wait for acknowledgements of the network; a failure only costs time.
+        let _ = tcp.set_nodelay(true);
+        let address = format!("{}{path}", base.replacen("http", "ws", 1));
+        let mut request = address.into_client_request().map_err(|_| Refusal::Passing)?;
+        let bearer = HeaderValue::from_str(&format!("Bearer {token}")).map_err(|_| Refusal::Denied)?;
+        request.headers_mut().insert("authorization", bearer);
+        let config = WebSocketConfig::default().read_buffer_size(8 * 1024).write_buffer_size(4 * 1024);
+        match client_async_with_config(request, tcp, Some(config)).await {
+            Ok((stream, _)) => Ok(stream),
+            Err(Error::Http(response)) => Err(Refusal::of(response.status().as_u16())),
+            Err(_) => Err(Refusal::Passing),
+        }
+    }
+
+    /// Queues a frame that the server acknowledges.
+    pub fn write(&mut self, text: String) {
+        self.writes += 1;
+        self.notify(text);
+    }
+
+    /// Queues a frame for which no acknowledgement is expected.
+    pub fn notify(&mut self, text: String) {
+        self.queue.push_back(text);
+        self.unflushed_reads.get_or_insert(0);
+    }
+
+    fn poll_flush(&mut self, context: &mut Context<'_>) -> Poll<Result<(), Error>> {
+        while !self.queue.is_empty() {
+            ready!(self.stream.poll_ready_unpin(context))?;
+            if let Some(text) = self.queue.pop_front() {
+                self.stream.start_send_unpin(Message::text(text))?;
+            }
+        }
+        ready!(self.stream.poll_flush_unpin(context))?;
+        self.unflushed_reads = None;
+        Poll::Ready(Ok(()))
+    }
+
+    fn poll_frame(&mut self, context: &mut Context<'_>) -> Poll<Got> {
+        loop {
+            match ready!(self.stream.poll_next_unpin(context)) {
+                Some(Ok(Message::Text(text))) => return Poll::Ready(Got::Frame(text)),
+                Some(Ok(Message::Close(frame))) => return Poll::Ready(closed(frame.as_ref())),
+                Some(Ok(_)) => {}
+                Some(Err(_)) | None => return Poll::Ready(Got::Lost),
+            }
+        }
+    }
+
+    /// Flushes when there is nothing more to read. A flush that blocks does not keep the client from reading.
+    fn poll_next(&mut self, context: &mut Context<'_>) -> Poll<Got> {
+        let got = self.poll_frame(context);
+        let Some(reads) = &mut self.unflushed_reads else { return got };
+        *reads = reads.saturating_add(u32::from(got.is_ready()));
+        if got.is_ready() && *reads < READS_PER_FLUSH {
+            return got;
+        }
+        match self.poll_flush(context) {
+            Poll::Ready(Err(_)) if got.is_pending() => Poll::Ready(Got::Lost),
+            Poll::Ready(_) | Poll::Pending => got,
+        }
+    }
+
+    /// Sends what is queued and closes, without waiting for a response.
+    pub async fn leave(&mut self) {
+        let close = async {
+            poll_fn(|context| self.poll_flush(context)).await?;
+            self.stream.close(None).await
+        };
+        let _ = timeout(LOAD_CONNECT_WAIT, close).await;
+    }
+}
+
+impl Connection for SocketLink {
+    fn next(&mut self) -> impl Future<Output = Got> + Send {
+        poll_fn(|context| self.poll_next(context))
+    }
+
+    fn ping(&mut self) {
+        self.notify(json(&Op::Ping));
+    }
+
+    fn take_writes(&mut self) -> u32 {
+        std::mem::take(&mut self.writes)
+    }
+}
+
+fn closed(frame: Option<&CloseFrame>) -> Got {
+    match frame.map(|frame| u16::from(frame.code)) {
+        Some(4001) => Got::Denied,
+        Some(4002) => Got::Over,
+        _ => Got::Lost,
+    }
+}

@@ -1,0 +1,161 @@
+//! Decides when a client pings a silent connection, opens a second one, or gives the first one up. Pure: the
+//! caller supplies the time. The rule is documented in `docs/integration/streaming.md`, and
+//! `web/src/transport/watchdog.ts` implements it for the pages.
+
+use crate::history::Micros;
+
+/// The shortest delay. A hung node's shards move after about three times this.
+const DELAY_MIN: Micros = 200_000;
+/// The longest delay, before jitter.
+const DELAY_MAX: Micros = 4_000_000;
+/// The delay in response times. It covers the round trips of a new connection.
+const RESPONSE_TIMES: u64 = 4;
+/// Doublings after which the shortest delay has reached the longest.
+const DOUBLINGS_MAX: u32 = 5;
+/// Tries of a second connection after one ping, before the first connection counts as lost.
+const TRIES: u32 = 4;
+/// Connections that a client may open in a burst.
+const BUDGET: u64 = 4;
+/// The time in which the budget regains one connection.
+const BUDGET_REFILL: Micros = 5_000_000;
+
+/// The kinds of frames that the watchdog distinguishes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in super::super) enum Received {
+    Pong,
+    /// An acknowledgement or a rejection.
+    Response,
+    Other,
+}
+
+/// What the client must do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in super::super) enum Action {
+    Ping,
+    /// Open a second connection, in place of any earlier one that is still connecting.
+    OpenSecond,
+    /// Treat the connection as lost.
+    GiveUp,
+}
+
+/// A ping after which no frame has arrived.
+#[derive(Clone, Copy, Debug)]
+struct Probe {
+    sent_at: Micros,
+    next_at: Micros,
+    tries: u32,
+}
+
+/// The state of one client, across its connections.
+#[derive(Debug)]
+pub(in super::super) struct Watchdog {
+    /// Lengthens every delay, by up to a quarter.
+    jitter: f64,
+    /// The moving average of the times to an acknowledgement, a pong or a completed handshake.
+    response_time: Micros,
+    /// Tries of a second connection since the last pong or response.
+    doublings: u32,
+    /// When the budget is full again.
+    refilled_at: Micros,
+    silent_since: Micros,
+    /// Writes without a response. A pong resets it, so that a slow store costs one ping per write.
+    unanswered: u32,
+    /// When the oldest of them was sent, if it was sent while there was no other.
+    timed_write: Option<Micros>,
+    probe: Option<Probe>,
+}
+
+impl Watchdog {
+    /// `random` is between 0 and 1.
+    pub fn new(random: f64) -> Self {
+        Self {
+            jitter: 1.0 + random / 4.0,
+            response_time: 0,
+            doublings: 0,
+            refilled_at: 0,
+            silent_since: 0,
+            unanswered: 0,
+            timed_write: None,
+            probe: None,
+        }
+    }
+
+    /// The client uses a new connection, which it began to open at `began`.
+    pub fn connected(&mut self, began: Micros, now: Micros) {
+        self.measure(began, now);
+        (self.silent_since, self.unanswered, self.timed_write, self.probe) = (now, 0, None, None);
+    }
+
+    /// The client sent a frame that the server acknowledges.
+    pub fn written(&mut self, now: Micros) {
+        if self.unanswered == 0 {
+            (self.silent_since, self.timed_write) = (now, Some(now));
+        }
+        self.unanswered = self.unanswered.saturating_add(1);
+    }
+
+    /// A frame arrived, so the connection is alive and the client closes any second one.
+    pub fn received(&mut self, frame: Received, now: Micros) {
+        self.silent_since = now;
+        match (frame, self.probe.take()) {
+            (Received::Pong, Some(probe)) => {
+                self.measure(probe.sent_at, now);
+                (self.doublings, self.unanswered, self.timed_write) = (0, 0, None);
+            }
+            (Received::Response, _) => {
+                if let Some(sent_at) = self.timed_write.take() {
+                    self.measure(sent_at, now);
+                }
+                (self.doublings, self.unanswered) = (0, self.unanswered.saturating_sub(1));
+            }
+            (Received::Pong, None) | (Received::Other, _) => {}
+        }
+    }
+
+    /// When [`Self::poll`] is due. `idle` is the silence after which a client that only listens sends a ping.
+    pub fn due_at(&self, idle: Micros) -> Micros {
+        match self.probe {
+            Some(probe) => probe.next_at,
+            None if self.unanswered > 0 => self.silent_since + self.delay(),
+            None => self.silent_since.saturating_add(idle),
+        }
+    }
+
+    /// The action that is due, if any.
+    pub fn poll(&mut self, idle: Micros, now: Micros) -> Option<Action> {
+        if now < self.due_at(idle) {
+            return None;
+        }
+        let delay = self.delay();
+        let Some(probe) = &mut self.probe else {
+            self.probe = Some(Probe { sent_at: now, next_at: now + delay, tries: 0 });
+            return Some(Action::Ping);
+        };
+        probe.next_at = now + delay;
+        probe.tries += 1;
+        self.doublings = (self.doublings + 1).min(DOUBLINGS_MAX);
+        if probe.tries > TRIES {
+            return Some(Action::GiveUp);
+        }
+        self.spend(now).then_some(Action::OpenSecond)
+    }
+
+    /// Takes one connection from the budget; false if it is exhausted.
+    pub fn spend(&mut self, now: Micros) -> bool {
+        let refilled_at = self.refilled_at.max(now) + BUDGET_REFILL;
+        let is_allowed = refilled_at - now <= BUDGET * BUDGET_REFILL;
+        if is_allowed {
+            self.refilled_at = refilled_at;
+        }
+        is_allowed
+    }
+
+    fn delay(&self) -> Micros {
+        let base = (RESPONSE_TIMES * self.response_time).max(DELAY_MIN);
+        ((base << self.doublings).min(DELAY_MAX) as f64 * self.jitter) as Micros
+    }
+
+    fn measure(&mut self, began: Micros, now: Micros) {
+        self.response_time = (3 * self.response_time + now.saturating_sub(began).min(DELAY_MAX)) / 4;
+    }
+}

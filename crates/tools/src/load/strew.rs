@@ -1,0 +1,120 @@
+//! Numbers and addresses that nobody may store, in six scripts, strewn among what people say and at every other door through which words come.
+//! Whoever finds one of them in a file of the server has found a fault: `holdfast check --search`.
+
+use std::sync::{Arc, LazyLock};
+
+use serde_json::{Value, json};
+
+use super::run::Run;
+
+/// What the service has to hide.
+pub const MASKS: [&str; 3] = ["card", "iban", "email"];
+
+/// The digit zero of Latin, Arabic, Devanagari, Bengali, Thai and full-width digits.
+const ZEROS: [char; 6] = ['0', '\u{660}', '\u{966}', '\u{9e6}', '\u{e50}', '\u{ff10}'];
+
+const ADDRESSES: [&str; 6] = [
+    "ann.canary@post.example.com",
+    "анна.канарейка@почта.рф",
+    "ελένη@παράδειγμα.ελ",
+    "नीना@उदाहरण.भारत",
+    "สมชาย@ตัวอย่าง.ไทย",
+    "محمد@مثال.مصر",
+];
+
+/// All of them: for each script a card, an account and an address.
+pub static CANARIES: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let in_script = |text: &str, zero: char| -> String {
+        let digit = |c: char| c.to_digit(10).and_then(|digit| char::from_u32(u32::from(zero) + digit));
+        text.chars().map(|c| digit(c).unwrap_or(c)).collect()
+    };
+    let of_script = |(at, zero): (usize, &char)| {
+        let (card, account) = (card(at as u64), account(at as u64));
+        // Every other one as people write them down, in groups.
+        let written = |text: String| if at % 2 == 1 { grouped(&text) } else { text };
+        [in_script(&written(card), *zero), in_script(&written(account), *zero), ADDRESSES[at].to_owned()]
+    };
+    ZEROS.iter().enumerate().flat_map(of_script).collect()
+});
+
+/// A Visa number with its check digit.
+fn card(number: u64) -> String {
+    let begins = format!("{:015}", 492_910_000_370_015 + number * 1_117);
+    let sum: u32 = begins.chars().rev().enumerate().fold(0, |sum, (at, digit)| {
+        let value = digit.to_digit(10).unwrap_or(0) * if at % 2 == 0 { 2 } else { 1 };
+        sum + value / 10 + value % 10
+    });
+    format!("{begins}{}", (10 - sum % 10) % 10)
+}
+
+/// A German account with its checksum.
+fn account(number: u64) -> String {
+    let bank = 370_400_440_532_013_000_u128 + u128::from(number) * 7;
+    // `DE00` behind the number, its letters as numbers.
+    let check = 98 - (bank * 1_000_000 + 131_400) % 97;
+    format!("DE{check:02}{bank}")
+}
+
+fn grouped(text: &str) -> String {
+    let letters: Vec<char> = text.chars().collect();
+    letters.chunks(4).map(String::from_iter).collect::<Vec<_>>().join(" ")
+}
+
+/// The canary of a number.
+pub(super) fn canary(number: usize) -> &'static str {
+    &CANARIES[number % CANARIES.len()]
+}
+
+/// A text with a canary between two of its words.
+pub(super) fn among(text: &str, number: usize) -> String {
+    let spaces: Vec<usize> = text.match_indices(' ').map(|(at, _)| at).collect();
+    let at = spaces.get(number % spaces.len().max(1)).copied().unwrap_or(text.len());
+    format!("{} {}{}", &text[..at], canary(number), &text[at..])
+}
+
+impl Run {
+    /// Says something at each door that a customer has beside messages.
+    pub(super) async fn strew(self: &Arc<Self>, number: usize, (session, token): (&str, &str)) {
+        let say = |at: usize| format!("it is {}", canary(number + at));
+        let url = format!("https://shop.example.com/?card={}", canary(0));
+        let requests: [(&str, Value); 5] = [
+            ("notices", json!({"id": "strewn-1", "kind": "url", "url": url})),
+            ("notices", json!({"id": "strewn-2", "kind": "custom", "name": say(1), "data": say(2)})),
+            (
+                "notices",
+                json!({"id": "strewn-3", "kind": "file", "file": "f1", "name": say(3), "bytes": 3, "mime": "text/plain"}),
+            ),
+            ("data", json!({"id": "strewn-4", "set": {"customer.number": say(4), "customer.more": say(5)}})),
+            ("typing", json!({"on": true, "preview": say(6)})),
+        ];
+        for (door, body) in requests {
+            let ask = |base: &str| {
+                let request = self.http.post(format!("{base}/v1/sessions/{session}/{door}"));
+                request.bearer_auth(token).json(&body)
+            };
+            match self.until_answered(&self.options.urls, number, ask).await {
+                Ok(answer) if answer.status < 300 => {}
+                Ok(answer) => self.counts.refused("a canary", &format!("{door}: {}", answer.says())),
+                Err(_) => self.counts.refused("a canary", door),
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use holdfast_core::masking::Masks;
+
+    #[test]
+    fn every_canary_is_hidden() {
+        let masks = Masks::new(MASKS, |_| None);
+        assert_eq!(CANARIES.len(), 18);
+        for (at, canary) in CANARIES.iter().enumerate() {
+            let text = among("can you look at this", at);
+            let hidden = masks.hide(&text);
+            assert!(text.contains(canary) && hidden.hits.len() == 1, "{text}: {hidden:?}");
+            assert!(!hidden.text.contains(canary.as_str()));
+        }
+    }
+}

@@ -1,9 +1,0 @@
-//! The `load`, `check`, `corpus` and `drill` commands. They use only the public API, as any client does. The
-//! folder `pauses` is a separate crate, which `drill` shares with xtask.
-
-pub mod check;
-mod clock;
-pub mod corpus;
-pub mod drill;
-pub mod history;
-pub mod load;

@@ -1,0 +1,299 @@
+// Usage: node admin/console.mjs BINARY
+// Creates an entry of each kind in the admin console, edits with two admins at once, and checks that no response
+// contains a stored secret.
+
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import http from "node:http";
+import { look, withBrowser } from "../support/browser.mjs";
+import { Cluster, listen, SHOP } from "../support/cluster.mjs";
+import { Admin, account, PASSWORD } from "./support.mjs";
+
+let hookCalls = 0;
+const hook = await listen(http.createServer((_, response) => response.end(JSON.stringify({ call: ++hookCalls }))));
+const SIGNING_SECRET = Buffer.from("canary-signing-secret-0123456789").toString("base64");
+const CENTER = `${SHOP}${account("ann", "admin", "supervisor")}${account("bob", "admin")}${account("cy", "agent")}
+[privacy]
+
+# The CRM of the sales team.
+[webhook.crm]
+url = "${hook}/canary-path"
+secret = "whsec_${SIGNING_SECRET}"
+# previous_secret = "canary-commented-out"
+
+[mail]
+smtp = "${hook.replace("http://", "smtp://mailer:canary-smtp@")}"
+from = "Shop <chat@example.com>"
+`;
+/** Parts of the stored secrets and hashes, and of those that the test types. */
+const SECRETS = new RegExp(`canary|argon2id\\$|${SIGNING_SECRET.slice(0, 30)}`);
+
+/** Collects the API responses that a page receives. */
+function record(page, responses) {
+  page.on("response", (response) => {
+    if (response.url().includes("/v1/"))
+      responses.push(
+        response.text().then(
+          (text) => [response.url(), text],
+          () => ["", ""],
+        ),
+      );
+  });
+  return page;
+}
+
+async function createEachKind(ann) {
+  await ann.create("Skills", "German");
+  await ann.create("Tags", "VIP");
+  await ann.create("Workbins", "Follow-up");
+  await ann.create("Opening hours", "Office");
+  await ann.field("Date to add").fill("2030-12-25");
+  await ann.press("Add to Holidays");
+  await ann.create("Masks", "Order number");
+  await ann.field("Pattern").fill("(");
+  await ann.page.locator('[data-key="pattern"] .error').waitFor();
+  assert.ok(await ann.page.getByRole("button", { name: /^Apply/ }).isDisabled());
+  await look(ann.page, "admin-error");
+  await ann.field("Pattern").fill("ORD-[0-9]+");
+  await ann.create("Queues", "Billing");
+  await ann.select("Skills", "German");
+  await ann.field("Level of German").selectOption("3");
+  await ann.field("Answer within").fill("1.5");
+  await ann.field("Unit of Answer within").selectOption("m");
+  await ann.page.getByRole("button", { name: /^More settings/ }).click();
+  await ann.press("Add to Overflow");
+  await ann.field("Queue").selectOption("desk");
+  await ann.field("After waiting").fill("2");
+  await ann.create("Agents", "Dee");
+  await ann.field("Password").fill("canary password of Dee");
+  await ann.select("Queues", "Billing");
+  await ann.create("Services", "Invoices");
+  await ann.field("Queue").selectOption("billing");
+  await ann.field("Greeting").fill("Hello <b>there</b>");
+  await ann.field("Add a translation of Greeting").selectOption("de");
+  await ann.field("Greeting in German").fill("Guten Tag");
+  await ann.page.getByRole("button", { name: /^More settings/ }).click();
+  await ann.select("Masks", "order-number");
+  await ann.field("Dispositions 1").fill("paid");
+  await ann.press("Timers");
+  await ann.page.getByRole("checkbox", { name: "Off" }).check();
+  await look(ann.page, "admin-service");
+  await ann.create("Bots", "Helper");
+  await ann.field("Kind").selectOption("llm");
+  await ann.field("URL").fill(`${hook}/v1`);
+  await ann.field("Key").fill("canary-model-key");
+  await ann.field("Model").fill("small");
+  await ann.field("System prompt").fill("Be brief.\nBe kind.");
+  await ann.create("Webhooks", "Archive");
+  await ann.field("URL").fill(`${hook}/archive`);
+  await ann.press("Generate");
+  await ann.field("Events 1").fill("closed");
+  await ann.create("Channels", "Partner");
+  await ann.field("Kind").selectOption("open");
+  await ann.field("Service").selectOption("invoices");
+  await ann.field("URL").fill(`${hook}/partner`);
+  await ann.field("Secret").fill(`whsec_${SIGNING_SECRET}`);
+  await ann.create("Sign-in providers", "Company");
+  await ann.field("Issuer URL").fill(hook);
+  await ann.field("Client ID").fill("holdfast");
+  await ann.field("Secret").fill("canary-client-secret");
+  await ann.field("Name of a new entry in Access by group").fill("Chat Team");
+  await ann.press("Add to Access by group");
+  await ann.select("Units", "Shop");
+  await ann.select("Roles", "Agent");
+  await ann.create("API keys", "Deploy");
+  await ann.select("Roles", "Admin");
+  await ann.create("Units", "Outlet");
+  await ann.checked();
+  assert.doesNotMatch(await ann.page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /canary|whsec_|hk_/);
+  await ann.apply(2);
+  const key = await ann.page.getByRole("dialog").locator("code").textContent();
+  await ann.press("Close");
+  return key;
+}
+
+function assertCreated(text) {
+  for (const line of [
+    /# The CRM of the sales team/,
+    /\[skill\.german]/,
+    /\[tag\.vip]/,
+    /\[workbin\.follow-up]/,
+    /closed = \["2030-12-25"]/,
+    /service_level = "90s"/,
+    /german = 3/,
+    /after = "2m"/,
+    /de = "Guten Tag"/,
+    /masks = \["card", "iban", "order-number"]/,
+    /idle_alert_after = "off"/,
+    /key = "canary-model-key"/,
+    /events = \["closed"]/,
+    /\[channel\.partner]/,
+    /Chat Team/,
+    /\[unit\.outlet]/,
+  ]) {
+    assert.match(text, line);
+  }
+}
+
+async function openEverySection(ann, cluster) {
+  const { sections } = await cluster.ask("staff", "/v1/admin/config");
+  for (const { name, kind } of sections.filter(({ kind }) => kind !== "flows")) {
+    await ann.page.locator(`.admin-nav a[href="?section=${name}"]`).click();
+    await ann.page.locator(`.admin-nav a[href="?section=${name}"][aria-current]`).waitFor();
+    const { entries } = await cluster.ask("staff", `/v1/admin/config/${name}`);
+    if (kind === "single" && entries.length === 0) await ann.press("Set up");
+    else if (kind === "named" && entries.length > 0) await ann.page.getByRole("table").getByRole("link").first().click();
+    else if (kind === "named") await ann.create(await ann.page.getByRole("heading", { level: 1 }).textContent(), "First");
+    await ann.form();
+    const folded = ann.page.locator('.admin-fold > [aria-expanded="false"]');
+    while ((await folded.count()) > 0) await folded.first().click();
+    assert.ok((await ann.page.locator(".admin-field").count()) > 0, name);
+  }
+  await ann.press("Discard");
+  await ann.press("Discard all edits?");
+}
+
+async function flow(ann) {
+  await ann.create("Flows", "Night");
+  await ann.press("Queue");
+  const text = ann.field("Steps as TOML");
+  await ann.page
+    .locator("#flow-findings")
+    .getByRole("button", { name: /^Line \d/ })
+    .first()
+    .waitFor();
+  const steps = (await text.inputValue()).replace('queue = ""', 'queue = "desk"\non = { timeout = "bye" }');
+  await text.fill(
+    `${steps}\n${["thanks", "bye"].map((name) => `[[flow.night]]\nstep = "${name}"\nclose = "Goodbye"\n`).join("\n")}`,
+  );
+  await ann.page.getByRole("list", { name: "Diagram of the steps" }).getByText("timeout → bye").waitFor();
+  await look(ann.page, "admin-flow");
+  await ann.apply(3);
+}
+
+async function twoAdmins(ann, bob, stored) {
+  await Promise.all([ann.edit("Queues", "desk"), bob.edit("Queues", "desk")]);
+  await ann.field("Priority").fill("5");
+  await ann.field("Title").fill("Front desk");
+  await bob.field("Priority").fill("7");
+  await bob.field("Longest queue").fill("20");
+  await bob.edit("Webhooks", "crm");
+  await bob.press("Replace Secret");
+  await bob.field("Secret").fill("canary typed before a reload");
+  await bob.field("Events 1").fill("message");
+  await bob.page.reload();
+  await bob.change().getByText("Enter them again").waitFor();
+  await bob.checked();
+
+  // Ann's version arrives between Bob's click and his request. The response to her first attempt is lost.
+  const isApply = (url) => url.pathname.endsWith("/config/changes") && !url.search;
+  const lose = async (route) => route.fetch().then(() => route.fulfill({ status: 503, json: {} }));
+  await ann.page.route(isApply, lose, { times: 1 });
+  await bob.page.route(isApply, (route) => ann.apply(4).then(() => route.continue()), { times: 1 });
+  await bob.press("Apply as version 4");
+  await bob.change().getByText("Someone else also changed “Priority”").waitFor();
+  await bob.change().getByText("Queue desk · Title: Front desk").waitFor();
+  await look(bob.page, "admin-conflict");
+  await bob.press("Keep mine: 7");
+  await bob.apply(5);
+  const text = await stored();
+  for (const line of ['title = "Front desk"', "priority = 7", "limit = 20", 'events = ["message"]', "/canary-path"]) {
+    assert.ok(text.includes(line), line);
+  }
+}
+
+async function overwriteAndReapply(ann, cluster, stored, older) {
+  await writeFile(`${cluster.folder}/older.toml`, older);
+  await cluster.command(["apply", "older.toml"]);
+  await ann.page.goto(`${cluster.staff}/admin?page=versions&version=6`);
+  await ann.press("Reapply the console's changes");
+  await ann.press("Apply as version 7");
+  await ann.page.getByRole("heading", { level: 1, name: "Version 7" }).waitFor();
+  assert.match(await stored(), /priority = 7/);
+}
+
+async function entryActions(ann, cy, cluster) {
+  await ann.edit("Webhooks", "crm");
+  await ann.press("Test crm");
+  await ann.page.getByText(/^The test passed/).waitFor();
+  assert.ok(hookCalls > 0);
+  await ann.edit("Channels", "partner");
+  await ann.page
+    .getByRole("group", { name: /^Webhook URL/ })
+    .getByText("/partner")
+    .waitFor();
+  await ann.press("Failed deliveries");
+  await ann.page.getByText("No conversation of your units has a failed delivery").waitFor();
+  await look(ann.page, "admin-channel");
+  await ann.edit("Agents", "cy");
+  await ann.press("Sign out everywhere");
+  await ann.press("Sign out now");
+  await cy.page.getByRole("button", { name: "Sign in" }).waitFor();
+  await ann.press("Close");
+  await ann.press("Reset password");
+  await ann.press("Reset now");
+  const password = await ann.page.getByRole("dialog").locator("code").textContent();
+  await cluster.ask("staff", "/v1/sign-in", { token: null, body: { agent: "cy", password, device: "test" } });
+  await ann.press("Close");
+  await ann.edit("Tags", "vip");
+  await ann.press("Delete");
+  await ann.edit("Services", "support");
+  await ann.field("Keep conversations for").fill("30");
+  await ann.change().getByText("conversations older than 30 days are permanently deleted").waitFor();
+  await ann.apply(9);
+  await ann.page.getByText("conversations of support are deleted after 30 days").waitFor();
+  await ann.page.setViewportSize({ width: 420, height: 800 });
+  await look(ann.page, "admin-narrow");
+}
+
+/** In German, on nodes that were restarted with `admin.console = "read-only"`. */
+async function readOnly(browser, cluster) {
+  for (const node of cluster.nodes) {
+    node.env.HOLDFAST_ADMIN__CONSOLE = "read-only";
+    await cluster.kill(node);
+  }
+  const page = await (await browser.newContext({ locale: "de" })).newPage();
+  await page.goto(`${cluster.staff}/admin?section=queue&name=desk`);
+  await page.getByLabel("Name").fill("ann");
+  await page.getByLabel("Passwort").fill(PASSWORD);
+  await page.keyboard.press("Enter");
+  await page.getByLabel("Priorität", { exact: true }).fill("9");
+  await page.getByText("Die Einheit, der die Warteschlange gehört.").waitFor();
+  await page.getByRole("figure").getByText("priority = 9").waitFor();
+  await page.getByText("Die Konfiguration wird außerhalb der Konsole verwaltet").waitFor();
+  assert.equal(await page.getByRole("button", { name: /anwenden/ }).count(), 0);
+  await look(page, "admin-read-only");
+}
+
+await Cluster.run(CENTER, (cluster) =>
+  withBrowser("console", async (person) => {
+    const responses = [];
+    const open = async (name) => Admin.open(record(await person(), responses), cluster.staff, name);
+    const stored = async () => (await cluster.command(["export"])).stdout;
+    const cy = await open("cy");
+    await cy.page.getByRole("alert").getByText("Only admins can use the console").waitFor();
+    assert.equal(await cy.page.getByRole("link", { name: "Admin" }).count(), 0);
+
+    const ann = await open("ann");
+    const key = await createEachKind(ann);
+    assert.equal((await cluster.ask("staff", "/v1/admin/config", { token: key })).version, 2);
+    assertCreated(await stored());
+    await openEverySection(ann, cluster);
+    await flow(ann);
+    const older = await stored();
+    const bob = await open("bob");
+    await twoAdmins(ann, bob, stored);
+    await overwriteAndReapply(ann, cluster, stored, older);
+    await bob.page.goto(`${cluster.staff}/admin?page=versions&version=1`);
+    await bob.page.getByRole("figure").getByText("[webhook.crm]").waitFor();
+    await entryActions(ann, cy, cluster);
+    assert.doesNotMatch(await stored(), /tag\.vip/);
+
+    const received = await Promise.all(responses);
+    assert.ok(received.some(([, text]) => text.includes("(hidden")));
+    for (const [url, text] of received) assert.doesNotMatch(text, SECRETS, url);
+    assert.deepEqual([...ann.errors, ...bob.errors, ...cy.errors], []);
+    await readOnly(ann.page.context().browser(), cluster);
+    console.log(`the admin console: ok; ${received.length} responses without a secret`);
+  }),
+);

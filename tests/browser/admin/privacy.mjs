@@ -1,0 +1,153 @@
+// privacy.mjs BINARY: redaction on the desk and in the history, and the Privacy page, in Chromium.
+
+import assert from "node:assert/strict";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { look, withBrowser } from "../support/browser.mjs";
+import { Node } from "../support/node.mjs";
+import { Agent, Customer } from "../support/pages.mjs";
+import { Admin, PASSWORD } from "./support.mjs";
+
+const DEMO = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
+const FORM = 'fields = [{ name = "name", label = { en = "Your name" } }, { name = "email", label = { en = "Email" } }]';
+const CENTER = `${DEMO.replace("[service.support]", `[service.support]\nkeep = "730d"\n${FORM}`)}\n[privacy]\n`;
+
+const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
+const folder = await mkdtemp(path.join(tmpdir(), "holdfast-privacy-"));
+await writeFile(path.join(folder, "center.toml"), CENTER);
+const node = await Node.start(binary, path.join(folder, "data"), path.join(folder, "center.toml"));
+process.on("exit", () => node.process.kill("SIGKILL"));
+
+const button = (within, name) => within.getByRole("button", { name, exact: true });
+const redactButton = (page, text) => button(page.locator(".entry", { hasText: text }), "Redact");
+const openTab = (page, name) => page.locator(".privacy .switch").getByText(name, { exact: true }).click();
+
+async function downloaded(page, name) {
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
+  return readFile(await download.path());
+}
+
+async function redactOpen(kim, sue) {
+  console.log("privacy: a selection is redacted on the desk, and the widget updates");
+  const { page } = sue;
+  const body = sue.log().locator(".text", { hasText: "hunter2" });
+  await body.evaluate(({ firstChild: text }) => getSelection().setBaseAndExtent(text, 10, text, 17));
+  await body.hover();
+  await redactButton(page, "hunter2").click();
+  await page.getByRole("dialog").getByText("😀😀 pass ******* ok").waitFor();
+  await look(page, "privacy-redact");
+  await button(page, "Redact selection").click();
+  await Promise.all([kim, sue].map((person) => person.sees("😀😀 pass ******* ok")));
+  assert.doesNotMatch(await page.locator("body").textContent(), /hunter2/);
+
+  console.log("privacy: by keyboard");
+  await kim.say("My PIN 4711");
+  await redactButton(page, "4711").focus();
+  for (const key of ["Enter", "End", ...Array(4).fill("Shift+ArrowLeft"), "x", "Tab", "Tab", "Enter"])
+    await page.keyboard.press(key);
+  await kim.sees("My PIN ****");
+  await kim.say("Born in Bonn");
+  await sue.sees("Born in Bonn");
+}
+
+async function redactArchived(sue) {
+  console.log("privacy: a whole message is redacted in the history");
+  const { page } = sue;
+  await page.goto(`${node.staff}/history`);
+  await page.locator("a", { hasText: "Kim" }).first().click();
+  await redactButton(page, "Bonn").click();
+  await button(page, "Redact whole message").click();
+  await page.locator(".sheet").getByText("************", { exact: true }).waitFor();
+  await page.reload();
+  await page.locator(".sheet").getByText("************", { exact: true }).waitFor();
+  await look(page, "privacy-history");
+}
+
+async function holdAndExport(history) {
+  console.log("privacy: a hold from the history blocks redaction");
+  await button(history, "Privacy").click();
+  const [page] = await Promise.all([history.waitForEvent("popup"), button(history, "Hold").click()]);
+  const admin = new Admin(page, "Sue's console");
+  await page.getByLabel("Case reference").fill("<b>case 7");
+  await admin.press("Place hold");
+  await page.getByRole("cell", { name: "<b>case 7" }).waitFor();
+  await look(page, "privacy-holds");
+  await redactButton(history, "My PIN").click();
+  await button(history, "Redact whole message").click();
+  await history.getByText("A legal hold protects this conversation.").waitFor();
+  await history.keyboard.press("Escape");
+
+  console.log("privacy: retention and the access export");
+  await openTab(page, "Retention");
+  await page.getByRole("row", { name: /Conversations of support.*730d/ }).waitFor();
+  await look(page, "privacy-retention");
+  await openTab(page, "Access export");
+  await page.getByLabel(/^Name, email/).fill("kim@example.com");
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: /Kim/ }).click();
+  await page.getByRole("cell", { name: "Unverified, on legal hold" }).waitFor();
+  await look(page, "privacy-export");
+  assert.ok((await downloaded(page, "Download ZIP file")).includes("transcript.html"));
+  return admin;
+}
+
+async function erase(admin, history) {
+  console.log("privacy: an erasure waits for the hold, and ends with a certificate");
+  const { page } = admin;
+  await openTab(page, "Erasure");
+  await admin.press("Erase…");
+  await page.getByLabel("Case reference").fill("request 9");
+  assert.ok(await button(page, "Erase permanently").isDisabled());
+  await page.getByLabel(/^To confirm/).fill("1");
+  await look(page, "privacy-confirm");
+  await admin.press("Erase permanently");
+  await page.getByText("Waiting for a legal hold").waitFor();
+  await openTab(page, "Legal holds");
+  await admin.press("Release");
+  await admin.press("Release hold");
+  await page.getByText("There are no legal holds.").waitFor();
+  await openTab(page, "Erasure");
+  await page.getByText("Complete", { exact: true }).waitFor();
+  assert.match(JSON.parse(await downloaded(page, "Certificate")).certificate, /^eyJ/);
+  assert.match(String(await downloaded(page, "Public key")), /BEGIN PUBLIC KEY/);
+  await look(page, "privacy-erasure");
+  await page.setViewportSize({ width: 390, height: 800 });
+  await look(page, "privacy-narrow");
+  await history.reload();
+  await history.getByText("This conversation was erased.").waitFor();
+}
+
+async function story(person) {
+  const [kim, sue] = [new Customer(await person(), "Kim"), new Agent(await person(), "Sue")];
+  await sue.signIn(node.staff, "sue", PASSWORD);
+  await kim.page.goto(`${node.public}/chat?service=support`);
+  await kim.page.getByLabel("Your name").fill("Kim");
+  await kim.page.getByLabel("Email").fill("kim@example.com");
+  await kim.page.getByLabel("Your question").fill("😀😀 pass hunter2 ok");
+  await button(kim.page, "Start chat").click();
+  await sue.accept();
+  await redactOpen(kim, sue);
+  await kim.end();
+  await sue.phase("wrap-up");
+  await sue
+    .panel()
+    .locator("form.conclude")
+    .getByRole("button", { name: /^Complete/ })
+    .click();
+  await sue.phase("done");
+  await redactArchived(sue);
+  const admin = await holdAndExport(sue.page);
+  await erase(admin, sue.page);
+  assert.deepEqual([...kim.errors, ...sue.errors, ...admin.errors], []);
+}
+
+try {
+  await withBrowser("privacy", story);
+} catch (error) {
+  console.error(node.log.slice(-3000), error);
+  process.exitCode = 1;
+}
+await node.kill();
+await rm(folder, { recursive: true, force: true, maxRetries: 3 });
+process.exit();
