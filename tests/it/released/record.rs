@@ -70,7 +70,7 @@ async fn record() {
     }
     story(&folder, "opened.jsonl", &twice[0].both(&twice[1], true));
 
-    let program = PathBuf::from(env!("CARGO_BIN_EXE_holdfast"));
+    let program = PathBuf::from(crate::support::binary());
     write(&folder, "flags.txt", lists::flags(&program));
     write(&folder, "settings.txt", lists::lines_of_settings(&program));
     write(&folder, "chart-values.txt", lists::chart_values());

@@ -19,7 +19,7 @@ impl Desk {
     pub fn new() -> Self {
         let desk = Self { folder: tempfile::tempdir().expect("a folder"), variables: Vec::new() };
         std::fs::create_dir(desk.programs()).expect("a folder");
-        desk.program("holdfast", &format!("#!/bin/sh\nexec '{}' \"$@\"\n", env!("CARGO_BIN_EXE_holdfast")));
+        desk.program("holdfast", &format!("#!/bin/sh\nexec '{}' \"$@\"\n", super::binary()));
         desk.program("curl", CURL);
         desk
     }

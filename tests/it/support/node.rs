@@ -229,7 +229,7 @@ impl Drop for Node {
 
 /// The binary, without settings of whoever runs the tests.
 pub fn holdfast() -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_holdfast"));
+    let mut command = Command::new(super::binary());
     let is_setting = |name: &String| name.starts_with("HOLDFAST_") || name.starts_with("AWS_");
     let ours = std::env::vars().map(|(name, _)| name).filter(is_setting);
     ours.for_each(|name| {
