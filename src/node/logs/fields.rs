@@ -38,6 +38,8 @@ pub const FIELDS: &[Field] = &[
     field("outcome", "Audit: `done` or `refused`."),
     field("version", "Configuration version; in the first line, the Holdfast version."),
     field("node", "Name of this node."),
+    field("voters", "Raft: the proposed set of voters."),
+    field("told", "Raft: the result of a failed change of voters."),
     field("phase", "Starting, ready, draining, stopped."),
     field("address", "Address of a listener or of the connecting client."),
     field("seconds", "Duration in seconds."),
