@@ -29,8 +29,8 @@ pub struct Parsed {
     pub texts: Vec<String>,
     /// What works but should be changed, at most [`limits::PROBLEMS_MAX`].
     pub warnings: Vec<Problem>,
-    /// The first key that a level-2 release would reject or misread.
-    pub(super) level_3_key: Option<String>,
+    /// The highest level above 2 that a key requires, and the first such key.
+    pub(super) newest_key: Option<(u32, String)>,
 }
 
 /// The texts may hold literal secrets.
@@ -75,10 +75,10 @@ pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<Parsed, Vec<Proble
         texts.push(findings.finish_file(source.text));
     }
     check_across_files(&center, &mut findings);
-    let Findings { mut errors, mut warnings, level_3_key, .. } = findings;
+    let Findings { mut errors, mut warnings, newest_key, .. } = findings;
     if errors.is_empty() {
         warnings.truncate(limits::PROBLEMS_MAX);
-        return Ok(Parsed { center, texts, warnings, level_3_key });
+        return Ok(Parsed { center, texts, warnings, newest_key });
     }
     let order: BTreeMap<_, _> =
         sources.iter().enumerate().map(|(index, source)| (source.name, index)).collect();

@@ -24,6 +24,8 @@ export default {
   channel: "Ein Konto bei einem Messaging-Anbieter. Der Name ist Teil der Gesprächs-IDs und darf sich nicht ändern.",
   push: "Die Dienste, die abwesende Web- und App-Kunden benachrichtigen.",
   reports: "Einstellungen der historischen Berichte. Das Einrichten hebt die Speicherstufe auf 3.",
+  storage: "Schließt ein Upgrade ab, indem es die Speicherstufe anhebt. Eine neue Installation benötigt es nicht.",
+  "storage.level": "Die Stufe sinkt nie, und ältere Versionen können den Speicher danach nicht mehr öffnen.",
   privacy: "Aufbewahrung von Kontakten, Agentenjournalen und Audit-Log. Das Einrichten hebt die Speicherstufe auf 3.",
 
   "*.title": "Der angezeigte Name.",

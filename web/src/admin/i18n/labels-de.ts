@@ -94,6 +94,7 @@ export default {
   languages: "Sprachen",
   largest: "Größte Datei",
   leave_after: "Chat verlassen nach",
+  level: "Speicherstufe",
   limit: "Maximale Länge",
   limits: "Ratenbegrenzung",
   live: "Original anzeigen für",

@@ -94,6 +94,7 @@ export default {
   languages: "Languages",
   largest: "Largest file",
   leave_after: "Leave the chat after",
+  level: "Storage level",
   limit: "Longest queue",
   limits: "Rate limit",
   live: "Show the original to",

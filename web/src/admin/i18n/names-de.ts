@@ -39,6 +39,7 @@ export default {
   "[channel.]": "Kanal",
   "[push]": "Push-Nachrichten",
   "[reports]": "Berichte",
+  "[storage]": "Speicher",
   "[privacy]": "Aufbewahrung",
 
   "=agent": "Agent",

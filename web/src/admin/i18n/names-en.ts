@@ -39,6 +39,7 @@ export default {
   "[channel.]": "Channel",
   "[push]": "Push notifications",
   "[reports]": "Reports",
+  "[storage]": "Storage",
   "[privacy]": "Retention",
 
   "=agent": "Agent",

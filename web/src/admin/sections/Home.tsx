@@ -24,9 +24,10 @@ export function Home() {
   const latest = useResource(async () => (version > 1 ? readVersion(version) : null), String(version)).data.value;
   return (
     <Sheet title={t("page.home")}>
-      {level.value < 3 && (
+      {level.value < 4 && (
         <Notice kind="warning">
-          {t("level.low")} <Link to={{ section: "privacy" }}>{sectionTitle("privacy")}</Link>
+          {t(level.value < 3 ? "level.low" : "level.previous")}{" "}
+          <Link to={{ section: "storage" }}>{sectionTitle("storage")}</Link>
         </Notice>
       )}
       {latest && <Overwritten detail={latest} />}

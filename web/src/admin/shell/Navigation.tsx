@@ -19,7 +19,7 @@ import { draftState } from "../sections/List.tsx";
 const GROUPS = {
   center: ["service", "queue", "hours", "agent", "skill", "flow", "workbin", "tag", "unit"],
   connections: ["channel", "bot", "webhook", "mail", "key", "sign_in"],
-  data: ["mask", "privacy"],
+  data: ["mask", "privacy", "storage"],
 };
 
 export function Navigation() {

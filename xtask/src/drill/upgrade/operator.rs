@@ -14,7 +14,7 @@ use crate::cluster::ready;
 use crate::cluster::whole::Cluster;
 
 /// The sections that raise the level.
-const LEVEL_3: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n";
+const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 4\n";
 /// What a release reports when the level is too high for it.
 const TOO_OLD: &str = "needs-a-later-release-of-holdfast";
 /// The longest wait for such a release to exit.
@@ -104,33 +104,33 @@ impl Operator {
         Ok(found)
     }
 
-    /// Applies a configuration that needs level 3 through one node.
-    fn apply_level_3(&self, number: u8) -> anyhow::Result<(bool, String)> {
+    /// Applies a configuration that needs level 4 through one node.
+    fn apply_new_level(&self, number: u8) -> anyhow::Result<(bool, String)> {
         let plan = &self.cluster.plan;
-        let file = plan.center.with_file_name("center-3.toml");
-        std::fs::write(&file, std::fs::read_to_string(&plan.center)? + LEVEL_3)?;
+        let file = plan.center.with_file_name("center-4.toml");
+        std::fs::write(&file, std::fs::read_to_string(&plan.center)? + RAISE_LEVEL)?;
         let url = format!("http://{}", plan.slot(number)?.ops());
         self.try_run(Release::Current, &["apply", &file.to_string_lossy(), "--ops", &url])
     }
 
-    /// While only node 1 is upgraded, it must reject level 3 and name the others. Returns what went wrong.
+    /// While only node 1 is upgraded, it must reject level 4 and name the others. Returns what went wrong.
     pub fn try_early_raise(&self) -> anyhow::Result<Option<String>> {
-        let (is_applied, output) = self.apply_level_3(1)?;
+        let (is_applied, output) = self.apply_new_level(1)?;
         let names_old_nodes = (2..=NODES).all(|number| output.contains(&format!("n{number}")));
         Ok((is_applied || !names_old_nodes).then_some(output))
     }
 
     pub fn raise_level(&self) -> anyhow::Result<()> {
-        eprintln!("--- raise the level to 3");
-        let (is_applied, output) = self.apply_level_3(1)?;
+        eprintln!("--- raise the level to 4");
+        let (is_applied, output) = self.apply_new_level(1)?;
         ensure!(is_applied, "cannot raise the level: {output}");
         Ok(())
     }
 
-    /// At level 3 the previous release must exit with the documented error, and the node must then return with
+    /// At level 4 the previous release must exit with the documented error, and the node must then return with
     /// the current one. Returns what went wrong.
     pub fn try_late_rollback(&mut self) -> anyhow::Result<Option<String>> {
-        eprintln!("--- node {NODES}: the previous release must not start at level 3");
+        eprintln!("--- node {NODES}: the previous release must not start at level 4");
         self.cluster.node(NODES)?.end()?;
         self.cluster.plan.binary = self.previous.clone();
         self.cluster.start(NODES)?;

@@ -6,12 +6,12 @@ mod level1_compat;
 
 use super::export::entries;
 use super::parse::Parsed;
-use super::reader::{is_level_2_key, quoted};
+use super::reader::{key_level, quoted};
 use super::sections::Center;
 use super::sections::service::timers::Timers;
 
 /// The highest level that this release understands.
-pub const NEWEST: u32 = 3;
+pub const NEWEST: u32 = 4;
 
 /// The lowest level at which a configuration can be stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,18 +25,18 @@ pub struct Requirement {
 /// The level that a configuration requires; `None` if level 1 is enough.
 #[must_use]
 pub fn required(parsed: &Parsed) -> Option<Requirement> {
-    match &parsed.level_3_key {
-        Some(key) => Some(Requirement { level: 3, cause: format!("`{key}`") }),
+    match &parsed.newest_key {
+        Some((level, key)) => Some(Requirement { level: *level, cause: format!("`{key}`") }),
         None => beyond_first(&parsed.center).map(|cause| Requirement { level: 2, cause }),
     }
 }
 
 /// The lowest level at which a key can be used. `table` is a path without names, such as `service.timers`.
 pub(super) fn of_key(table: &str, variant: &str, key: &str) -> u32 {
-    if !is_level_2_key(table, variant, key) {
-        return 3;
+    match key_level(table, variant, key) {
+        2 if is_level_1(format!("{table}.{key}").trim_start_matches('.')) => 1,
+        level => level,
     }
-    if is_level_1(format!("{table}.{key}").trim_start_matches('.')) { 1 } else { 2 }
 }
 
 /// Tables and keys that the first release does not know but can do without. Any other that it does not know

@@ -11,8 +11,8 @@ pub struct Findings {
     pub origin: Origin,
     pub errors: Vec<Problem>,
     pub warnings: Vec<Problem>,
-    /// The first key that a level-2 release would reject or misread.
-    pub level_3_key: Option<String>,
+    /// The highest level above 2 that a key requires, and the first such key.
+    pub newest_key: Option<(u32, String)>,
     pub references: References,
     /// The location of every step, by flow.
     pub steps: BTreeMap<String, Vec<SourceLocation>>,
@@ -29,7 +29,7 @@ impl Findings {
             origin,
             errors: Vec::new(),
             warnings: Vec::new(),
-            level_3_key: None,
+            newest_key: None,
             references: References::default(),
             steps: BTreeMap::new(),
             template_budget: Budget::default(),

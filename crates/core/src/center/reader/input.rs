@@ -122,9 +122,11 @@ impl<'a> Input<'a> {
         self.invalid(format!("must be {expected}, not {article} {found}"))
     }
 
-    /// Marks a value that a level-2 release would reject or misread. New keys are marked automatically.
-    pub fn require_level_3(&mut self) {
-        self.findings.level_3_key.get_or_insert_with(|| self.path.to_string());
+    /// Marks a value that releases below `level` would reject or misread. New keys are marked automatically.
+    pub fn require_level(&mut self, level: u32) {
+        if level > self.findings.newest_key.as_ref().map_or(2, |(highest, _)| *highest) {
+            self.findings.newest_key = Some((level, self.path.to_string()));
+        }
     }
 
     /// Requires something of another section, which may be in another file.

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use toml::de::DeTable;
 
 use super::input::{Input, Position, join};
-use super::level2::is_level_2_key;
+use super::released::key_level;
 use crate::text::lookalike::Lookalike;
 use crate::text::normalize::hint;
 
@@ -71,11 +71,9 @@ impl Table<'_> {
         if !self.has(key) {
             return None;
         }
-        let is_new = !is_level_2_key(&self.scope, self.variant, key);
+        let level = key_level(&self.scope, self.variant, key);
         let mut input = self.at(key);
-        if is_new {
-            input.require_level_3();
-        }
+        input.require_level(level);
         Some(input)
     }
 

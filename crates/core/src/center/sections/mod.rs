@@ -11,6 +11,7 @@ pub mod reports;
 pub mod routing;
 pub mod service;
 pub mod staff;
+pub mod storage;
 pub mod tag;
 
 use std::collections::BTreeMap;
@@ -108,6 +109,10 @@ pub struct Center {
     /// the level to 3, which enables the audit log, erasure and imports.
     #[key(nested::<privacy::Privacy>())]
     pub privacy: Option<privacy::Privacy>,
+    /// Completes an upgrade by raising the storage level. Add it when all nodes run this release and you will
+    /// not roll back. A new installation does not need it.
+    #[key(nested::<storage::Storage>())]
+    pub storage: Option<storage::Storage>,
     /// On an edge, which has no secrets: what the nodes say about `push`.
     #[key(skip)]
     pub relayed_push: Option<messaging::PublicPush>,

@@ -101,14 +101,14 @@ fn read_extended(keys: &str) -> (Root, Findings) {
 }
 
 #[test]
-fn a_new_key_requires_level_3_and_is_exported_only_when_set() {
-    for (keys, level_3_key, exported) in [
+fn a_new_key_requires_level_4_and_is_exported_only_when_set() {
+    for (keys, new_key, exported) in [
         ("", None, "{  }"),
         ("keep = '7 sec'", Some("service.s.keep"), "{ keep = \"7s\" }"),
-        ("survey = { stars = 5 }", Some("service.s.survey"), "{ survey = {  } }"),
+        ("survey = { stars = 5 }", Some("service.s.survey.stars"), "{ survey = {  } }"),
     ] {
         let (root, findings) = read_extended(keys);
-        assert_eq!(findings.level_3_key.as_deref(), level_3_key);
+        assert_eq!(findings.newest_key, new_key.map(|key| (4, key.to_owned())));
         assert_eq!(Written::Table(root.service["s"].keys()).inline().text, exported);
     }
 }

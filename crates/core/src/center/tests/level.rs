@@ -38,3 +38,15 @@ fn the_keys_of_release_0_2_require_at_most_level_2() {
     assert_eq!(level(include_str!("../../../../../tests/released/39955e8/center.toml")), 1);
     assert_eq!(level(include_str!("../../../../../tests/released/format-2/center-2.toml")), 2);
 }
+
+#[test]
+fn only_keys_after_release_0_3_require_level_4() {
+    let requirement = |text: &str| {
+        let parsed = read(&[Source { name: "c.toml", text }], Origin::Stored).expect("it is valid");
+        required(&parsed).expect("it is above level 1")
+    };
+    let released = include_str!("../../../../../tests/released/format-3/center-2.toml");
+    assert_eq!(requirement(released).level, 3);
+    let raised = requirement(&format!("{released}\n[storage]\nlevel = 4\n"));
+    assert_eq!((raised.level, raised.cause.as_str()), (4, "`storage`"));
+}

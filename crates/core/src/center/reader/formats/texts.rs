@@ -178,7 +178,7 @@ impl<F: Format<Value = String>> Format for Translatable<F> {
 
     fn read(&self, input: &mut Input<'_>) -> Option<Label> {
         if input.value.is_table() {
-            input.require_level_3();
+            input.require_level(3);
             return Localized(limits::SAID_MAX).read(input);
         }
         self.0.read(input).map(|text| text.as_str().into())

@@ -140,7 +140,7 @@ impl Bot {
 impl Lex {
     fn validate(&self, table: &mut Table<'_>) {
         if self.credentials.is_none() {
-            table.input.require_level_3();
+            table.input.require_level(3);
         }
         if self.ends.is_empty() {
             table.input.warn(
@@ -154,7 +154,7 @@ impl Lex {
 /// Level 2 allows only short keys.
 fn api_key(key: Secret, input: &mut Input<'_>) -> Option<Secret> {
     if key.len() > limits::TITLE_MAX {
-        input.require_level_3();
+        input.require_level(3);
     }
     Some(key.trimmed())
 }

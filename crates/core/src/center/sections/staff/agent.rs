@@ -56,7 +56,7 @@ pub struct Agent {
 impl Agent {
     fn validate(&self, table: &mut Table<'_>) {
         if !LEVEL_2_AGENT_NAME.allows(table.input.name) {
-            table.input.require_level_3();
+            table.input.require_level(3);
         }
         if self.queues.len() > limits::AGENT_QUEUES_MAX {
             table.at("queues").error(format!("must list at most {} queues", limits::AGENT_QUEUES_MAX));
