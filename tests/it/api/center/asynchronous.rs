@@ -252,7 +252,7 @@ async fn only_an_asynchronous_service_has_long_tokens_and_reopens() {
 }
 
 #[tokio::test]
-async fn the_routes_require_level(3) {
+async fn the_routes_require_level_3() {
     let node = Plan::new().at_level_2().start().await;
     let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);
     for answer in [

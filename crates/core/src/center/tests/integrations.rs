@@ -17,7 +17,7 @@ fn stored(tables: &str) -> Parsed {
 }
 
 #[test]
-fn settings_survive_an_export_and_only_new_ones_require_level(3) {
+fn settings_survive_an_export_and_only_new_ones_require_level_3() {
     let step = "[[flow.f]]\nstep = \"copy\"\nmail = \"cora@example.com\"\n";
     let oauth =
         "oauth_token_url = \"https://example.com\"\noauth_client_id = \"i\"\noauth_client_secret = \"s\"\n";

@@ -192,7 +192,7 @@ fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
 }
 
 #[test]
-fn only_the_level_3_samples_require_level(3) {
+fn only_the_level_3_samples_require_level_3() {
     let new = level_3_samples();
     for (name, event) in samples() {
         let is_new = new.iter().any(|(known, _)| *known == name);

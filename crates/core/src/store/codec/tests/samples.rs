@@ -194,7 +194,7 @@ fn every_kind_of_event_and_notice_matches_its_golden_line() {
 
 /// Kinds up to 22 are released, and a released level never grows.
 #[test]
-fn released_events_keep_their_levels_and_new_kinds_require_level(3) {
+fn released_events_keep_their_levels_and_new_kinds_require_level_3() {
     for (name, event) in all_samples() {
         let is_level_2 = name == "file-gone" || name.starts_with("message-");
         assert_eq!(event.what.level() == 2, is_level_2, "{name}");
