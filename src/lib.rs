@@ -3,7 +3,7 @@
 //! A highly available contact-center chat server: *an acknowledged message is never lost, duplicated or
 //! reordered, and failover is automatic.*
 //!
-//! `docs/architecture.md` explains the design and how to extend it, `docs/protocol.md` defines the ownership
+//! `docs/architecture.md` maps the code, `docs/protocol.md` defines the ownership
 //! protocol, and `docs/promises.md` lists the guarantees with their tests.
 //!
 //! ## Modules, in reading order

@@ -1,5 +1,5 @@
 //! The assembly of a node or an edge: opens listeners, has the inside built, serves, and takes everything down in order within a deadline.
-//! Never knows what stands behind the door: [`Build`] does.
+//! [`Build`] provides the router and its backend.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -27,7 +27,7 @@ pub struct Built {
     pub within: Option<Within>,
     /// Whether the process can do its work.
     pub check: Check,
-    /// Tells whoever comes with requests alone to go elsewhere, while there still is a door for what they say meanwhile.
+    /// Tells HTTP clients to use another node, while the router still serves their requests.
     pub part: Step,
     /// Ends the streams of every connection with "resume" and takes no new input; ends when the workers have.
     pub drain: Step,

@@ -198,7 +198,7 @@ pub const CONFIG_DURATION_MAX: u64 = 366 * 86_400_000;
 
 /// Shards of a new cluster; stored at birth and fixed for its life.
 pub const SHARDS: u16 = 256;
-/// Messages that may wait for one shard's worker; past that the door says busy.
+/// Messages that may wait for one shard's worker; beyond that, the router responds with `busy`.
 pub const SHARD_QUEUE: usize = 4_096;
 /// Messages that a worker takes in one turn before it looks and publishes.
 pub const SHARD_TURN: usize = 256;
@@ -256,7 +256,7 @@ pub const LOOKS_IN_FLIGHT_MAX: usize = 16;
 pub const PAGE_EVENTS: usize = 500;
 /// Bytes in one page of a read: 1 MiB.
 pub const PAGE_BYTES: usize = 1 << 20;
-/// Milliseconds that the door waits for an answer before it says "unknown".
+/// Milliseconds that the router waits for a response before it reports an unknown outcome.
 pub const REQUEST_WAIT: u64 = 10_000;
 /// Milliseconds until an owner that could not be reached is tried again, unless the map changes before; doubles with each try.
 pub const OWNER_AGAIN: u64 = 20;

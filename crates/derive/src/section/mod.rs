@@ -1,5 +1,6 @@
 //! `#[derive(Section)]`: implements `Section` and `Default` for a table of `center.toml`. The generated code
-//! only builds a `Key` for each field and calls it. `crates/core/src/center/reader/mod.rs` documents the attributes.
+//! only builds a `Key` for each field and calls it. `crates/core/src/center/reader/mod.rs` documents the
+//! attributes.
 
 mod member;
 

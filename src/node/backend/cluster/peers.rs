@@ -1,4 +1,4 @@
-//! Calls and lanes of the door over the links, what edges are told and say, and the other side of all of it. Never knows what they mean.
+//! Carries the router's calls and lanes, and the messages of edges, over the peer links in both directions.
 
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
@@ -21,7 +21,7 @@ use crate::shard::api::nodes::{Lost, Method, Peers};
 use crate::shard::router::PeerServer;
 use crate::shard::router::edge::EdgeFeed;
 
-/// A stream: a lane of the door.
+/// A stream: a lane of the router.
 const LANE: u16 = 1;
 /// A stream: what an edge is told.
 const FEED: u16 = 2;
@@ -36,7 +36,7 @@ const SEARCH: u16 = 370;
 /// The refusal of what is not understood, or not served yet.
 const NOT_SERVED: u16 = 1;
 
-/// The links as the door's way to other nodes.
+/// The links as the router's transport to other nodes.
 pub(in crate::node::backend) struct LinkedPeers {
     links: Arc<Links>,
 }
