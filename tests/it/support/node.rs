@@ -31,6 +31,8 @@ pub struct Plan {
     directory: tempfile::TempDir,
     flags: Vec<String>,
     variables: Vec<(String, String)>,
+    /// `--center` is read only for a new store.
+    applies_center: bool,
 }
 
 impl Plan {
@@ -38,7 +40,7 @@ impl Plan {
     pub fn new() -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         std::fs::write(directory.path().join("center.toml"), center()).expect("written");
-        Self { directory, flags: Vec::new(), variables: Vec::new() }
+        Self { directory, flags: Vec::new(), variables: Vec::new(), applies_center: false }
     }
 
     /// With a contact center of its own.
@@ -50,9 +52,20 @@ impl Plan {
     /// With the data of release 0.2.0, because a new store gets the newest storage level. Its stored
     /// configuration has the unit `demo`, the service `support`, the agents `ann`, `ben` and `sue`, and [`KEY`].
     pub fn at_level_2(self) -> Self {
-        let archive = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/format-2-fd73bb3/data.tar.gz");
+        self.unpack("tests/released/format-2-fd73bb3/data.tar.gz")
+    }
+
+    /// With a store that release 0.3.0 created, which has no conversations. The plan's configuration is applied
+    /// after the start, and keeps level 3 unless it has a newer key.
+    pub fn at_level_3(mut self) -> Self {
+        self.applies_center = true;
+        self.unpack("tests/it/support/level-3.tar.gz")
+    }
+
+    fn unpack(self, archive: &str) -> Self {
+        let archive = format!("{}/{archive}", env!("CARGO_MANIFEST_DIR"));
         std::fs::create_dir(self.data()).expect("a directory");
-        let tar = Command::new("tar").args(["-xzf", archive, "-C"]).arg(self.data()).status();
+        let tar = Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(self.data()).status();
         assert!(tar.expect("tar runs").success());
         self
     }
@@ -81,6 +94,10 @@ impl Plan {
         let ports = std::array::from_fn(|_| Reserved::loopback());
         let mut node = Node { plan: self, ports, child: None, addresses: None };
         node.start_again().await;
+        if node.plan.applies_center {
+            let text = std::fs::read_to_string(node.scratch().join("center.toml")).expect("a configuration");
+            node.admin("PUT", "/v1/config").header("if-match", "1").text(text).send().await.good();
+        }
         node
     }
 }
