@@ -19,11 +19,9 @@ impl ChannelAddress {
         if !(1..=limits::IDENTIFIER_BYTES).contains(&address.len()) || address.contains(char::is_control) {
             return None;
         }
-        let digits = match kind {
-            ChannelKind::Whatsapp | ChannelKind::Twilio | ChannelKind::Smpp => {
-                Some(address.strip_prefix('+').unwrap_or(address))
-            }
-            ChannelKind::Open => address.strip_prefix('+'),
+        let number = match kind {
+            ChannelKind::Whatsapp | ChannelKind::Twilio | ChannelKind::Smpp => phone::from_provider(address),
+            ChannelKind::Open => phone::from_provider(address).filter(|_| address.starts_with('+')),
             // Their numeric user ids can look like phone numbers.
             ChannelKind::Messenger
             | ChannelKind::Instagram
@@ -32,15 +30,7 @@ impl ChannelAddress {
             | ChannelKind::Wechat
             | ChannelKind::X => None,
         };
-        let is_international = |digits: &&str| {
-            (8..=15).contains(&digits.len())
-                && !digits.starts_with('0')
-                && digits.bytes().all(|byte| byte.is_ascii_digit())
-        };
-        Some(match digits.filter(is_international) {
-            Some(digits) => Self { key: format!("+{digits}"), is_phone: true },
-            None => Self { key: address.to_owned(), is_phone: false },
-        })
+        Some(Self { is_phone: number.is_some(), key: number.unwrap_or_else(|| address.to_owned()) })
     }
 
     /// The normalized form. Stored keys are derived from it.

@@ -4,7 +4,7 @@ use super::limits;
 use crate::center::IdentifyBy;
 use crate::codec::{Redacted, Row};
 use crate::text::normalize::fold;
-use crate::text::phone;
+use crate::text::{number, phone};
 
 /// The kind of an identifier, in the default order: strongest first.
 #[rustfmt::skip]
@@ -63,6 +63,10 @@ pub enum InvalidIdentifier {
     Unused,
     #[error("must be of the kind customer, email or phone")]
     NotTyped,
+    #[error("must not be a placeholder such as n/a")]
+    Placeholder,
+    #[error("must not be a number that a spreadsheet has rounded, such as 4.91512E+11")]
+    Rounded,
 }
 
 /// A normalized value that identifies a customer.
@@ -101,7 +105,8 @@ impl Identifier {
         Self { kind: IdentifierKind::Phone, scope: String::new(), value, verified: true }
     }
 
-    /// Normalizes a value that somebody typed. The result is unverified and has no scope.
+    /// Normalizes a value, even a placeholder, to compare it with stored ones. The result is unverified and has
+    /// no scope. New values go through [`super::Reading`].
     pub fn normalize(
         kind: IdentifierKind,
         typed: &str,
@@ -118,13 +123,17 @@ impl Identifier {
                 Some(fold(typed)).filter(|text| is_email(text)).ok_or(InvalidIdentifier::Email)?
             }
             IdentifierKind::Phone => {
-                phone::e164(&fold(typed), phone_region).ok_or(InvalidIdentifier::Phone)?
+                phone::read(&fold(typed), phone_region).ok_or(InvalidIdentifier::Phone)?.0
             }
         };
         if !fits(&value) || value.contains(char::is_control) {
             return Err(InvalidIdentifier::Length);
         }
-        Ok(Self { kind, scope: String::new(), value, verified: false })
+        Ok(Self::unverified(kind, value))
+    }
+
+    pub(super) const fn unverified(kind: IdentifierKind, value: String) -> Self {
+        Self { kind, scope: String::new(), value, verified: false }
     }
 
     /// Whether both have the same kind and scope, so that their values can be compared.
@@ -147,10 +156,30 @@ impl Identifier {
         Some(Self { value, ..self.clone() })
     }
 
+    /// The other forms under which the same number may be stored.
+    #[must_use]
+    pub fn other_forms(&self) -> Vec<Self> {
+        let values = match self.kind {
+            IdentifierKind::Identity | IdentifierKind::Channel | IdentifierKind::Email => Vec::new(),
+            IdentifierKind::Customer => number::formats(&self.value),
+            IdentifierKind::Phone => phone::alternative(&self.value)
+                .into_iter()
+                .chain(phone::with_doubled_code(&self.value))
+                .collect(),
+        };
+        let others = values.into_iter().filter(|value| *value != self.value);
+        others.map(|value| Self { value, ..self.clone() }).collect()
+    }
+
     /// Whether a lookup of this identifier finds a profile that holds `held`.
     #[must_use]
     pub fn finds(&self, held: &Self) -> bool {
-        self.is_same(held) || self.alternative().is_some_and(|other| other.is_same(held))
+        // People write Argentina's 9 to tell a mobile number from a fixed line. Only providers mix them up.
+        let is_exact = self.value.starts_with("+54") && !self.verified && !held.verified;
+        self.is_same(held)
+            || (self.is_comparable(held)
+                && !is_exact
+                && self.other_forms().iter().any(|form| form.is_same(held)))
     }
 }
 

@@ -4,6 +4,7 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `identifier`, `policy` | Normalized identifiers; which attributes yield them under a configuration |
+//! | `reading`, `placeholder` | The reader of written identifiers; values that identify nobody |
 //! | `address` | A customer's address on a messaging channel |
 //! | `names` | The words by which staff find a contact |
 //! | `profile` | The stored values: profile, link, note and item |
@@ -22,8 +23,10 @@ pub mod limits;
 pub mod matching;
 pub mod merge;
 pub mod names;
+mod placeholder;
 mod policy;
 mod profile;
+mod reading;
 mod request;
 #[cfg(test)]
 mod tests;
@@ -34,8 +37,10 @@ pub use address::ChannelAddress;
 pub use block::ContactBlock;
 pub use edit::ContactRow;
 pub use identifier::{Identifier, IdentifierKind, InvalidIdentifier};
+pub use placeholder::{SharedNumbers, is_placeholder};
 pub use policy::{Policy, search_identifiers};
 pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};
+pub use reading::{Doubt, Reading};
 pub use request::{
     Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags,
     Conversation, Edit, Identification, Identify, NewItem, Outcome, Written,

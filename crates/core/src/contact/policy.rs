@@ -3,11 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
-    ChannelAddress, Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, limits,
+    ChannelAddress, Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading,
+    limits,
 };
 use crate::center::{Center, Contacts};
 use crate::text::normalize::fold;
+use crate::text::phone;
 use crate::types::{SessionId, Time};
+
+/// The digits of the shortest phone number without an area code.
+const LOCAL_DIGITS: usize = 6;
 
 /// The rules of `[contacts]` as they apply to one service, or to values that staff enter.
 pub struct Policy<'a> {
@@ -103,29 +108,75 @@ impl<'a> Policy<'a> {
         }
     }
 
-    /// Normalizes a typed customer number, email address or phone number.
+    /// Reads a customer number, email address or phone number from a conversation or a request.
     pub fn parse(&self, kind: IdentifierKind, typed: &str) -> Result<Identifier, InvalidIdentifier> {
+        self.require_used(kind)?;
+        Ok(self.reading(kind, typed)?.identifier)
+    }
+
+    /// Like [`Self::parse`], for a value from a file; see [`Reading::of`].
+    pub fn read(&self, kind: IdentifierKind, typed: &str) -> Result<Reading, InvalidIdentifier> {
+        let reading = self.reading(kind, typed)?;
+        self.require_used(kind)?;
+        Ok(reading.repaired())
+    }
+
+    /// Whether two conversations that share this attribute value belong to one customer. That also holds for a
+    /// national phone number of an unknown region, and for a kind that `identify` does not list.
+    #[must_use]
+    pub fn identifies(&self, key: &str, value: &str) -> bool {
+        let kind = match key {
+            "customer" => IdentifierKind::Customer,
+            "email" | "mail" => IdentifierKind::Email,
+            "phone" => IdentifierKind::Phone,
+            _ => return false,
+        };
+        let reading = self.reading(kind, value);
+        let digits = || value.chars().filter(|c| c.is_numeric());
+        let is_number = || digits().count() >= LOCAL_DIGITS && digits().min() != digits().max();
+        reading.is_ok() || (reading == Err(InvalidIdentifier::Phone) && is_number())
+    }
+
+    fn require_used(&self, kind: IdentifierKind) -> Result<(), InvalidIdentifier> {
         if matches!(kind, IdentifierKind::Identity | IdentifierKind::Channel) {
             return Err(InvalidIdentifier::NotTyped);
         }
-        if !self.kinds().any(|used| used == kind) {
-            return Err(InvalidIdentifier::Unused);
+        if self.kinds().any(|used| used == kind) { Ok(()) } else { Err(InvalidIdentifier::Unused) }
+    }
+
+    fn reading(&self, kind: IdentifierKind, typed: &str) -> Result<Reading, InvalidIdentifier> {
+        if typed.len() > limits::IDENTIFIER_BYTES {
+            return Err(InvalidIdentifier::Length);
         }
         if self.is_masked(typed) {
             return Err(InvalidIdentifier::Masked);
         }
-        let identifier = Identifier::normalize(kind, typed, self.phone_region)?;
-        if self.is_ignored(&identifier) { Err(InvalidIdentifier::Ignored) } else { Ok(identifier) }
+        let reading = Reading::as_written(kind, typed, self.phone_region);
+        let is_ignored = match &reading {
+            Ok(reading) => self.is_ignored(&reading.identifier),
+            Err(_) => {
+                let folded = fold(typed);
+                self.rules.ignore.iter().any(|ignored| fold(ignored) == folded)
+            }
+        };
+        if is_ignored { Err(InvalidIdentifier::Ignored) } else { reading }
     }
 
-    /// Parses the identifiers of a request, removes duplicates, and sorts the rest strongest first.
+    /// Parses the identifiers of a request, removes duplicates and well-formed values that identify nobody, and
+    /// sorts the rest strongest first.
     pub fn parse_all<'t>(
         &self,
         typed: impl IntoIterator<Item = (IdentifierKind, &'t str)>,
     ) -> Result<Vec<Identifier>, InvalidIdentifier> {
         let mut identifiers = Vec::new();
         for (kind, value) in typed {
-            let identifier = self.parse(kind, value)?;
+            let identifier = match self.parse(kind, value) {
+                Err(InvalidIdentifier::Placeholder | InvalidIdentifier::Rounded) => {
+                    Identifier::normalize(kind, value, self.phone_region)?;
+                    continue;
+                }
+                parsed => parsed?,
+            };
             if !identifiers.contains(&identifier) {
                 identifiers.push(identifier);
             }
@@ -154,29 +205,37 @@ impl<'a> Policy<'a> {
             IdentifierKind::Phone => {
                 !ignored.contains(char::is_alphabetic)
                     && Identifier::normalize(identifier.kind, ignored, self.phone_region)
-                        .is_ok_and(|ignored| ignored.is_same(identifier))
+                        .is_ok_and(|ignored| identifier.finds(&ignored))
             }
             IdentifierKind::Identity | IdentifierKind::Channel => *ignored == identifier.value,
-            IdentifierKind::Customer | IdentifierKind::Email => fold(ignored) == identifier.value,
+            IdentifierKind::Customer | IdentifierKind::Email => {
+                identifier.finds(&Identifier::unverified(identifier.kind, fold(ignored)))
+            }
         })
     }
 }
 
 /// Every identifier that a search term may stand for: of one kind, or else of each typed kind. A national
-/// phone number is read in every configured `phone_region`.
+/// phone number is read in every configured `phone_region`. Placeholders are included, because
+/// earlier releases stored them.
 #[must_use]
 pub fn search_identifiers(center: &Center, kind: Option<IdentifierKind>, typed: &str) -> Vec<Identifier> {
     let mut regions: BTreeSet<Option<&str>> =
         center.services.values().map(|service| service.phone_region.as_deref()).collect();
     regions.insert(center.contact_rules().phone_region.as_deref());
-    let texts = [(IdentifierKind::Customer, None), (IdentifierKind::Email, None)];
-    let phones = regions.into_iter().map(|region| (IdentifierKind::Phone, region));
     let mut identifiers = Vec::new();
-    for (tried, region) in texts.into_iter().chain(phones) {
-        if kind.is_none_or(|kind| kind == tried)
-            && let Ok(identifier) = Identifier::normalize(tried, typed, region)
-            && !identifiers.contains(&identifier)
-        {
+    if typed.len() > limits::IDENTIFIER_BYTES {
+        return identifiers;
+    }
+    let texts = [IdentifierKind::Customer, IdentifierKind::Email].into_iter().flat_map(|kind| {
+        let read = Reading::as_written(kind, typed, None).map(|reading| reading.identifier);
+        read.into_iter().chain(Identifier::normalize(kind, typed, None))
+    });
+    let folded = fold(typed);
+    let numbers = regions.into_iter().flat_map(|region| phone::readings(&folded, region));
+    for identifier in texts.chain(numbers.map(|number| Identifier::unverified(IdentifierKind::Phone, number)))
+    {
+        if kind.is_none_or(|kind| kind == identifier.kind) && !identifiers.contains(&identifier) {
             identifiers.push(identifier);
         }
     }

@@ -49,6 +49,27 @@ pub fn find_address(text: &str) -> Option<String> {
     found
 }
 
+/// The address in a field that was copied from a mail program: `Ann <ann@example.com>` or
+/// `mailto:ann@example.com`. Any other text is only trimmed.
+#[must_use]
+pub fn unwrapped(field: &str) -> &str {
+    let field = field.trim();
+    let enclosed = field.strip_suffix('>').and_then(|rest| rest.split_once('<'));
+    let address = enclosed.map_or(field, |(_, address)| address.trim());
+    address.strip_prefix("mailto:").unwrap_or(address)
+}
+
+/// Whether a text is exactly one address, not masked, that can be put in a header.
+#[must_use]
+pub fn is_recipient(text: &str) -> bool {
+    let is_part = |part: &str| {
+        !part.is_empty()
+            && !part.contains(|c: char| c.is_whitespace() || c.is_control() || "@<>,;\"*".contains(c))
+    };
+    text.len() <= ADDRESS_BYTES_MAX
+        && text.split_once('@').is_some_and(|(local, domain)| is_part(local) && is_part(domain))
+}
+
 /// Whether the text on both sides cannot be the rest of the address, as it is in `cora,lee@example.co,uk`.
 fn stands_apart(before: &str, address: &str, after: &str) -> bool {
     if ENCLOSURES.iter().any(|(open, close)| before.ends_with(*open) && after.starts_with(*close)) {

@@ -7,4 +7,5 @@ pub mod matching;
 #[cfg(test)]
 mod matching_tests;
 pub mod normalize;
+pub mod number;
 pub mod phone;

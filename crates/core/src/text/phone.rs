@@ -1,7 +1,23 @@
 //! Phone numbers in E.164 form, by libphonenumber's rules. Its metadata is loaded at the first use, and the
 //! patterns of a country when a number of that country is first parsed.
 
-use rlibphonenumber::{NumberLengthType, PHONE_NUMBER_UTIL, PhoneNumberFormat, Region};
+use rlibphonenumber::{
+    NumberLengthType, PHONE_NUMBER_UTIL, PhoneNumber, PhoneNumberFormat, PhoneNumberType, Region,
+};
+
+use super::number;
+
+/// Fewer digits that are no national number probably lack an area code, not a plus sign.
+const INTERNATIONAL_DIGITS: usize = 10;
+/// Fixed lines rarely have this many digits after the trunk prefix.
+const LONG_DIGITS: usize = 11;
+
+/// How digits without a plus sign were read, if they allow both readings or only the unusual one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Guess {
+    International,
+    National,
+}
 
 /// Whether an upper-case ISO 3166-1 code names a region that has phone numbers.
 #[must_use]
@@ -26,19 +42,104 @@ pub fn e164(typed: &str, region: Option<&str>) -> Option<String> {
 /// The digits of an E.164 number after its country code.
 #[must_use]
 pub fn without_country_code(number: &str) -> Option<&str> {
-    let country = PHONE_NUMBER_UTIL.parse(number, None).ok()?.country_code;
+    let country = parse(number)?.country_code;
     number.strip_prefix(&format!("+{country}"))
 }
 
-/// The E.164 form of a number to which a message is sent. Providers write the country code without a plus sign,
-/// so a number that is not in use in `region` is also tried in that form.
+/// The E.164 form that was most likely meant. Providers and spreadsheets omit the plus sign, so digits that are
+/// implausible in `region` are read as an international number. Without a region, the plus sign is required.
+#[must_use]
+pub fn read(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>)> {
+    let typed = number::digits(typed).unwrap_or_else(|| typed.to_owned());
+    let as_typed = complete(&typed, region);
+    let other = region.and_then(|_| with_plus(&typed)).filter(|other| Some(other) != as_typed.as_ref());
+    let Some(other) = other else { return as_typed.map(|number| (number, None)) };
+    let (digits, is_other_in_use) = (&other[1..], is_in_use(&other));
+    let Some(national) = as_typed else {
+        let is_meant = is_other_in_use && digits.len() >= INTERNATIONAL_DIGITS;
+        return is_meant.then_some((other, Some(Guess::International)));
+    };
+    let parsed = parse(&national)?;
+    let is_usual_form =
+        parsed.format_as(PhoneNumberFormat::National).chars().filter(char::is_ascii_digit).eq(digits.chars());
+    let is_mobile = matches!(parsed.get_type(), PhoneNumberType::Mobile | PhoneNumberType::FixedLineOrMobile);
+    let is_plausible = is_in_use(&national) && (is_usual_form || is_mobile || digits.len() < LONG_DIGITS);
+    if is_other_in_use && !is_plausible {
+        return Some((other, Some(Guess::International)));
+    }
+    let is_certain = is_usual_form || (is_plausible && !is_other_in_use);
+    Some((national, (!is_certain).then_some(Guess::National)))
+}
+
+/// Every number that a search for `typed` may mean, the most likely first.
+#[must_use]
+pub fn readings(typed: &str, region: Option<&str>) -> Vec<String> {
+    let likely = read(typed, region).map(|(number, _)| number);
+    let mut all = Vec::new();
+    for number in [likely, e164(typed, region), with_plus(typed)].into_iter().flatten() {
+        if !all.contains(&number) {
+            all.push(number);
+        }
+    }
+    all
+}
+
+/// The E.164 form of a number to which a message is sent. It needs no plus sign even without a region.
 #[must_use]
 pub fn recipient(typed: &str, region: Option<&str>) -> Option<String> {
-    let is_in_use =
-        |number: &String| PHONE_NUMBER_UTIL.parse(number, None).is_ok_and(|number| number.is_valid());
-    let (as_typed, international) = (e164(typed, region), e164(&format!("+{typed}"), None));
-    let in_use = as_typed.iter().chain(&international).find(|number| is_in_use(number)).cloned();
-    in_use.or(as_typed).or(international)
+    readings(typed, region).into_iter().next()
+}
+
+/// The E.164 form of a provider's address, if it is an international number with or without a plus sign.
+/// Providers know numbers that the metadata lacks, so only the length is checked.
+#[must_use]
+pub fn from_provider(address: &str) -> Option<String> {
+    let digits = address.strip_prefix('+').unwrap_or(address);
+    let is_international = (8..=15).contains(&digits.len())
+        && !digits.starts_with('0')
+        && digits.bytes().all(|byte| byte.is_ascii_digit());
+    is_international.then(|| format!("+{digits}"))
+}
+
+/// Whether an E.164 number is one repeated digit that is not in use, such as `+1 999 999 9999`.
+#[must_use]
+pub fn is_filler(number: &str) -> bool {
+    let is_repeated = |digits: &str| digits.as_bytes().windows(2).all(|pair| pair[0] == pair[1]);
+    // The first check avoids parsing most numbers.
+    number.get(4..).is_some_and(is_repeated)
+        && without_country_code(number).is_some_and(is_repeated)
+        && !is_in_use(number)
+}
+
+/// The form in which release 0.3 stored a German or Austrian number that was written without its plus sign:
+/// with the country code twice. These countries' numbers have no fixed length.
+#[must_use]
+pub fn with_doubled_code(number: &str) -> Option<String> {
+    let (country, national) = number.split_at_checked(3)?;
+    (matches!(country, "+49" | "+43") && national.len() >= INTERNATIONAL_DIGITS)
+        .then(|| format!("{country}{}", &number[1..]))
+}
+
+/// Like [`e164`], but it also accepts a provider's [`alternative`] form that can no longer be dialed.
+fn complete(typed: &str, region: Option<&str>) -> Option<String> {
+    e164(typed, region).or_else(|| {
+        let number = PHONE_NUMBER_UTIL.parse(typed, region.and_then(|code| code.parse().ok())).ok()?;
+        let written = number.format_as(PhoneNumberFormat::E164).into_owned();
+        (number.extension.is_none() && is_in_use(&alternative(&written)?)).then_some(written)
+    })
+}
+
+fn with_plus(typed: &str) -> Option<String> {
+    if typed.starts_with('0') || typed.contains('+') { None } else { complete(&format!("+{typed}"), None) }
+}
+
+fn is_in_use(number: &str) -> bool {
+    let is_valid = |number: &str| parse(number).is_some_and(|number| number.is_valid());
+    is_valid(number) || alternative(number).is_some_and(|other| is_valid(&other))
+}
+
+fn parse(number: &str) -> Option<PhoneNumber> {
+    PHONE_NUMBER_UTIL.parse(number, None).ok()
 }
 
 /// The other form in which messaging providers write an E.164 number: with or without the ninth digit of
@@ -70,6 +171,9 @@ mod tests {
         assert!(is_region(region), "{region}");
         assert_eq!(e164(national, Some(region)).as_deref(), Some(expected), "{national} in {region}");
         assert_eq!(e164(international, None).as_deref(), Some(expected), "{international}");
+        for typed in [national, international] {
+            assert_eq!(read(typed, Some(region)), Some((expected.to_owned(), None)), "{typed} in {region}");
+        }
     }
 
     #[test]

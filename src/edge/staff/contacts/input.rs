@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::bodies::{AddItem, EditContact, IdentifierInput, IdentifierKind};
 use super::errors::too_large;
 use crate::center::{Center, Service, meant};
-use crate::contact::{self, Edit, Identifier, InvalidIdentifier, NewItem, Policy, limits};
+use crate::contact::{self, Edit, Identifier, InvalidIdentifier, NewItem, Policy, Reading, limits};
 use crate::json::errors::{Code, Problem};
 use crate::json::time;
 use crate::masking::Masks;
@@ -60,15 +60,24 @@ impl<'a> Sanitizer<'a> {
         Policy::new(self.center, None).parse(kind, &self.mask(kind.name(), typed))
     }
 
+    /// One identifier from a file.
+    pub fn read(&self, kind: contact::IdentifierKind, typed: &str) -> Result<Reading, InvalidIdentifier> {
+        if typed.len() > limits::IDENTIFIER_BYTES {
+            return Err(InvalidIdentifier::Length);
+        }
+        Policy::new(self.center, None).read(kind, &self.mask(kind.name(), typed))
+    }
+
     /// The identifiers by which a contact is found: at least one, strongest first.
     pub(super) fn required_identifiers(&self, typed: &[IdentifierInput]) -> Result<Vec<Identifier>, Problem> {
-        if typed.is_empty() {
+        let identifiers = self.identifiers("identifiers", typed)?;
+        if identifiers.is_empty() {
             return Err(Problem::malformed(
                 "identifiers",
-                "`identifiers` must list at least one identifier.",
+                "`identifiers` must list at least one identifier that is not a placeholder or a rounded number.",
             ));
         }
-        self.identifiers("identifiers", typed)
+        Ok(identifiers)
     }
 
     fn identifiers(

@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use super::invited;
 use crate::center::Center;
 use crate::center::messaging::{Channel, ChannelKind};
-use crate::contact::{ChannelAddress, InvalidIdentifier};
+use crate::contact::{ChannelAddress, InvalidIdentifier, Policy};
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::Key;
@@ -96,9 +96,7 @@ fn address(center: &Center, channel: &Channel, typed: &str) -> Result<String, Pr
     if !is_phone {
         return Ok(typed.to_owned());
     }
-    let of_service =
-        center.services.get(&channel.service).and_then(|service| service.phone_region.as_deref());
-    let region = of_service.or(center.contact_rules().phone_region.as_deref());
+    let region = Policy::new(center, Some(&channel.service)).phone_region();
     let invalid = || Problem::field(Code::Malformed, "to", format!("`to` {}.", InvalidIdentifier::Phone));
     phone::recipient(&fold(typed), region).ok_or_else(invalid)
 }

@@ -80,7 +80,7 @@ fn unusable_values_identify_nobody() {
         (Email, "a**@example.com", InvalidIdentifier::Masked),
         (Email, " none@EXAMPLE.com", InvalidIdentifier::Ignored),
         (Customer, "[hidden]", InvalidIdentifier::Masked),
-        (Customer, " \u{200b}", InvalidIdentifier::Length),
+        (Customer, " \u{200b}", InvalidIdentifier::Placeholder),
         (Customer, &"7".repeat(321), InvalidIdentifier::Length),
         (Phone, "030 1234567", InvalidIdentifier::Phone),
         (Phone, "+49300000000", InvalidIdentifier::Ignored),
@@ -112,7 +112,7 @@ fn a_search_term_is_tried_as_each_kind() {
 }
 
 #[test]
-fn only_a_providers_number_is_also_found_in_its_other_form() {
+fn a_number_is_also_found_in_its_other_form() {
     for (one, other) in [
         ("+5511961234567", "+551161234567"),
         ("+5215512345678", "+525512345678"),
@@ -121,7 +121,7 @@ fn only_a_providers_number_is_also_found_in_its_other_form() {
         let held = |value: &str| Identifier { verified: false, ..Identifier::provider_phone(value) };
         assert!(Identifier::provider_phone(&one[1..]).finds(&held(other)), "{one}");
         assert!(Identifier::provider_phone(other).finds(&held(one)), "{other}");
-        assert!(!held(one).finds(&held(other)));
+        assert_eq!(held(one).finds(&held(other)), !one.starts_with("+54"), "{one}");
     }
     // A Brazilian fixed line, and a country without a second form.
     assert_eq!(Identifier::provider_phone("+551123456789").alternative(), None);

@@ -51,11 +51,13 @@ impl Hasher {
         self.hash(identifier.kind.name(), &[identifier.scope.as_bytes(), identifier.value.as_bytes()])
     }
 
-    /// The search terms of an identifier and of its alternative form.
+    /// The search terms of an identifier and of its other forms.
     #[must_use]
     pub fn lookups(&self, identifier: &Identifier) -> Vec<u128> {
-        let alternative = identifier.alternative().map(|other| self.identifier(&other));
-        std::iter::once(self.identifier(identifier)).chain(alternative).collect()
+        std::iter::once(identifier)
+            .chain(&identifier.other_forms())
+            .map(|form| self.identifier(form))
+            .collect()
     }
 
     /// The search term of one of [`names::terms`], for the contacts whose id starts with a hexadecimal digit.

@@ -1,5 +1,6 @@
 //! Decides which devices and which email address are notified, and what a customer who goes away has seen.
 
+use crate::contact::is_placeholder;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, DeliveryTarget, EventKind, MESSAGING_LEVEL, RemoveDeliveryTarget, TargetId, TargetKind,
@@ -7,12 +8,11 @@ use crate::session::event::{
 };
 use crate::session::state::messaging::notify::PUSH_PAYLOAD;
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::text::email;
 use crate::types::{PartyId, Role, Seq, Time};
 
 /// Push targets of one conversation.
 const DEVICES_MAX: usize = 3;
-/// The longest address that SMTP allows, in bytes.
-const ADDRESS_BYTES: usize = 254;
 
 /// How the email target must change to match the service and the customer's address.
 pub(in crate::session::decide) enum EmailMove {
@@ -89,18 +89,9 @@ impl Session {
             contact.get("email"),
             contact.get("mail"),
         ];
-        given.into_iter().flatten().map(|address| address.trim()).find(|address| is_address(address))
+        let mut addresses = given.into_iter().flatten().map(|address| email::unwrapped(address));
+        addresses.find(|address| email::is_recipient(address) && !is_placeholder(address))
     }
-}
-
-/// Accepts a single plain address, and neither a display name nor a masked value.
-fn is_address(text: &str) -> bool {
-    let is_part = |part: &str| {
-        !part.is_empty()
-            && !part.contains(|c: char| c.is_whitespace() || c.is_control() || "@<>,;\"*".contains(c))
-    };
-    text.len() <= ADDRESS_BYTES
-        && text.split_once('@').is_some_and(|(local, domain)| is_part(local) && is_part(domain))
 }
 
 impl DecisionBuilder<'_> {

@@ -1,0 +1,106 @@
+//! The one reader of customer numbers, email addresses and phone numbers. It needs no configuration;
+//! [`super::Policy`] adds the rules that do.
+
+use super::{Identifier, IdentifierKind, InvalidIdentifier, is_placeholder, limits};
+use crate::text::normalize::fold;
+use crate::text::phone::{self, Guess};
+use crate::text::{email, number};
+
+/// What a written value identifies.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reading {
+    pub identifier: Identifier,
+    /// Imports report it as a warning.
+    pub doubt: Option<Doubt>,
+}
+
+/// Why a reading may not be what was meant. The messages complete a sentence that begins with the field's name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
+pub enum Doubt {
+    #[error("has thousands separators, which a spreadsheet may have added; they are ignored")]
+    Grouped,
+    #[error("has decimal places, which a spreadsheet may have added; they are ignored")]
+    Decimal,
+    #[error("has no plus sign, which a spreadsheet may have removed; it is read as an international number")]
+    MissingPlus,
+    #[error("is read as a national number, but a spreadsheet may have removed a plus sign")]
+    MaybeInternational,
+}
+
+impl Doubt {
+    /// Its name in the API.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Grouped => "thousands_separators",
+            Self::Decimal => "decimal_number",
+            Self::MissingPlus => "missing_plus",
+            Self::MaybeInternational => "maybe_international",
+        }
+    }
+}
+
+impl Reading {
+    /// Reads a value from a file, and undoes a spreadsheet's number formatting.
+    pub fn of(
+        kind: IdentifierKind,
+        typed: &str,
+        phone_region: Option<&str>,
+    ) -> Result<Self, InvalidIdentifier> {
+        Self::as_written(kind, typed, phone_region).map(Self::repaired)
+    }
+
+    /// Like [`Self::of`], but a customer number keeps its format. Lookups ignore the difference.
+    pub(super) fn as_written(
+        kind: IdentifierKind,
+        typed: &str,
+        phone_region: Option<&str>,
+    ) -> Result<Self, InvalidIdentifier> {
+        if typed.len() > limits::IDENTIFIER_BYTES {
+            return Err(InvalidIdentifier::Length);
+        }
+        let folded = fold(typed);
+        if is_placeholder(&folded) {
+            return Err(InvalidIdentifier::Placeholder);
+        }
+        if number::is_rounded(&folded) {
+            return Err(InvalidIdentifier::Rounded);
+        }
+        let reading = match kind {
+            IdentifierKind::Identity | IdentifierKind::Channel => return Err(InvalidIdentifier::NotTyped),
+            IdentifierKind::Customer => {
+                let decimal = number::without_zero_fraction(&folded).map(|_| Doubt::Decimal);
+                let doubt = decimal.or_else(|| number::ungrouped(&folded).map(|_| Doubt::Grouped));
+                Self { identifier: Identifier::normalize(kind, typed, None)?, doubt }
+            }
+            IdentifierKind::Email => Self {
+                identifier: Identifier::normalize(kind, email::unwrapped(&folded), None)?,
+                doubt: None,
+            },
+            IdentifierKind::Phone => Self::phone(&folded, phone_region).ok_or(InvalidIdentifier::Phone)?,
+        };
+        if reading.identifier.is_placeholder() { Err(InvalidIdentifier::Placeholder) } else { Ok(reading) }
+    }
+
+    fn phone(folded: &str, region: Option<&str>) -> Option<Self> {
+        let (value, guess) = phone::read(folded, region)?;
+        let doubt = match guess {
+            Some(Guess::International) => Some(Doubt::MissingPlus),
+            Some(Guess::National) => Some(Doubt::MaybeInternational),
+            None => number::without_zero_fraction(folded).map(|_| Doubt::Decimal),
+        };
+        Some(Self { identifier: Identifier::unverified(IdentifierKind::Phone, value), doubt })
+    }
+
+    /// A format that lookups do not try, such as `20 577`, is kept: a contact may be stored under it.
+    pub(super) fn repaired(mut self) -> Self {
+        let Identifier { kind, value, .. } = &mut self.identifier;
+        if *kind == IdentifierKind::Customer
+            && (self.doubt == Some(Doubt::Decimal) || number::formats(value).contains(value))
+            && let Some(digits) = number::digits(value)
+        {
+            *value = digits;
+        }
+        self
+    }
+}
