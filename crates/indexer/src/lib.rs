@@ -18,4 +18,4 @@ mod text;
 
 pub use document::{Key, Kind, conversation_document, state_filter};
 pub use handle::{Found, Indexer, Options, Search, SearchError, Status};
-pub use text::{conversation_excerpts, item_excerpts, parse_query};
+pub use text::{conversation_excerpts, item_excerpts, parse_query, query_parts};

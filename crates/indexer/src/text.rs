@@ -31,6 +31,12 @@ pub fn parse_query(text: &str, center: &Center) -> Result<Query, QueryError> {
     Query::parse(text, &phone_terms(center, None))
 }
 
+/// The parts of a query that [`parse_query`] accepts; see [`Query::parts`].
+#[must_use]
+pub fn query_parts<'a>(text: &'a str, center: &Center) -> Vec<&'a str> {
+    Query::parts(text, &phone_terms(center, None))
+}
+
 /// The snippets of a conversation, keyed by seq; `None` unless the whole query matches. `visible` must hold
 /// only the events that the user's `Reader` admits.
 #[must_use]
@@ -59,9 +65,10 @@ pub(crate) fn item_texts(item: &Item) -> impl Iterator<Item = &str> {
 pub(crate) fn phone_terms<'a>(center: &'a Center, service: Option<&'a str>) -> impl Fn(&str) -> Vec<String> {
     let region = Policy::new(center, service).phone_region();
     move |typed| {
-        let number = phone::e164(typed, region);
-        let national = number.as_deref().and_then(phone::without_country_code);
-        let forms = [Some(typed), number.as_deref(), national].into_iter().flatten();
+        let mut numbers = Vec::from_iter(phone::read(typed, region).map(|(number, _)| number));
+        numbers.extend(numbers.last().and_then(|number| phone::alternative(number)));
+        let national = numbers.iter().filter_map(|number| phone::without_country_code(number));
+        let forms = numbers.iter().map(String::as_str).chain(national).chain([typed]);
         let mut terms: Vec<String> =
             forms.map(|form| form.trim_start_matches(['+', '0']).to_owned()).collect();
         terms.sort_unstable();

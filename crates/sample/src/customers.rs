@@ -169,6 +169,7 @@ impl Customers {
         profile.stamp += 1;
         if years == 0 {
             out.extend(self.hasher.terms(profile).into_iter().map(|term| rows::put_term(term, profile)));
+            out.extend(self.hasher.prefix_rows(profile).iter().map(|row| row.put(profile.stamp)));
         }
         out.extend([rows::put_listed(profile, at), rows::put_profile(profile)]);
     }

@@ -7,9 +7,9 @@
 mod index;
 mod phone;
 mod query;
+mod reference;
 mod request;
 mod snippets;
-mod tokens;
 
 pub use index::{Discarded, Document, Index, IndexError, Opened, Writer};
 pub use phone::PhoneTerms;

@@ -1,10 +1,12 @@
 //! The query syntax: words, `prefix*` and `"phrases"`, all of which must match. There are no operators or field
 //! names, so punctuation never causes an error.
 
+use holdfast_tokens::{Kind, Token, Tokens};
 use serde::{Deserialize, Serialize};
 
+use crate::Id;
 use crate::phone::{self, PhoneTerms};
-use crate::tokens::{Kind, Token, Tokens};
+use crate::reference::Reference;
 
 const QUERY_CHARACTERS: usize = 1_000;
 /// A run of characters in a script without spaces counts as one term.
@@ -32,11 +34,17 @@ pub enum QueryError {
     ShortPrefix,
 }
 
-/// Matches if all phrases do, or one of the phone terms.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// Matches if all phrases do, or one of the alternatives. An earlier release ignores the last two.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Clause {
     pub phrases: Vec<Phrase>,
     pub phones: Vec<String>,
+    /// The phrases as one, if they may be the groups of a [`Reference`].
+    #[serde(default)]
+    pub joined: Option<Phrase>,
+    /// Documents that match whatever their text is.
+    #[serde(default)]
+    pub granted: Vec<Id>,
 }
 
 /// One or more terms at fixed distances.
@@ -60,23 +68,32 @@ impl Query {
     /// # Errors
     /// If there is nothing to search for, or the query exceeds a limit.
     pub fn parse(text: &str, phones: PhoneTerms<'_>) -> Result<Self, QueryError> {
-        if text.chars().nth(QUERY_CHARACTERS).is_some() {
-            return Err(QueryError::TooLong);
-        }
-        if count_terms(&Tokens::of(text)) > QUERY_TERMS {
-            return Err(QueryError::TooManyTerms);
-        }
-        let sections: Vec<&str> = text.split(QUOTES).collect();
-        let mut clauses = Vec::new();
-        for (index, section) in sections.iter().enumerate() {
-            // The last section follows either a closing quote or an unmatched one.
-            if index % 2 == 1 && index + 1 < sections.len() {
-                clauses.extend(quoted(section, phones));
-            } else {
-                clauses.extend(unquoted(section, phones)?);
+        let clauses: Vec<Clause> = clauses(text, phones)?.into_iter().map(|(_, clause)| clause).collect();
+        if clauses.is_empty() { Err(QueryError::Empty) } else { Ok(Self { clauses }) }
+    }
+
+    /// The words, phrases and numbers of a valid query that must each match, as they were typed.
+    pub fn parts<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Vec<&'a str> {
+        clauses(text, phones).into_iter().flatten().map(|(part, _)| part).collect()
+    }
+
+    /// This query, with documents that match a part whatever their text is. A part is an index into
+    /// [`Self::parts`]. For [`crate::excerpts`], a part with any such document is optional.
+    #[must_use]
+    pub fn granting(&self, documents: impl IntoIterator<Item = (usize, Vec<Id>)>) -> Self {
+        let mut query = self.clone();
+        for (part, ids) in documents {
+            if let Some(clause) = query.clauses.get_mut(part) {
+                clause.granted = ids;
             }
         }
-        if clauses.is_empty() { Err(QueryError::Empty) } else { Ok(Self { clauses }) }
+        query
+    }
+
+    /// Whether [`Self::granting`] has named this document.
+    #[must_use]
+    pub fn grants(&self, id: &Id) -> bool {
+        self.clauses.iter().any(|clause| clause.granted.contains(id))
     }
 }
 
@@ -92,6 +109,29 @@ impl Term {
     }
 }
 
+/// Each clause with its text.
+fn clauses<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Clause)>, QueryError> {
+    if text.chars().nth(QUERY_CHARACTERS).is_some() {
+        return Err(QueryError::TooLong);
+    }
+    if count_terms(&Tokens::of(text)) > QUERY_TERMS {
+        return Err(QueryError::TooManyTerms);
+    }
+    let sections: Vec<&str> = text.split(QUOTES).collect();
+    let mut clauses = Vec::new();
+    for (index, section) in sections.iter().enumerate() {
+        // The last section follows either a closing quote or an unmatched one.
+        if index % 2 == 1 && index + 1 < sections.len() {
+            clauses.extend(
+                quoted(section, phones).map(|clause| (section.trim_end_matches(['*', '＊', ' ']), clause)),
+            );
+        } else {
+            clauses.extend(unquoted(section, phones)?);
+        }
+    }
+    Ok(clauses)
+}
+
 fn count_terms(tokens: &Tokens) -> usize {
     let pairs = tokens.list().iter().filter(|token| token.kind == Kind::Pair).count();
     // A run of n characters has n - 1 pairs.
@@ -102,11 +142,14 @@ fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
     let phrase = phrase(&Tokens::of(text))?;
     let whole =
         phone::numbers(text, phones).into_iter().find(|number| number.source.len() == text.trim().len());
-    Some(Clause { phrases: vec![phrase], phones: whole.map(|number| number.terms).unwrap_or_default() })
+    Some(Clause {
+        phrases: vec![phrase],
+        phones: whole.map(|number| number.terms).unwrap_or_default(),
+        ..Clause::default()
+    })
 }
 
-fn unquoted(text: &str, phones: PhoneTerms<'_>) -> Result<Vec<Clause>, QueryError> {
-    let plain = |phrase| Clause { phrases: vec![phrase], phones: Vec::new() };
+fn unquoted<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Clause)>, QueryError> {
     let (mut clauses, mut from) = (Vec::new(), 0);
     for number in phone::numbers(text, phones) {
         let (before, after) = (&text[..number.source.start], &text[number.source.end..]);
@@ -118,12 +161,33 @@ fn unquoted(text: &str, phones: PhoneTerms<'_>) -> Result<Vec<Clause>, QueryErro
         {
             continue;
         }
-        clauses.extend(words(&before[from..])?.into_iter().map(plain));
+        clauses.extend(groups(&before[from..])?);
         from = number.source.end;
-        clauses.push(Clause { phrases: words(&text[number.source])?, phones: number.terms });
+        let part = &text[number.source];
+        clauses.push((part, Clause { phones: number.terms, ..group(part)? }));
     }
-    clauses.extend(words(&text[from..])?.into_iter().map(plain));
+    clauses.extend(groups(&text[from..])?);
     Ok(clauses)
+}
+
+/// One clause for each word, except that adjacent words with digits share one.
+fn groups(text: &str) -> Result<Vec<(&str, Clause)>, QueryError> {
+    let is_group = |word: &str| word.contains(char::is_numeric) && !word.contains('@');
+    let pieces: Vec<&str> = text.split_inclusive(char::is_whitespace).collect();
+    let (mut clauses, mut rest) = (Vec::new(), text);
+    for run in pieces.chunk_by(|one, next| is_group(one) && is_group(next)) {
+        let (part, after) = rest.split_at(run.iter().map(|piece| piece.len()).sum());
+        rest = after;
+        clauses.push((part.trim(), group(part)?));
+    }
+    clauses.retain(|(_, clause)| !clause.phrases.is_empty());
+    Ok(clauses)
+}
+
+fn group(text: &str) -> Result<Clause, QueryError> {
+    let phrases = words(text)?;
+    let joined = if phrases.len() > 1 { word(text)? } else { None };
+    Ok(Clause { phrases, joined: joined.filter(|it| Reference::of(it).is_some()), ..Clause::default() })
 }
 
 fn words(text: &str) -> Result<Vec<Phrase>, QueryError> {

@@ -3,11 +3,12 @@
 use std::collections::HashSet;
 use std::ops::Range;
 
+use holdfast_tokens::{Token, Tokens, extends_cluster};
 use serde::{Deserialize, Serialize};
 
 use crate::phone::{self, Number, PhoneTerms};
 use crate::query::{Clause, Phrase, Query, Term};
-use crate::tokens::{Token, Tokens, extends_cluster};
+use crate::reference::Reference;
 
 const SNIPPETS: usize = 3;
 /// The most characters before the first match of a snippet.
@@ -46,7 +47,7 @@ pub struct Part {
 /// One occurrence of a phrase or phone number of the query.
 struct Match {
     clause: usize,
-    /// The phrase within the clause; `None` for a phone number.
+    /// The phrase within the clause; `None` for a phone number or a reference that matches all of it.
     phrase: Option<usize>,
     source: Range<usize>,
 }
@@ -82,10 +83,10 @@ pub fn excerpts<'a>(
                 .any(|it| (it.clause, it.phrase) == (index, phrase))
         };
         if !(0..clause.phrases.len()).all(|phrase| has(Some(phrase))) {
-            if !has(None) {
+            if !has(None) && clause.granted.is_empty() {
                 return None;
             }
-            // Only the phone number matches, so stray groups of its digits are not highlighted.
+            // Only an alternative matches, so stray groups of digits are not highlighted.
             for passage in &mut found {
                 passage.matches.retain(|it| it.clause != index || it.phrase.is_none());
             }
@@ -108,10 +109,15 @@ fn words(found: &[Passage<'_>]) -> Vec<String> {
 /// The matches in one passage, ordered by their start.
 fn matches(query: &Query, tokens: &Tokens, numbers: &[Number]) -> Vec<Match> {
     let mut matches = Vec::new();
-    for (clause, Clause { phrases, phones }) in query.clauses.iter().enumerate() {
-        for (index, phrase) in phrases.iter().enumerate() {
-            let sources = (0..tokens.list().len()).filter_map(|first| occurrence(phrase, tokens, first));
-            matches.extend(sources.map(|source| Match { clause, phrase: Some(index), source }));
+    for (clause, Clause { phrases, phones, joined, .. }) in query.clauses.iter().enumerate() {
+        let numbered = phrases.iter().enumerate().map(|(index, phrase)| (Some(index), phrase));
+        for (index, phrase) in numbered.chain(joined.iter().map(|phrase| (None, phrase))) {
+            let reference = Reference::of(phrase);
+            let sources = (0..tokens.list().len()).filter_map(|first| match &reference {
+                Some(reference) => reference.occurrence(tokens, first),
+                None => occurrence(phrase, tokens, first),
+            });
+            matches.extend(sources.map(|source| Match { clause, phrase: index, source }));
         }
         let same = numbers.iter().filter(|number| number.terms.iter().any(|term| phones.contains(term)));
         matches.extend(same.map(|number| Match { clause, phrase: None, source: number.source.clone() }));

@@ -10,6 +10,8 @@ pub const NAMES: usize = 4;
 pub const NAME_BYTES: usize = 256;
 /// Words of one name that are indexed.
 pub const NAME_WORDS: usize = 8;
+/// Places in one name at which a prefix may start: words, or characters of a script without spaces.
+pub const NAME_KEYS: usize = 24;
 /// Attributes that staff set on one contact.
 pub const ATTRIBUTES: usize = 32;
 /// Bytes of those attributes, names and values together. The values chosen in merges have the same limit.

@@ -6,7 +6,7 @@
 //! | `identifier`, `policy` | Normalized identifiers; which attributes yield them under a configuration |
 //! | `reading`, `placeholder` | The reader of written identifiers; values that identify nobody |
 //! | `address` | A customer's address on a messaging channel |
-//! | `names` | The words by which staff find a contact |
+//! | `names`, `search` | The stored form and the exact words of a name; which contacts a search term matches |
 //! | `profile` | The stored values: profile, link, note and item |
 //! | `view` | A [`Contact`]: a profile together with the profiles that were merged into it |
 //! | [`matching`] | Selects the contact for a set of identifiers |
@@ -28,6 +28,7 @@ mod policy;
 mod profile;
 mod reading;
 mod request;
+mod search;
 #[cfg(test)]
 mod tests;
 mod validate;
@@ -45,6 +46,8 @@ pub use request::{
     Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags,
     Conversation, Edit, Identification, Identify, NewItem, Outcome, Written,
 };
+pub(crate) use search::Probe;
+pub use search::{KeyKind, SearchKey, SearchTerm};
 pub use view::Contact;
 
 /// The storage level that contacts require.

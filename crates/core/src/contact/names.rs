@@ -1,4 +1,4 @@
-//! Names never identify a customer. Staff find a contact by its full name or by whole words of it.
+//! Names never identify a customer. These are their exact words; `search` adds prefixes and ignores accents.
 
 use super::limits;
 use crate::text::normalize::{fold, line};

@@ -3,6 +3,7 @@
 //! This reads the posting lists directly, because tantivy's query for a phrase that ends in a prefix expands
 //! to a limited number of terms. With a limit, text that a user may not read would decide what they find.
 
+use std::collections::BTreeMap;
 use std::io;
 
 use tantivy::postings::{Postings as _, SegmentPostings, TermInfo};
@@ -10,9 +11,10 @@ use tantivy::schema::IndexRecordOption;
 use tantivy::{DocId, DocSet as _, InvertedIndexReader, SegmentReader, TERMINATED};
 
 use super::doc_set::Docs;
-use super::schema::{EXACT, OPEN, RESTRICTED, Scope, key_term};
+use super::schema::{EXACT, OPEN, RESTRICTED, Scope, id_term, key_term};
 use crate::Request;
 use crate::query::{Clause, Phrase, Term};
+use crate::reference::Reference;
 
 /// The matching documents, including deleted ones.
 pub(crate) fn matching(segment: &SegmentReader, request: &Request) -> tantivy::Result<Docs> {
@@ -27,17 +29,29 @@ pub(crate) fn matching(segment: &SegmentReader, request: &Request) -> tantivy::R
     clauses.sort_by_key(|clause| clause.phrases.iter().any(|phrase| phrase.terms.len() > 1));
     for clause in clauses {
         let phones = scopes.iter().flat_map(|scope| clause.phones.iter().map(|term| scope.phone_term(term)));
-        let by_phone = with_any(&exact, phones, &docs)?;
-        for phrase in &clause.phrases {
-            let mut found = docs.cleared();
-            for scope in scopes {
-                found.unite(&with_phrase(&*segment.inverted_index(scope.field)?, phrase, docs.clone())?);
-            }
-            docs = found;
+        let mut by_alternative = with_any(&exact, phones.chain(clause.granted.iter().map(id_term)), &docs)?;
+        if let Some(joined) = &clause.joined {
+            by_alternative.unite(&in_scopes(segment, scopes, joined, &docs)?);
         }
-        docs.unite(&by_phone);
+        for phrase in &clause.phrases {
+            docs = in_scopes(segment, scopes, phrase, &docs)?;
+        }
+        docs.unite(&by_alternative);
     }
     Ok(docs)
+}
+
+fn in_scopes(
+    segment: &SegmentReader,
+    scopes: &[Scope],
+    phrase: &Phrase,
+    candidates: &Docs,
+) -> tantivy::Result<Docs> {
+    let mut found = candidates.cleared();
+    for scope in scopes {
+        found.unite(&with_phrase(&*segment.inverted_index(scope.field)?, phrase, candidates.clone())?);
+    }
+    Ok(found)
 }
 
 /// The candidates that have one of the terms.
@@ -57,6 +71,9 @@ fn with_any(
 }
 
 fn with_phrase(field: &InvertedIndexReader, phrase: &Phrase, mut candidates: Docs) -> io::Result<Docs> {
+    if let Some(reference) = Reference::of(phrase) {
+        return in_sequence(field, &reference, &with_pieces(field, &reference, &candidates)?);
+    }
     for term in &phrase.terms {
         if candidates.is_empty() {
             return Ok(candidates);
@@ -76,6 +93,60 @@ fn with_phrase(field: &InvertedIndexReader, phrase: &Phrase, mut candidates: Doc
     }
     let mut docs = candidates.cleared();
     candidates.iter().filter(|doc| !sequence.ends(*doc).is_empty()).for_each(|doc| docs.insert(doc));
+    Ok(docs)
+}
+
+/// The candidates that have terms which spell the reference, wherever they are.
+fn with_pieces(field: &InvertedIndexReader, reference: &Reference, candidates: &Docs) -> io::Result<Docs> {
+    // The documents that spell the reference up to each byte.
+    let mut reached = BTreeMap::from([(0, candidates.clone())]);
+    while let Some((start, before)) = reached.pop_first() {
+        if start == reference.bytes() {
+            return Ok(before);
+        }
+        for (end, term) in reference.pieces(start) {
+            let mut docs = candidates.cleared();
+            expand(field, &term, |info| insert_postings(field, info, &mut docs))?;
+            docs.intersect(&before);
+            if !docs.is_empty() {
+                reached.entry(end).or_insert_with(|| candidates.cleared()).unite(&docs);
+            }
+        }
+    }
+    Ok(candidates.cleared())
+}
+
+/// The candidates in which adjacent terms spell the reference.
+fn in_sequence(field: &InvertedIndexReader, reference: &Reference, candidates: &Docs) -> io::Result<Docs> {
+    let (mut docs, mut positions) = (candidates.cleared(), Vec::new());
+    // For each byte of the reference, the documents and positions at which it would continue.
+    let mut reached: BTreeMap<usize, Vec<(DocId, u32)>> = BTreeMap::new();
+    reached.extend((!candidates.is_empty()).then(|| (0, Vec::new())));
+    while let Some((start, mut expected)) = reached.pop_first() {
+        expected.sort_unstable();
+        for (end, term) in reference.pieces(start) {
+            expand(field, &term, |info| {
+                let mut postings =
+                    field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
+                while postings.doc() != TERMINATED {
+                    let doc = postings.doc();
+                    positions.clear();
+                    if candidates.contains(doc) && !docs.contains(doc) {
+                        postings.positions(&mut positions);
+                    }
+                    positions
+                        .retain(|position| start == 0 || expected.binary_search(&(doc, *position)).is_ok());
+                    match &positions[..] {
+                        [] => {}
+                        _ if end == reference.bytes() => docs.insert(doc),
+                        found => reached.entry(end).or_default().extend(found.iter().map(|at| (doc, at + 1))),
+                    }
+                    postings.advance();
+                }
+                Ok(())
+            })?;
+        }
+    }
     Ok(docs)
 }
 

@@ -1,5 +1,6 @@
 //! The fields of the index, and the encoding of documents and terms.
 
+use holdfast_tokens::Tokens;
 use tantivy::TantivyDocument;
 use tantivy::schema::{BytesOptions, FAST, Field, IndexRecordOption, Schema, TextFieldIndexing, TextOptions};
 use tantivy::tokenizer::{Token, TokenStream, Tokenizer};
@@ -7,7 +8,6 @@ use xxhash_rust::xxh3::xxh3_128;
 
 use crate::Id;
 use crate::phone::{self, PhoneTerms};
-use crate::tokens::Tokens;
 
 /// Raise it with any change to the fields, the terms or the tokenizer. Each node then rebuilds its index.
 pub(crate) const FORMAT: u32 = 1;

@@ -2,7 +2,7 @@
 
 use holdfast_search::{Document, Query, QueryError, Request};
 
-use crate::support::{Fixture, document, excerpts_of, numbers, phones, request};
+use crate::support::{Fixture, document, excerpts_of, id, numbers, phones, request};
 
 /// Checks the index and the snippets with each text, query and expected result. `|` separates passages.
 #[track_caller]
@@ -107,6 +107,38 @@ fn a_phone_number_matches_in_every_format() {
         ("parts 1234|and 5678", "1234 5678", true),
         ("code 123456789", "1234567*", true),
     ]);
+}
+
+#[test]
+fn a_reference_matches_with_any_separators() {
+    check(&[
+        ("invoice RE-2031-00982", "re203100982", true),
+        ("invoice RE203100982", "RE/2031/00982", true),
+        ("invoice RE203100982", "invoice RE 2031 00982", true),
+        ("invoice RE-20-3100982", "\"RE 2031 00982\"", true),
+        ("invoice RE-2031-00982", "RE2031009*", true),
+        ("invoice RE-2031-00982", "RE2031009", false),
+        ("parcel 7Q 555 BX2 04 8812", "7q555bx2048812", true),
+        ("parcel 7Q555BX2048812", "7Q 555 BX2 04 8812", true),
+        ("key AB-CD-12", "abcd12", true),
+        ("заказ ЖК-12-345", "жк12345", true),
+        ("customer 20,577", "20577", true),
+        ("RE-2031 and 00982", "RE203100982", false),
+        ("RE-2031|00982", "RE203100982", false),
+        ("RE-00982-2031", "RE203100982", false),
+        ("it costs 12.50", "1250", false),
+        ("now here", "nowhere", false),
+    ]);
+}
+
+#[test]
+fn a_granted_document_matches_one_part_and_stays_within_the_request() {
+    let fixture = Fixture::with([document(1, &["lid"]), document(2, &["pot"]), document(3, &["lid"])]);
+    assert_eq!(Query::parts("Lee - 030 23125007 \"a b\"", &phones), ["Lee", "030 23125007", "a b"]);
+    let query = Query::parse("lee lid", &phones).unwrap().granting([(0, vec![id(1), id(2)])]);
+    let granted = Request { query: Some(query), ..request("lid") };
+    assert_eq!(numbers(&fixture.search(&granted)), [1]);
+    assert_eq!(fixture.search(&Request { ids: Some(vec![id(3)]), ..granted }).total, 0);
 }
 
 #[test]

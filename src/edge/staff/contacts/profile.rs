@@ -32,7 +32,7 @@ pub(super) fn routes() -> Routes {
 
 /// Search contacts
 ///
-/// Exactly one parameter is required. `q` tries all kinds of identifier, full names and whole words of names.
+/// Exactly one parameter is required. `q` tries all kinds of identifier, and the words of names or their start.
 #[utoipa::path(get, path = "/v1/contacts", tag = "contacts",
     params(("q" = Option<String>, Query), ("email" = Option<String>, Query), ("phone" = Option<String>, Query),
         ("customer" = Option<String>, Query)),

@@ -1,6 +1,7 @@
 //! Records of conversations, including open ones. Agents see the records that they took part in, and
 //! supervisors all records of their units.
 
+mod by_contact;
 mod changed;
 pub mod contact_links;
 pub mod related_sessions;

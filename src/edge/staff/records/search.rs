@@ -6,6 +6,7 @@ use holdfast_search::{Excerpts, Filter, Hit, Query, Request};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::by_contact::TextQuery;
 use super::{List, Listed, authorize};
 use crate::center::{Center, StaffRole};
 use crate::edge::ApiState;
@@ -15,7 +16,7 @@ use crate::edge::http::params::Given;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::staff::contacts::access::find_contact;
 use crate::edge::staff::contacts::errors::unavailable;
-use crate::edge::staff::search::params::{TAGS_MAX, text_query};
+use crate::edge::staff::search::params::TAGS_MAX;
 use crate::edge::staff::search::{contact_entries, run};
 use crate::edge::staff::statistics::require_level;
 use crate::json::errors::{Code, Problem};
@@ -47,7 +48,7 @@ pub(super) fn routes() -> Routes {
 
 /// The parameters of a record list beyond its [`RecordQuery`].
 pub(super) struct Criteria {
-    text: Option<Query>,
+    text: Option<TextQuery>,
     channel: Option<String>,
     data: Vec<(String, Given)>,
     tags: Vec<String>,
@@ -63,7 +64,7 @@ impl Criteria {
             return Err(Problem::field(Code::MalformedQuery, "tag", detail));
         }
         let criteria = Self {
-            text: text_query(center, params)?,
+            text: TextQuery::parse(center, params)?,
             channel: params.text("channel").map(fold),
             data: params.below("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
             tags,
@@ -165,8 +166,15 @@ impl List {
             }),
             None => None,
         };
+        let query = match &self.criteria.text {
+            Some(text) => {
+                let _turn = self.shared.indexes.admit(&*self.shared.runtime).await?;
+                Some(text.for_index(&self.router.contacts(), &self.who.units).await?)
+            }
+            None => None,
+        };
         let request = Request {
-            query: self.criteria.text.clone(),
+            query: query.clone(),
             restricted: self.who.roles.contains(&StaffRole::Supervisor),
             filters: self.criteria.filters(&self.query),
             ids,
@@ -177,7 +185,7 @@ impl List {
             limit: self.query.limit,
         };
         let search = Search { kind: Kind::Conversation, units: self.who.units.clone(), request };
-        let results = run(&self.shared, search, |id| self.check(SessionId(id))).await?;
+        let results = run(&self.shared, search, |id| self.check(SessionId(id), query.as_ref())).await?;
         let mut listed = Listed::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
         listed.coverage = Some(results.coverage);
         for (head, snippets) in results.entries {
@@ -188,14 +196,21 @@ impl List {
     }
 
     /// The head and snippets of a hit, if it still passes the filters and the caller can see a match.
-    async fn check(&self, session: SessionId) -> Result<Option<(Head, Option<Vec<Snippet>>)>, Problem> {
+    async fn check(
+        &self,
+        session: SessionId,
+        searched: Option<&Query>,
+    ) -> Result<Option<(Head, Option<Vec<Snippet>>)>, Problem> {
         let Some(head) = self.router.contacts().head(session).await.map_err(unavailable)? else {
             return Ok(None);
         };
         if !record_matches(&self.query, &self.who, &head) || !self.criteria.admits(&head) {
             return Ok(None);
         }
-        let Some(query) = &self.criteria.text else { return Ok(Some((head, None))) };
+        let Some((text, searched)) = self.criteria.text.as_ref().zip(searched) else {
+            return Ok(Some((head, None)));
+        };
+        let query = &text.for_hit(&self.router.contacts(), searched, session).await?;
         let excerpts = excerpts(&self.shared, &*self.router, &self.who, session, query).await?;
         Ok(excerpts.map(|excerpts| (head, Some(Snippet::of_conversation(excerpts)))))
     }
@@ -258,11 +273,12 @@ async fn list_matches(
     params: Params,
 ) -> Result<Json<RecordMatches>, Problem> {
     let missing = || Problem::field(Code::MalformedQuery, "q", "`q` is required: the words to search for.");
-    let query = text_query(&shared.router.center(), &params)?.ok_or_else(missing)?;
+    let query = TextQuery::parse(&shared.router.center(), &params)?.ok_or_else(missing)?;
     let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
     shared.audit_access(&caller.event("record_search").object(session), allowed.is_ok());
     let (_, who) = allowed?;
     let _turn = shared.indexes.admit(&*shared.runtime).await?;
+    let query = query.for_conversation(&router.contacts(), session).await?;
     let found = excerpts(&shared, &*router.0, &who, session, &query).await?.unwrap_or_default();
     Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
 }

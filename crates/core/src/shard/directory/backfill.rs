@@ -40,15 +40,26 @@ impl Drop for Running {
 }
 
 impl Directory {
-    /// Waits for level 3, and then runs the backfill to its end.
-    pub(super) async fn backfill(&self) {
+    pub(super) async fn level_reached(&self, level: u32) {
         loop {
             let version = self.services.centers.current().version;
-            if self.has_level() {
+            if self.services.centers.current().level >= level {
                 break;
             }
             self.services.centers.renewed(version).await;
         }
+    }
+
+    /// Waits while the directory or the store is busy.
+    pub(super) async fn yield_to_requests(&self) {
+        while self.in_flight.load(Ordering::Relaxed) >= BUSY || self.services.rows.admits().is_some() {
+            self.services.runtime.sleep(PAUSE).await;
+        }
+    }
+
+    /// Waits for level 3, and then runs the backfill to its end.
+    pub(super) async fn backfill(&self) {
+        self.level_reached(crate::contact::LEVEL).await;
         while let Err(error) = self.resume_backfill().await {
             tracing::warn!(error = %error, "the contact backfill failed; retrying");
             self.services.runtime.sleep(Duration::from_millis(limits::REWRITE_MAX)).await;
@@ -112,9 +123,7 @@ impl Directory {
             return Ok(has_begun);
         };
         for records in page.chunks(AT_ONCE) {
-            while self.in_flight.load(Ordering::Relaxed) >= BUSY || self.services.rows.admits().is_some() {
-                self.services.runtime.sleep(PAUSE).await;
-            }
+            self.yield_to_requests().await;
             let config = progress.config;
             try_join_all(records.iter().map(|record| self.backfill_record(record.1, config))).await?;
         }

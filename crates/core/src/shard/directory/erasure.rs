@@ -6,6 +6,7 @@ use crate::contact::{Contact, ContactErased, ContactErasure, ContactError, Conve
 use crate::store::changes::{self, Change, ChangeState};
 use crate::store::contacts::keys::Subject;
 use crate::store::contacts::{HistoryRow, erasure, rows};
+use crate::store::erasure::ERASED;
 use crate::types::{Seq, SessionId};
 
 /// The history rows that are deleted under one set of locks.
@@ -138,6 +139,8 @@ impl Directory {
             count += deletes.len() as u64;
             let terms = self.services.hasher.terms(profile);
             deletes.extend(terms.into_iter().map(|term| erasure::delete_term(term, profile.id)));
+            let prefixes = self.services.hasher.prefix_rows(profile);
+            deletes.extend(prefixes.iter().map(|row| row.delete(ERASED.cast_unsigned())));
             for batch in deletes.chunks(DELETES_PER_WRITE) {
                 self.write(batch.to_vec()).await;
             }

@@ -4,7 +4,7 @@ use super::selection::Selection;
 use super::{Attempt, Directory};
 use crate::contact::{
     Applied, Contact, ContactError, ContactTags, Conversation, Identification, Identifier, Identify, Link,
-    Profile, Written, edit, limits, matching,
+    Profile, SharedNumbers, Written, edit, limits, matching,
 };
 use crate::session::Head;
 use crate::store::contacts::{HistoryEntry, HistoryQuery, rows};
@@ -225,6 +225,7 @@ impl Directory {
         if recent
             .get(limits::RECENT - 1)
             .is_some_and(|(head, _)| conversation.started.since(head.started) < PLACEHOLDER_WITHIN)
+            || SharedNumbers::is_among(&contact.survivor().identifiers)
         {
             self.log_placeholder(contact.id());
         }
@@ -263,8 +264,8 @@ impl Directory {
         logged.push_back(contact);
         tracing::warn!(
             contact = %contact,
-            "a contact began many conversations within an hour; if its identifier is a placeholder, add that \
-             to `ignore` in [contacts]"
+            "a contact began many conversations within an hour, or has one customer number and many email \
+             addresses; if its identifier is a placeholder, add that to `ignore` in [contacts]"
         );
     }
 }

@@ -13,6 +13,7 @@
 //! | `erasure` | Unlinks erased conversations, and erases contacts |
 //! | `spreadsheet` | Applies a row of a spreadsheet import |
 //! | `backfill` | Links the records that were created below level 3 |
+//! | `prefixes` | The rows that find contacts by prefix, and their backfill |
 
 mod backfill;
 mod blocks;
@@ -21,6 +22,7 @@ mod erasure;
 mod import;
 mod links;
 mod locks;
+mod prefixes;
 mod selection;
 mod spreadsheet;
 #[cfg(test)]
@@ -32,7 +34,7 @@ use std::convert::Infallible;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::task::Poll;
 
-use futures_util::future::join;
+use futures_util::future::join3;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use parking_lot::Mutex;
 
@@ -97,7 +99,7 @@ impl Directory {
     /// Serves requests and runs the backfill until it is dropped. Dropping it ends every request without a
     /// response, and the callers retry at the next owner.
     pub async fn run(self, inbox: mpsc::Receiver<ToDirectory>) -> Infallible {
-        join(self.serve(inbox), self.backfill()).await;
+        join3(self.serve(inbox), self.backfill_prefixes(), self.backfill()).await;
         std::future::pending().await
     }
 

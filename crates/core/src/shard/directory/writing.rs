@@ -84,9 +84,10 @@ impl Directory {
         let removed: Vec<Mutation> =
             old.difference(&new).map(|term| rows::delete_term(*term, &after)).collect();
         let listed = is_changed.then(|| rows::put_listed(&after, changed));
-        self.write(added.into_iter().chain(listed).collect()).await;
+        let (new_prefixes, old_prefixes) = self.prefix_changes(stored, &after);
+        self.write(added.into_iter().chain(new_prefixes).chain(listed).collect()).await;
         self.write(vec![rows::put_profile(&after)]).await;
-        self.write(removed).await;
+        self.write([removed, old_prefixes].concat()).await;
         Ok(after)
     }
 

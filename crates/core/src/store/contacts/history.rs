@@ -144,6 +144,27 @@ impl ContactReader {
         Ok(HistoryPage { entries, cursor: None })
     }
 
+    /// The conversations of these units among a contact's newest `limit` history rows. Their links are not read,
+    /// so one may belong to another contact by now.
+    pub async fn listed_conversations(
+        &self,
+        contact: &Contact,
+        units: &[String],
+        limit: usize,
+    ) -> Result<Vec<SessionId>, ReadError> {
+        let (mut rows, mut years) = (Vec::new(), contact.years());
+        while rows.len() < limit
+            && let Some(year) = years.pop_last()
+        {
+            rows.extend(self.history_rows(contact, year, None, limit - rows.len()).await?);
+        }
+        let session = |(row, unit): (HistoryCursor, String)| match row.subject {
+            Subject::Conversation(session) => units.contains(&unit).then_some(session),
+            Subject::Item(_) => None,
+        };
+        Ok(rows.into_iter().filter_map(session).collect())
+    }
+
     /// The history of a conversation that is its own contact and has no rows.
     async fn own_history(&self, contact: &Contact, query: &HistoryQuery) -> Result<HistoryPage, ReadError> {
         let head = self.head(SessionId(contact.id().0)).await?;

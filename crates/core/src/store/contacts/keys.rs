@@ -89,7 +89,7 @@ impl Hasher {
     }
 }
 
-fn partition(kind: u8, id: &[u8]) -> Bytes {
+pub(super) fn partition(kind: u8, id: &[u8]) -> Bytes {
     [&[kind][..], id].concat().into()
 }
 

@@ -4,6 +4,7 @@
 pub mod erasure;
 mod history;
 pub mod keys;
+pub mod prefixes;
 mod reader;
 pub mod rows;
 mod search;

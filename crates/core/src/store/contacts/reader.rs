@@ -21,8 +21,8 @@ use crate::types::{ContactId, JournalId, SessionId};
 /// Reads contacts from the store. It checks no access rights.
 #[derive(Clone)]
 pub struct ContactReader {
-    rows: Arc<dyn Rows>,
-    center: Arc<Center>,
+    pub(super) rows: Arc<dyn Rows>,
+    pub(super) center: Arc<Center>,
     pub(super) hasher: Hasher,
 }
 
@@ -173,7 +173,10 @@ impl ContactReader {
         Ok(page.rows.iter().filter_map(|row| row.clustering[..].try_into().ok()).map(ContactId).collect())
     }
 
-    async fn single<T: codec::Row<Store>>(&self, partition: Bytes) -> Result<Option<T>, ReadError> {
+    pub(super) async fn single<T: codec::Row<Store>>(
+        &self,
+        partition: Bytes,
+    ) -> Result<Option<T>, ReadError> {
         let page = self.page(Table::Contacts, partition, Bytes::new(), 1).await?;
         page.rows.first().map(|row| decode(&row.value)).transpose()
     }

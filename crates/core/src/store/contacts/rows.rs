@@ -10,7 +10,7 @@ use crate::store::journal::keys::journal;
 use crate::store::rows::{Mutation, ReadError, Table};
 use crate::types::{ContactId, JournalId, SessionId, Time};
 
-const VERSION: u8 = 1;
+pub(super) const VERSION: u8 = 1;
 
 /// A note's key is never reused, so its timestamps are constant and its deletion is final.
 const NOTE_WRITTEN: u64 = 1;
@@ -55,7 +55,7 @@ pub(super) struct ListValue {
     pub(super) changed: Time,
 }
 
-fn encode(value: &impl Row<Store>) -> Bytes {
+pub(super) fn encode(value: &impl Row<Store>) -> Bytes {
     let mut out = Vec::new();
     Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(value));
     out.into()
@@ -67,11 +67,11 @@ pub fn decode<T: Row<Store>>(value: &[u8]) -> Result<T, ReadError> {
     decoded.map_err(|error| ReadError(format!("a contact row cannot be decoded: {error}")))
 }
 
-fn put(partition: Bytes, clustering: Bytes, value: Bytes, stamp: u64) -> Mutation {
+pub(super) fn put(partition: Bytes, clustering: Bytes, value: Bytes, stamp: u64) -> Mutation {
     Mutation::Put { table: Table::Contacts, partition, clustering, value, timestamp: stamp.cast_signed() }
 }
 
-fn delete(partition: Bytes, clustering: Bytes, stamp: u64) -> Mutation {
+pub(super) fn delete(partition: Bytes, clustering: Bytes, stamp: u64) -> Mutation {
     Mutation::Delete { table: Table::Contacts, partition, clustering, timestamp: stamp.cast_signed() }
 }
 

@@ -1,24 +1,28 @@
 //! Finds contacts by identifier or name, for staff.
 
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
 
 use super::ContactReader;
 use super::keys::NAME_PARTS;
-use crate::contact::{Contact, Identifier, limits, names};
+use super::prefixes::Listing;
+use crate::contact::{Contact, Identifier, SearchTerm, limits, names};
 use crate::store::rows::ReadError;
-use crate::types::ContactId;
+use crate::types::{ContactId, Time};
 
 /// Contacts that a search reads for one term, and that any search reads in total.
 const LISTED_PER_TERM: usize = 200;
 const LISTED_TOTAL: usize = 600;
+/// Until all profiles have prefix rows, a search reads every one of them if there are at most this many.
+const SCANNED_MAX: usize = 2_000;
 /// Reads in flight.
 const READS_AT_ONCE: usize = 16;
 
 impl ContactReader {
-    /// The contacts of these units that hold one of the identifiers, then those with a name that has every
-    /// word of `name`.
+    /// The contacts of these units that hold one of the identifiers, then those that match `name` as a whole,
+    /// and then those with a name in which each of its words starts a word.
     pub async fn search(
         &self,
         identifiers: &[Identifier],
@@ -26,22 +30,99 @@ impl ContactReader {
         units: &[String],
     ) -> Result<Vec<Contact>, ReadError> {
         let mut listed = self.listed_under(identifiers, LISTED_PER_TERM).await?;
-        let mut words = name.map(names::terms).unwrap_or_default();
-        // The whole term is the longest, and long words tend to be rare.
-        words.sort_by_key(|word| std::cmp::Reverse(word.len()));
-        for word in &words {
-            let parts =
-                (0..NAME_PARTS).map(|digit| self.listed(self.hasher.name(word, digit), LISTED_PER_TERM));
-            listed.extend(try_join_all(parts).await?.into_iter().flatten().take(LISTED_PER_TERM));
-        }
-        let is_named = |contact: &Contact| {
-            name.is_some_and(|name| contact.names().iter().any(|held| names::matches(held, name)))
+        let is_holder = |contact: &Contact| identifiers.iter().any(|one| contact.holds(one));
+        let Some(name) = name else {
+            return self.collect(listed, |contact| contact.is_visible_in(units) && is_holder(contact)).await;
+        };
+        let whole = SearchTerm::new(name, Vec::new());
+        let words: Vec<_> = names::words(name).iter().map(|word| SearchTerm::start_of_name(word)).collect();
+        let is_indexed = self.prefix_progress().await?.is_finished();
+        listed.extend(self.listing(&whole, is_indexed).await?.ids);
+        let listings = self.listings(&words, is_indexed).await?;
+        let is_possible = |id: &ContactId| listings.iter().all(|it| !it.is_complete || it.ids.contains(id));
+        listed.extend(ranked(&listings).into_iter().filter(is_possible));
+        let has_prefix = words.iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial());
+        let is_named = |held: &String| {
+            names::matches(held, name) || (has_prefix && words.iter().all(|word| word.matches_name(held)))
         };
         let is_wanted = |contact: &Contact| {
             contact.is_visible_in(units)
-                && (identifiers.iter().any(|one| contact.holds(one)) || is_named(contact))
+                && (is_holder(contact) || whole.matches(contact) || contact.names().iter().any(is_named))
         };
-        self.collect(listed, is_wanted).await
+        self.collect_or_scan(listed, is_indexed, is_wanted).await
+    }
+
+    /// The contacts of these units that match any of the terms. Those that match more or rarer terms come first.
+    pub async fn matching_any(
+        &self,
+        terms: &[SearchTerm],
+        units: &[String],
+    ) -> Result<Vec<Contact>, ReadError> {
+        let is_indexed = self.prefix_progress().await?.is_finished();
+        let mut listings = self.listings(terms, is_indexed).await?;
+        if listings.iter().filter(|listing| !listing.is_complete).count() > 1 {
+            // Common words can make a rare full name.
+            let words: Vec<&str> = terms.iter().map(|term| term.typed.as_str()).collect();
+            listings.push(self.listing(&SearchTerm::new(&words.join(" "), Vec::new()), is_indexed).await?);
+        }
+        let is_wanted = |contact: &Contact| {
+            contact.is_visible_in(units) && terms.iter().any(|term| term.matches(contact))
+        };
+        self.collect_or_scan(ranked(&listings), is_indexed, is_wanted).await
+    }
+
+    async fn listings(&self, terms: &[SearchTerm], is_indexed: bool) -> Result<Vec<Listing>, ReadError> {
+        let mut listings = Vec::new();
+        for term in terms {
+            listings.push(self.listing(term, is_indexed).await?);
+        }
+        Ok(listings)
+    }
+
+    /// Where the prefix rows may omit profiles, it adds those that are listed under the exact name or word.
+    async fn listing(&self, term: &SearchTerm, is_indexed: bool) -> Result<Listing, ReadError> {
+        let mut ids = BTreeSet::from_iter(self.listed_under(&term.identifiers, LISTED_PER_TERM).await?);
+        let mut is_complete = is_indexed && !term.probes.is_empty();
+        for probe in &term.probes {
+            let listing = self.listed_by_prefix(probe).await?;
+            is_complete &= listing.is_complete;
+            ids.extend(listing.ids);
+        }
+        if !is_complete {
+            let exact = names::words(&term.typed).join(" ");
+            let parts =
+                (0..NAME_PARTS).map(|digit| self.listed(self.hasher.name(&exact, digit), LISTED_PER_TERM));
+            ids.extend(try_join_all(parts).await?.into_iter().flatten());
+        }
+        Ok(Listing { ids, is_complete })
+    }
+
+    async fn collect_or_scan(
+        &self,
+        mut listed: Vec<ContactId>,
+        is_indexed: bool,
+        is_wanted: impl Fn(&Contact) -> bool,
+    ) -> Result<Vec<Contact>, ReadError> {
+        let all = if is_indexed { Vec::new() } else { self.all_if_few().await? };
+        let limit = LISTED_TOTAL.max(all.len());
+        listed.extend(all);
+        self.collect_first(listed, limit, is_wanted).await
+    }
+
+    /// Every profile, or none if there are more than [`SCANNED_MAX`].
+    async fn all_if_few(&self) -> Result<Vec<ContactId>, ReadError> {
+        let (mut all, buckets) = (Vec::new(), Vec::from_iter(0..=u8::MAX));
+        for buckets in buckets.chunks(READS_AT_ONCE) {
+            let pages =
+                try_join_all(buckets.iter().map(|bucket| self.changed_before(*bucket, None, Time(u64::MAX))))
+                    .await?;
+            let is_cut = pages.iter().any(|(_, next)| next.is_some());
+            all.extend(pages.into_iter().flat_map(|(ids, _)| ids));
+            if is_cut || all.len() > SCANNED_MAX {
+                return Ok(Vec::new());
+            }
+        }
+        Ok(all)
     }
 
     /// The contacts of any unit that hold one of the identifiers.
@@ -78,12 +159,21 @@ impl ContactReader {
 
     async fn collect(
         &self,
+        listed: Vec<ContactId>,
+        is_wanted: impl Fn(&Contact) -> bool,
+    ) -> Result<Vec<Contact>, ReadError> {
+        self.collect_first(listed, LISTED_TOTAL, is_wanted).await
+    }
+
+    async fn collect_first(
+        &self,
         mut listed: Vec<ContactId>,
+        limit: usize,
         is_wanted: impl Fn(&Contact) -> bool,
     ) -> Result<Vec<Contact>, ReadError> {
         let mut seen = BTreeSet::new();
         listed.retain(|id| seen.insert(*id));
-        listed.truncate(LISTED_TOTAL);
+        listed.truncate(limit);
         let (mut found, mut survivors) = (Vec::new(), BTreeSet::new());
         for ids in listed.chunks(READS_AT_ONCE) {
             let contacts = try_join_all(ids.iter().map(|id| self.stored_contact(*id))).await?;
@@ -97,4 +187,18 @@ impl ContactReader {
         found.truncate(limits::RESULTS);
         Ok(found)
     }
+}
+
+/// The listed profiles. Each listing divides the same weight among its profiles, and the heaviest come first.
+fn ranked(listings: &[Listing]) -> Vec<ContactId> {
+    const WEIGHT: usize = 1 << 20;
+    let mut weights: BTreeMap<ContactId, usize> = BTreeMap::new();
+    for listing in listings {
+        for id in &listing.ids {
+            *weights.entry(*id).or_default() += WEIGHT / listing.ids.len();
+        }
+    }
+    let mut ids: Vec<ContactId> = weights.keys().copied().collect();
+    ids.sort_by_cached_key(|id| Reverse(weights[id]));
+    ids
 }

@@ -94,3 +94,20 @@ fn rows_match_their_golden_lines() {
         |line| line,
     );
 }
+
+#[test]
+fn prefix_rows_match_their_golden_lines() {
+    let (names, identifiers) = (vec!["Zoë Lee".into()], vec![Identifier::provider_phone("493023125007")]);
+    let profile = Profile { names, identifiers, ..Profile::new(ContactId([0x44; 16])) };
+    let mut samples = parts("progress", super::prefixes::Progress { stamp: 9, buckets: 3 }.put());
+    for (index, row) in Hasher::new(&[7; 32]).prefix_rows(&profile).iter().enumerate() {
+        samples.extend(parts(&format!("row-{index}"), row.put(9)));
+    }
+    assert_golden(
+        "tests/golden/contact_prefixes_v1.hex",
+        &samples,
+        Vec::clone,
+        |bytes| Ok(bytes.to_vec()),
+        |line| line,
+    );
+}

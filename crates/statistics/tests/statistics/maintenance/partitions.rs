@@ -149,6 +149,9 @@ fn contacts() -> (u64, u64) {
         for term in hasher.terms(&profile) {
             named.add(&contact_rows::put_term(term, &profile), count / 10);
         }
+        for row in hasher.prefix_rows(&profile) {
+            named.add(&row.put(profile.stamp), count / 10);
+        }
     }
     (all.largest(), named.largest())
 }

@@ -3,6 +3,8 @@
 mod access;
 mod editing;
 mod identification;
+mod identifiers;
+mod search;
 
 use serde_json::{Value, json};
 

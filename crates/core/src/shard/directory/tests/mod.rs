@@ -78,6 +78,8 @@ impl Owner {
         let owner = Self::on(empty_store(), Clock::new()).await;
         owner.node.router.apply_center(0, life::center()).await.unwrap();
         eventually(async || owner.node.router.contacts().backfill().await.unwrap()).await;
+        let reader = owner.node.router.contacts();
+        eventually(async || reader.prefix_progress().await.unwrap().is_finished().then_some(())).await;
         owner
     }
 

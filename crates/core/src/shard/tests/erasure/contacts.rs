@@ -58,7 +58,7 @@ impl Setup {
         let reader = owner.node.router.contacts();
         assert_eq!(owner.store.find(CANARY).await, [], "{when}");
         assert!(!owner.store.find("example.com").await.contains(&Table::Contacts), "{when}");
-        for prefix in [b"k", b"n", b"i", b"a"] {
+        for prefix in [b"k", b"x", b"n", b"i", b"a"] {
             assert_eq!(owner.store.count(Table::Contacts, prefix).await, 0, "{when}");
         }
         for id in [self.contact, self.member] {

@@ -1,4 +1,5 @@
-//! The tokenizer. Changing its output requires a new index format.
+//! The tokenizer of the full-text index and of the contact search. Changing its output requires a new index
+//! format, and new prefix rows for all contacts.
 
 mod fold;
 
@@ -10,8 +11,9 @@ pub use self::fold::{digit, extends_cluster};
 /// A longer word is cut, in documents and queries alike.
 const WORD_BYTES: usize = 128;
 
+/// What a token consists of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub enum Kind {
     /// A run of letters or of digits.
     Word,
     /// One character of a script without word boundaries.
@@ -20,8 +22,9 @@ pub(crate) enum Kind {
     Pair,
 }
 
+/// One searchable piece of a text.
 #[derive(Clone, Debug)]
-pub(crate) struct Token {
+pub struct Token {
     pub kind: Kind,
     pub position: u32,
     /// Its bytes in the original text.
@@ -32,7 +35,7 @@ pub(crate) struct Token {
 
 /// The tokens of one text, ordered by position. Reusing a value avoids allocations.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Tokens {
+pub struct Tokens {
     list: Vec<Token>,
     folded: String,
     /// The class of the previous character.
@@ -40,14 +43,16 @@ pub(crate) struct Tokens {
 }
 
 impl Tokens {
-    pub(crate) fn of(text: &str) -> Self {
+    /// Tokenizes a text.
+    #[must_use]
+    pub fn of(text: &str) -> Self {
         let mut tokens = Self::default();
         tokens.read(text);
         tokens
     }
 
     /// Replaces the tokens with those of `text`.
-    pub(crate) fn read(&mut self, text: &str) {
+    pub fn read(&mut self, text: &str) {
         self.list.clear();
         self.folded.clear();
         self.class = Class::Separator;
@@ -65,11 +70,15 @@ impl Tokens {
         }
     }
 
-    pub(crate) fn list(&self) -> &[Token] {
+    /// The tokens in order.
+    #[must_use]
+    pub fn list(&self) -> &[Token] {
         &self.list
     }
 
-    pub(crate) fn text(&self, token: &Token) -> &str {
+    /// The folded text of one of these tokens.
+    #[must_use]
+    pub fn text(&self, token: &Token) -> &str {
         &self.folded[token.folded.clone()]
     }
 

@@ -43,6 +43,7 @@ pub const fn ascii(byte: u8) -> (char, Class) {
 }
 
 /// Whether a character belongs to the cluster before it.
+#[must_use]
 pub fn extends_cluster(c: char) -> bool {
     // Hangul vowels and finals, and half-width voicing marks, compose although they are letters.
     let composes = matches!(c, '\u{1160}'..='\u{11ff}' | '\u{d7b0}'..='\u{d7ff}' | '\u{ff9e}' | '\u{ff9f}');
@@ -71,6 +72,7 @@ pub fn cluster(text: &str, mut emit: impl FnMut(char, Class)) {
 }
 
 /// The ASCII form of a decimal digit of any script.
+#[must_use]
 pub fn digit(c: char) -> Option<char> {
     if c.is_ascii() {
         return c.is_ascii_digit().then_some(c);

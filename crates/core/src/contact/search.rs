@@ -1,0 +1,146 @@
+//! Which contacts a search term matches. It folds text with the tokenizer of the full-text index, so contacts
+//! and conversations ignore the same differences.
+
+use holdfast_tokens::{Kind, Tokens};
+
+use super::{Contact, Identifier, IdentifierKind, Profile, limits};
+use crate::text::phone;
+
+/// What a [`SearchKey`] was made from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KeyKind {
+    Name,
+    Identifier,
+}
+
+impl KeyKind {
+    /// The characters of the shortest prefix of `text` that finds anything but an equal text.
+    #[must_use]
+    pub fn shortest_prefix(self, text: &str) -> usize {
+        match self {
+            // In Asian scripts, one character is a syllable or a whole family name.
+            Self::Name if text.starts_with(|c: char| c.len_utf8() > 2) => 1,
+            Self::Name => 2,
+            // Many customer numbers start alike.
+            Self::Identifier => 6,
+        }
+    }
+}
+
+/// Folded letters and digits by whose start a contact is found. Stored keys are derived from it.
+pub struct SearchKey {
+    pub kind: KeyKind,
+    pub text: String,
+    /// The numbers of characters after which a term without a star may end.
+    pub ends: Vec<usize>,
+}
+
+impl SearchKey {
+    /// The keys of a profile's names and identifiers.
+    pub fn of(profile: &Profile) -> impl Iterator<Item = Self> {
+        let names = profile.names.iter().flat_map(|name| Self::of_name(name));
+        names.chain(profile.identifiers.iter().filter_map(Self::of_identifier))
+    }
+
+    /// One key from each word to the end: `seanobrien`, `obrien` and `brien`.
+    fn of_name(name: &str) -> Vec<Self> {
+        let words = words(name);
+        let key = |first: usize| {
+            let ends = words[first..].iter().scan(0, |end, word| {
+                *end += word.chars().count();
+                Some(*end)
+            });
+            Self { kind: KeyKind::Name, text: words[first..].concat(), ends: ends.collect() }
+        };
+        (0..words.len().min(limits::NAME_KEYS)).map(key).collect()
+    }
+
+    fn of_identifier(identifier: &Identifier) -> Option<Self> {
+        let (value, can_end) = match identifier.kind {
+            IdentifierKind::Identity | IdentifierKind::Channel => return None,
+            IdentifierKind::Customer => (identifier.value.as_str(), true),
+            // Addresses that differ in punctuation are different people's.
+            IdentifierKind::Email => (identifier.value.as_str(), false),
+            IdentifierKind::Phone => (phone::without_country_code(&identifier.value)?, true),
+        };
+        let text = words(value).concat().trim_start_matches('0').to_owned();
+        let ends = if can_end { vec![text.chars().count()] } else { Vec::new() };
+        (!text.is_empty()).then_some(Self { kind: KeyKind::Identifier, text, ends })
+    }
+}
+
+/// A word, phrase or number that staff search for.
+pub struct SearchTerm {
+    pub(crate) typed: String,
+    /// The identifiers that it may stand for.
+    pub(crate) identifiers: Vec<Identifier>,
+    pub(crate) probes: Vec<Probe>,
+}
+
+/// A text that is compared with the keys of one kind.
+pub(crate) struct Probe {
+    pub kind: KeyKind,
+    pub text: String,
+    pub is_prefix: bool,
+}
+
+impl SearchTerm {
+    /// Matches whole words of a name and whole identifiers, or with a final `*` their start.
+    #[must_use]
+    pub fn new(typed: &str, identifiers: Vec<Identifier>) -> Self {
+        let (text, has_star) = (words(typed).concat(), typed.trim_end().ends_with(['*', '＊']));
+        let mut probes = vec![Probe::new(KeyKind::Name, &text, has_star)];
+        if has_star || text.contains(|c: char| c.is_ascii_digit()) {
+            probes.push(Probe::new(KeyKind::Identifier, text.trim_start_matches('0'), has_star));
+        }
+        probes.retain(|probe| !probe.text.is_empty());
+        Self { typed: typed.to_owned(), identifiers, probes }
+    }
+
+    /// Matches the start of a word of a name. A number must be whole.
+    #[must_use]
+    pub fn start_of_name(typed: &str) -> Self {
+        let text = words(typed).concat();
+        let is_prefix = !typed.ends_with(char::is_numeric);
+        let probe = (!text.is_empty()).then_some(Probe { kind: KeyKind::Name, text, is_prefix });
+        Self { typed: typed.to_owned(), identifiers: Vec::new(), probes: probe.into_iter().collect() }
+    }
+
+    /// Whether it matches a name or an identifier of the contact.
+    #[must_use]
+    pub fn matches(&self, contact: &Contact) -> bool {
+        self.identifiers.iter().any(|identifier| contact.holds(identifier))
+            || contact.profiles().iter().flat_map(SearchKey::of).any(|key| self.matches_key(&key))
+    }
+
+    pub(crate) fn matches_name(&self, name: &str) -> bool {
+        SearchKey::of_name(name).iter().any(|key| self.matches_key(key))
+    }
+
+    fn matches_key(&self, key: &SearchKey) -> bool {
+        self.probes.iter().any(|probe| {
+            probe.kind == key.kind
+                && key.text.starts_with(&probe.text)
+                && (probe.is_prefix || key.ends.contains(&probe.text.chars().count()))
+        })
+    }
+}
+
+impl Probe {
+    fn new(kind: KeyKind, text: &str, has_star: bool) -> Self {
+        let is_prefix = has_star && text.chars().count() >= kind.shortest_prefix(text);
+        Self { kind, text: text.to_owned(), is_prefix }
+    }
+
+    /// Whether it is too short to look up names by, as an initial is.
+    pub(crate) fn is_initial(&self) -> bool {
+        self.kind == KeyKind::Name && self.text.chars().count() < self.kind.shortest_prefix(&self.text)
+    }
+}
+
+/// In a script without spaces, each character is a word.
+fn words(text: &str) -> Vec<String> {
+    let tokens = Tokens::of(text);
+    let words = tokens.list().iter().filter(|token| token.kind != Kind::Pair);
+    words.map(|token| tokens.text(token).to_owned()).collect()
+}

@@ -1,0 +1,99 @@
+//! Maintains the rows that find contacts by prefix, and writes those of the profiles from below their level.
+
+use std::time::Duration;
+
+use futures_util::future::try_join_all;
+
+use super::{Attempt, Directory};
+use crate::contact::Profile;
+use crate::limits;
+use crate::store::contacts::prefixes::{LEVEL, Progress};
+use crate::store::rows::Mutation;
+use crate::types::{ContactId, Time};
+
+/// Profiles that are indexed at once.
+const AT_ONCE: usize = 16;
+
+impl Directory {
+    /// The writes that precede a changed profile, and the deletes that follow it.
+    pub(super) fn prefix_changes(
+        &self,
+        stored: Option<&Profile>,
+        after: &Profile,
+    ) -> (Vec<Mutation>, Vec<Mutation>) {
+        let is_earlier = stored.is_some_and(|stored| self.is_earlier(stored.stamp));
+        let is_same =
+            stored.is_some_and(|old| old.names == after.names && old.identifiers == after.identifiers);
+        if self.services.centers.current().level < LEVEL || (is_same && !is_earlier) {
+            return (Vec::new(), Vec::new());
+        }
+        let hasher = &self.services.hasher;
+        let (old, new) =
+            (stored.map(|old| hasher.prefix_rows(old)).unwrap_or_default(), hasher.prefix_rows(after));
+        let added = new.iter().filter(|row| is_earlier || !old.contains(row)).map(|row| row.put(after.stamp));
+        (added.collect(), old.difference(&new).map(|row| row.delete(after.stamp)).collect())
+    }
+
+    /// Waits for the level, and then indexes every earlier profile.
+    pub(super) async fn backfill_prefixes(&self) {
+        self.level_reached(LEVEL).await;
+        while let Err(error) = self.resume_prefixes().await {
+            tracing::warn!(error = %error, "indexing the contacts failed; retrying");
+            self.services.runtime.sleep(Duration::from_millis(limits::REWRITE_MAX)).await;
+        }
+    }
+
+    async fn resume_prefixes(&self) -> Attempt<()> {
+        // A store whose first configuration has the level holds no earlier profiles.
+        let is_new = self.services.centers.current().version <= 1;
+        let mut progress = self.services.contacts().prefix_progress().await?;
+        if progress.is_finished() {
+            return Ok(());
+        }
+        if is_new {
+            return self.store_prefix_progress(&mut progress, Progress::BUCKETS).await;
+        }
+        // A request that began below the level may still be storing a profile.
+        self.subjects.drain().await;
+        self.contacts.drain().await;
+        let done = progress.buckets;
+        for bucket in (0..=u8::MAX).filter(move |bucket| u64::from(*bucket) >= done).collect::<Vec<_>>() {
+            if self.index_bucket(bucket).await? > AT_ONCE || bucket == u8::MAX {
+                self.store_prefix_progress(&mut progress, u64::from(bucket) + 1).await?;
+            }
+        }
+        tracing::info!("all contacts are indexed for search");
+        Ok(())
+    }
+
+    async fn store_prefix_progress(&self, progress: &mut Progress, buckets: u64) -> Attempt<()> {
+        *progress = Progress { stamp: self.next_stamp(progress.stamp)?, buckets };
+        self.write(vec![progress.put()]).await;
+        Ok(())
+    }
+
+    /// Returns the number of its profiles.
+    async fn index_bucket(&self, bucket: u8) -> Attempt<usize> {
+        let (reader, mut after, mut count) = (self.services.contacts(), None, 0);
+        loop {
+            let (ids, next) = reader.changed_before(bucket, after, Time(u64::MAX)).await?;
+            for ids in ids.chunks(AT_ONCE) {
+                self.yield_to_requests().await;
+                try_join_all(ids.iter().map(|id| self.index_profile(*id))).await?;
+            }
+            (after, count) = (next, count + ids.len());
+            if after.is_none() {
+                return Ok(count);
+            }
+        }
+    }
+
+    /// The lock keeps an erasure or an edit from passing between the read and the write.
+    async fn index_profile(&self, id: ContactId) -> Attempt<()> {
+        let (_guard, contact) = self.lock_merged(id).await?;
+        if let Some(profile) = contact.as_ref().and_then(|contact| contact.profile(id)) {
+            self.write(self.prefix_changes(None, profile).0).await;
+        }
+        Ok(())
+    }
+}

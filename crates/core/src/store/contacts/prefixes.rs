@@ -1,0 +1,166 @@
+//! The rows that find a profile by the start of a [`SearchKey`]. Everything here is part of the storage format.
+//!
+//! The partition is a keyed hash of the key's shortest prefix. The clustering key has one byte of the hash of each
+//! longer prefix, so one row serves all of them with a range read, and holds no text.
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+use futures_util::future::try_join_all;
+
+use super::keys::{NAME_PARTS, partition};
+use super::rows::{VERSION, delete, encode, put};
+use super::{ContactReader, Hasher};
+use crate::codec::Row;
+use crate::contact::{KeyKind, Probe, Profile, SearchKey};
+use crate::store::rows::{Mutation, ReadError, Slice, Table};
+use crate::types::ContactId;
+
+/// The storage level from which these rows are written.
+pub const LEVEL: u32 = 4;
+
+/// The characters after the shortest prefix that a row distinguishes.
+const PATH_BYTES: usize = 12;
+/// The rows that a search reads from each partition.
+const ROWS_PER_PART: usize = 200;
+const PROGRESS: Bytes = Bytes::from_static(b"w");
+
+/// The progress of writing the rows of the profiles that were stored below [`LEVEL`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct Progress {
+    /// The stamp of the last write.
+    #[store(1)]
+    pub stamp: u64,
+    /// The partitions of the list of all contacts that are done.
+    #[store(2)]
+    pub buckets: u64,
+}
+
+impl Progress {
+    /// The number of those partitions.
+    pub const BUCKETS: u64 = 256;
+
+    /// Whether every profile has its rows.
+    #[must_use]
+    pub const fn is_finished(&self) -> bool {
+        self.buckets >= Self::BUCKETS
+    }
+
+    /// Writes it with its stamp.
+    #[must_use]
+    pub fn put(&self) -> Mutation {
+        put(PROGRESS, Bytes::new(), encode(self), self.stamp)
+    }
+}
+
+/// The key of one row.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct PrefixRow {
+    partition: Bytes,
+    /// The path, padded with zeros; a bit for each length of the path at which a word ends; the profile's id.
+    clustering: Bytes,
+}
+
+impl PrefixRow {
+    /// Writes the row.
+    #[must_use]
+    pub fn put(&self, stamp: u64) -> Mutation {
+        put(self.partition.clone(), self.clustering.clone(), Bytes::from_static(&[VERSION]), stamp)
+    }
+
+    /// Deletes the row.
+    #[must_use]
+    pub fn delete(&self, stamp: u64) -> Mutation {
+        delete(self.partition.clone(), self.clustering.clone(), stamp)
+    }
+}
+
+/// Where the keys that start with a text are stored.
+struct Place {
+    head: u128,
+    head_chars: usize,
+    /// No byte is 0 or 255.
+    path: Vec<u8>,
+}
+
+impl Place {
+    fn new(hasher: &Hasher, kind: KeyKind, text: &str) -> Self {
+        let purpose = match kind {
+            KeyKind::Name => "name prefix",
+            KeyKind::Identifier => "identifier prefix",
+        };
+        let head_chars = kind.shortest_prefix(text).min(text.chars().count());
+        let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]).skip(head_chars);
+        let mut hashes = ends.map(|end| hasher.hash(purpose, &[&text.as_bytes()[..end]]));
+        let head = hashes.next().expect("the head is no longer than the text");
+        let path = hashes.take(PATH_BYTES).map(|hash| hash.to_be_bytes()[0].clamp(1, 254)).collect();
+        Self { head, head_chars, path }
+    }
+
+    fn partition(&self, part: u8) -> Bytes {
+        partition(b'x', &(self.head ^ u128::from(part)).to_be_bytes())
+    }
+
+    /// The bit for a word that ends after this many characters. All ends beyond the path share one.
+    fn end_bit(&self, chars: usize) -> u16 {
+        chars.checked_sub(self.head_chars).map_or(0, |length| 1 << length.min(PATH_BYTES))
+    }
+}
+
+impl Hasher {
+    /// The prefix rows of a profile.
+    #[must_use]
+    pub fn prefix_rows(&self, profile: &Profile) -> BTreeSet<PrefixRow> {
+        let row = |key: SearchKey| {
+            let mut place = Place::new(self, key.kind, &key.text);
+            place.path.resize(PATH_BYTES, 0);
+            let ends = key.ends.iter().fold(0_u16, |bits, end| bits | place.end_bit(*end));
+            PrefixRow {
+                partition: place.partition(profile.id.0[0] / NAME_PARTS),
+                clustering: [&place.path[..], &ends.to_be_bytes(), &profile.id.0].concat().into(),
+            }
+        };
+        SearchKey::of(profile).map(row).collect()
+    }
+}
+
+/// The profiles that may match.
+pub(super) struct Listing {
+    pub ids: BTreeSet<ContactId>,
+    /// Whether no other profile matches.
+    pub is_complete: bool,
+}
+
+impl ContactReader {
+    /// How far the prefix rows of earlier profiles are written.
+    pub async fn prefix_progress(&self) -> Result<Progress, ReadError> {
+        let stored = if self.center.level >= LEVEL { self.single(PROGRESS).await? } else { None };
+        Ok(stored.unwrap_or_default())
+    }
+
+    pub(super) async fn listed_by_prefix(&self, probe: &Probe) -> Result<Listing, ReadError> {
+        if probe.is_initial() || self.center.level < LEVEL {
+            return Ok(Listing { ids: BTreeSet::new(), is_complete: false });
+        }
+        let place = Place::new(&self.hasher, probe.kind, &probe.text);
+        let read = |part: u8| {
+            self.rows.read(Slice {
+                table: Table::Contacts,
+                partition: place.partition(part),
+                from: place.path.clone().into(),
+                to: Some([&place.path[..], &[u8::MAX]].concat().into()),
+                limit: ROWS_PER_PART,
+                bytes: crate::limits::PAGE_BYTES,
+                reverse: false,
+            })
+        };
+        let pages = try_join_all((0..NAME_PARTS).map(read)).await?;
+        let end = place.end_bit(probe.text.chars().count());
+        let ids = pages.iter().flat_map(|page| &page.rows).filter_map(|row| {
+            let (ends, id) = row.clustering.get(PATH_BYTES..)?.split_first_chunk::<2>()?;
+            let is_match = probe.is_prefix || u16::from_be_bytes(*ends) & end != 0;
+            id.try_into().ok().filter(|_| is_match).map(ContactId)
+        });
+        Ok(Listing { ids: ids.collect(), is_complete: pages.iter().all(|page| !page.more) })
+    }
+}

@@ -1,0 +1,90 @@
+//! Lets the words of a text query match a conversation's contact. Contacts are read at each search and are not
+//! in the index, so links, merges and erasures apply at once.
+
+use std::collections::BTreeMap;
+
+use futures_util::future::try_join_all;
+use holdfast_indexer::query_parts;
+use holdfast_search::{Id, Query};
+
+use crate::center::Center;
+use crate::contact::{LEVEL, SearchTerm, search_identifiers};
+use crate::edge::http::Params;
+use crate::edge::staff::contacts::errors::unavailable;
+use crate::edge::staff::search::params::text_query;
+use crate::json::errors::Problem;
+use crate::store::contacts::ContactReader;
+use crate::types::SessionId;
+
+/// The first parts of a query that are looked up among the contacts.
+const PARTS_MAX: usize = 6;
+/// The conversations that the matching contacts add to one part: of each contact, and together.
+const PER_CONTACT_MAX: usize = 1_000;
+const PER_PART_MAX: usize = 2_000;
+
+/// A text query, and its parts as terms for contacts.
+pub(super) struct TextQuery {
+    query: Query,
+    terms: Vec<SearchTerm>,
+}
+
+impl TextQuery {
+    /// The query in `q`, if there is one.
+    pub(super) fn parse(center: &Center, params: &Params) -> Result<Option<Self>, Problem> {
+        let Some((query, typed)) = text_query(center, params)?.zip(params.given("q")) else {
+            return Ok(None);
+        };
+        let parts = if center.level >= LEVEL { query_parts(&typed.form, center) } else { Vec::new() };
+        let term = |part: &str| SearchTerm::new(part, search_identifiers(center, None, part));
+        Ok(Some(Self { query, terms: parts.into_iter().take(PARTS_MAX).map(term).collect() }))
+    }
+
+    /// The query for the index, in which each part also matches the conversations of the contacts that it finds.
+    pub(super) async fn for_index(&self, reader: &ContactReader, units: &[String]) -> Result<Query, Problem> {
+        let contacts = reader.matching_any(&self.terms, units).await.map_err(unavailable)?;
+        let mut reads = Vec::new();
+        for contact in &contacts {
+            reads.push(reader.listed_conversations(contact, units, PER_CONTACT_MAX));
+        }
+        let mut by_part: BTreeMap<usize, Vec<Id>> = BTreeMap::new();
+        let histories = try_join_all(reads).await.map_err(unavailable)?;
+        for (contact, sessions) in contacts.iter().zip(histories) {
+            for (part, _) in self.terms.iter().enumerate().filter(|(_, term)| term.matches(contact)) {
+                by_part.entry(part).or_default().extend(sessions.iter().map(|session| session.0));
+            }
+        }
+        by_part.values_mut().for_each(|ids| ids.truncate(PER_PART_MAX));
+        Ok(self.query.granting(by_part))
+    }
+
+    /// The query for the excerpts of one conversation, whose text may lack the parts that match its contact.
+    pub(super) async fn for_conversation(
+        &self,
+        reader: &ContactReader,
+        session: SessionId,
+    ) -> Result<Query, Problem> {
+        let link =
+            if self.terms.is_empty() { None } else { reader.link(session).await.map_err(unavailable)? };
+        let contact = match link {
+            Some(link) => reader.stored_contact(link.contact).await.map_err(unavailable)?,
+            None => None,
+        };
+        let is_match = |term: &SearchTerm| contact.as_ref().is_some_and(|contact| term.matches(contact));
+        let parts = self.terms.iter().enumerate().filter(|(_, term)| is_match(term));
+        Ok(self.query.granting(parts.map(|(part, _)| (part, vec![session.0]))))
+    }
+
+    /// Like [`Self::for_conversation`], but without reads if `searched` found the hit by its text alone.
+    pub(super) async fn for_hit(
+        &self,
+        reader: &ContactReader,
+        searched: &Query,
+        session: SessionId,
+    ) -> Result<Query, Problem> {
+        if searched.grants(&session.0) {
+            self.for_conversation(reader, session).await
+        } else {
+            Ok(self.query.clone())
+        }
+    }
+}

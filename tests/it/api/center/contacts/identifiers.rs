@@ -1,0 +1,78 @@
+//! Every entry point reads a customer number, an email address and a phone number in the same way.
+
+use serde_json::json;
+
+use super::search::{add, found};
+use super::{contact_of, customer, post, start};
+use crate::support::wait::until;
+
+#[tokio::test]
+async fn placeholders_do_not_join_strangers() {
+    let (node, staff) = start().await;
+    let numbers = ["n/a", "none", "?", "-", "000", "(null)", "k. A.", "XXX", "4,91512E+11"];
+    for (case, number) in numbers.into_iter().enumerate() {
+        let address = |name: &str| format!("{name}{case}@example.com");
+        let known = add(&staff, "Ida", &[("customer", number), ("email", &address("ida"))]).await;
+        let chat = customer(&node, "support", json!({"customer": number, "email": address("jo")})).await;
+        assert_ne!(contact_of(&staff, &chat.session).await, known, "{number}");
+    }
+    let ida = add(&staff, "Ida", &[("email", "na@na.com"), ("phone", "0171 3920071")]).await;
+    assert_ne!(add(&staff, "Jo", &[("email", "na@na.com"), ("phone", "0171 3920072")]).await, ida);
+    for (kind, value) in [("customer", "N/A"), ("phone", "+1 999 999 9999")] {
+        let body = json!({"identifiers": [{"kind": kind, "value": value}]});
+        assert_eq!(post(&staff, "/v1/contacts", body).await.code(), "malformed_field", "{value}");
+    }
+}
+
+#[tokio::test]
+async fn a_customer_number_with_many_email_addresses_is_logged() {
+    let (node, staff) = start().await;
+    for address in ["ida@example.com", "jo@example.com", "kim@example.com"] {
+        let chat = customer(&node, "support", json!({"customer": "99999", "email": address})).await;
+        contact_of(&staff, &chat.session).await;
+    }
+    until("the warning", || async { node.log().contains("many email addresses").then_some(()) }).await;
+}
+
+#[tokio::test]
+async fn all_forms_of_an_identifier_lead_to_one_contact() {
+    let (node, staff) = start().await;
+    for (kind, stored, typed) in [
+        ("customer", "31,688", "31688"),
+        ("customer", "31689", "31689.0"),
+        ("customer", "31690.0", "31.690"),
+        ("customer", "1031691", "1'031'691"),
+        ("email", "nan@example.com", "Nan Lee <Nan@example.com>"),
+        ("phone", "+55 21 8765-0177", "+55 21 98765-0177"),
+        ("phone", "+55 21 98765-0178", "552187650178"),
+        ("phone", "+52 55 5555 0123", "+52 1 55 5555 0123"),
+        ("phone", "0171 3920055", "491713920055"),
+        ("phone", "0171 3920056", "1713920056.0"),
+        ("phone", "+44 20 7946 0018", "442079460018"),
+        ("phone", "+33 6 39 98 12 34", "0033639981234"),
+        ("phone", "030 23125007", "3023125007"),
+        // Release 0.3 stored the second form as the first.
+        ("phone", "+49491713920057", "491713920057"),
+    ] {
+        let contact = add(&staff, "Ida", &[(kind, stored)]).await;
+        assert_eq!(found(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
+        let chat = customer(&node, "support", json!({kind: typed})).await;
+        assert_eq!(contact_of(&staff, &chat.session).await, contact, "{typed}");
+    }
+}
+
+#[tokio::test]
+async fn similar_identifiers_stay_apart() {
+    let (_node, staff) = start().await;
+    for (kind, one, other) in [
+        ("customer", "31.68", "3168"),
+        ("customer", "7.000", "7"),
+        ("customer", "0042", "42"),
+        ("phone", "+55 21 3333-0177", "+55 21 93333-0177"),
+        ("phone", "+54 11 5550-1987", "+54 9 11 5550-1987"),
+        ("phone", "+1 512 345 6789", "15123456789"),
+    ] {
+        let first = add(&staff, "Ida", &[(kind, one)]).await;
+        assert_ne!(add(&staff, "Jo", &[(kind, other)]).await, first, "{other}");
+    }
+}

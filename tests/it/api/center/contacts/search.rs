@@ -1,0 +1,179 @@
+//! The contact search, the privacy page and the history find the same people.
+
+use serde_json::{Value, json};
+
+use super::{OTHER_KEY, column, contact_of, finish, get, post, start};
+use crate::support::node::{KEY, Plan};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+/// Finds or creates a contact, and returns its id.
+pub(super) async fn add(staff: &Agent, name: &str, identifiers: &[(&str, &str)]) -> String {
+    let identifiers: Vec<Value> =
+        identifiers.iter().map(|(kind, value)| json!({"kind": kind, "value": value})).collect();
+    let body = json!({"identifiers": identifiers, "attributes": {"name": name}});
+    post(staff, "/v1/contacts", body).await.good()["contact_id"].as_str().expect("an id").to_owned()
+}
+
+fn with_query(path: &str, typed: &str) -> String {
+    typed.bytes().fold(format!("{path}?q="), |url, byte| format!("{url}%{byte:02X}"))
+}
+
+pub(super) async fn found(staff: &Agent, path: &str, typed: &str) -> Vec<String> {
+    column(&get(staff, &with_query(path, typed)).await["contacts"], "/contact_id")
+}
+
+async fn history(staff: &Agent, typed: &str) -> Vec<String> {
+    let page = get(staff, &with_query("/v1/records", typed)).await;
+    let sessions = column(&page["records"], "/session");
+    assert_eq!(page["total"], sessions.len(), "{typed}");
+    sessions
+}
+
+/// An indexed conversation in which the customer gives only an email address.
+async fn chat(node: &Node, staff: &Agent, address: &str, text: &str) -> String {
+    let body = json!({"service": "support", "nick": "Sky", "text": text, "contact": {"email": address}});
+    let customer = Customer::create_with(node, &body).await;
+    contact_of(staff, &customer.session).await;
+    finish(staff, &customer, None).await;
+    until("the index", || async {
+        let page = staff.ask("GET", &with_query("/v1/records", text)).send().await;
+        page.text.contains(&customer.session).then_some(())
+    })
+    .await;
+    customer.session.clone()
+}
+
+#[tokio::test]
+async fn names_are_found_without_accents_and_by_their_start() {
+    let (_node, staff) = start().await;
+    let cases: [(&str, &[&str], &[&str]); 6] = [
+        ("Zoë Straßer-Łoś", &["zoe", "STRASSER", "los, zo", "Z. Stra", "stra*"], &["asser", "zoe lee", "z"]),
+        ("Seán O’Murphy", &["Murph", "o'murphy", "omurphy"], &["Murphys"]),
+        ("Γιώργος Παπακωνσταντίνου", &["ΓΙΩΡΓΟΣ", "παπακωνσταντινο"], &["παπακωνσταντινα"]),
+        ("Пётр Ильин", &["петр иль"], &["петра"]),
+        ("王小明", &["王", "小明", "王 小明"], &["明小"]),
+        ("أَحْمَد 🌻", &["احمد", "🌻"], &["🌵"]),
+    ];
+    for (number, (name, hits, misses)) in cases.into_iter().enumerate() {
+        let contact = add(&staff, name, &[("email", &format!("p{number}@example.com"))]).await;
+        for path in ["/v1/contacts", "/v1/admin/contacts"] {
+            for typed in hits {
+                assert_eq!(found(&staff, path, typed).await, [contact.as_str()], "{typed}");
+            }
+            for typed in misses {
+                assert!(found(&staff, path, typed).await.is_empty(), "{typed}");
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn whole_words_come_before_prefixes() {
+    let (_node, staff) = start().await;
+    for number in 1..=55 {
+        add(&staff, "Annabel Roth", &[("customer", &format!("a{number}"))]).await;
+    }
+    let ann = add(&staff, "Änn Roth", &[("customer", "b1")]).await;
+    let all = found(&staff, "/v1/contacts", "ann").await;
+    assert_eq!((all.len(), &all[0]), (50, &ann));
+}
+
+#[tokio::test]
+async fn a_conversation_is_found_by_its_contact_within_the_callers_rights() {
+    let (node, staff) = start().await;
+    let identifiers = [
+        ("email", "rv@example.com"),
+        ("email", "renee.v@example.org"),
+        ("phone", "+491713920061"),
+        ("customer", "KD-31-0077"),
+    ];
+    let contact = add(&staff, "Renée Vogt", &identifiers).await;
+    let session = chat(&node, &staff, "rv@example.com", "toaster").await;
+    let (other, agent) = (Agent::with_token(&node, OTHER_KEY), Agent::sign_in(&node, "ann").await);
+    for typed in [
+        "vogt renee",
+        "\"Renee Vogt\"",
+        "vo*",
+        "Renee.V@example.org",
+        "renee.v@ex*",
+        "0171 3920061",
+        "491713920061",
+        "0171392*",
+        "kd310077",
+    ] {
+        assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
+        assert_eq!(found(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
+        assert!(
+            history(&other, typed).await.is_empty() && history(&agent, typed).await.is_empty(),
+            "{typed}"
+        );
+    }
+    assert_eq!(history(&staff, "Vogt toaster").await, [session.as_str()]);
+    let matches = get(&staff, &format!("/v1/records/{session}/matches?q=Vogt+toaster")).await;
+    assert_eq!(matches["words"], json!(["toaster"]));
+    for typed in ["Vogt blender", "vog", "reneev@example.org", "0171 3920062"] {
+        assert!(history(&staff, typed).await.is_empty(), "{typed}");
+    }
+}
+
+#[tokio::test]
+async fn the_history_follows_merges_links_and_erasures() {
+    let (node, staff) = start().await;
+    let vogt = add(&staff, "Vogt", &[("email", "vogt@example.org"), ("email", "one@example.com")]).await;
+    let roth = add(&staff, "Roth", &[("email", "two@example.com")]).await;
+    let session = chat(&node, &staff, "one@example.com", "toaster").await;
+    let counts = async || (history(&staff, "vogt").await.len(), history(&staff, "roth").await.len());
+    assert_eq!(counts().await, (1, 0));
+    post(&staff, &format!("/v1/contacts/{roth}/merge"), json!({"from": vogt})).await.good();
+    assert_eq!(counts().await, (1, 1));
+    post(&staff, &format!("/v1/contacts/{roth}/split"), json!({"member": vogt})).await.good();
+    assert_eq!(counts().await, (1, 0));
+    post(&staff, &format!("/v1/sessions/{session}/identify"), json!({"contact_id": roth})).await.good();
+    assert_eq!(counts().await, (0, 1));
+
+    let body = json!({"contact_id": roth, "reference": "case-1", "confirmed_count": 1});
+    staff
+        .ask("POST", "/v1/admin/erasures")
+        .header("idempotency-key", &session)
+        .json(&body)
+        .send()
+        .await
+        .good();
+    until("the erasure", || async { found(&staff, "/v1/contacts", "rot").await.is_empty().then_some(()) })
+        .await;
+    assert_eq!(counts().await, (0, 0));
+}
+
+#[tokio::test]
+async fn a_reference_is_found_with_any_separators() {
+    let (node, staff) = start().await;
+    let session = chat(&node, &staff, "one@example.com", "See RE-2031-00982 and GS203100417").await;
+    for typed in ["RE203100982", "GS-2031-00417", "GS 2031 00417"] {
+        assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
+    }
+}
+
+#[tokio::test]
+async fn contacts_of_level_3_are_found_before_and_after_the_raise() {
+    let node = Plan::new().at_level_2().start().await;
+    let staff = Agent::with_token(&node, KEY);
+    let extend = async |section: &str| {
+        let active = node.admin("GET", "/v1/config").send().await;
+        let text = format!("{}\n{section}\n", active.text);
+        node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(text).send().await.good();
+    };
+    extend("[contacts]").await;
+    let contact = add(&staff, "Renée Vogt", &[("email", "rv@example.com")]).await;
+    let session = chat(&node, &staff, "rv@example.com", "toaster").await;
+    let check = async || {
+        assert_eq!(found(&staff, "/v1/contacts", "renee vo").await, [contact.as_str()]);
+        assert_eq!(history(&staff, "renee").await, [session.as_str()]);
+    };
+    check().await;
+    let is_indexed = || node.log().contains("all contacts are indexed");
+    assert!(!is_indexed());
+    extend("[storage]\nlevel = 4").await;
+    until("the backfill", || async { is_indexed().then_some(()) }).await;
+    check().await;
+}
