@@ -148,7 +148,8 @@ impl Process {
     }
 
     pub fn signal(&self, signal: &str) {
-        let status = Command::new("kill").args([signal, &self.child.id().to_string()]).status();
+        // The shell's builtin, because a minimal system has no `kill` program.
+        let status = Command::new("sh").args(["-c", &format!("kill {signal} {}", self.child.id())]).status();
         assert!(status.unwrap().success());
     }
 }

@@ -2,3 +2,4 @@
 //! the server, because xtask builds before them.
 
 pub mod ports;
+pub mod programs;

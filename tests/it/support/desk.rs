@@ -3,10 +3,15 @@
 
 use std::path::{Path, PathBuf};
 
+use holdfast_testkit::programs;
+
 use super::node::run;
 
 /// Who asks what nodes refuse notices it: `curl` by itself ends well whatever the answer is.
 const CURL: &str = "#!/bin/sh\nPATH=${PATH#*:} exec curl --fail-with-body --show-error \"$@\"\n";
+
+/// The programs that documents use and a machine may lack.
+const OPTIONAL: [&str; 3] = ["curl", "jq", "openssl"];
 
 /// A folder with programs of its own.
 pub struct Desk {
@@ -47,8 +52,11 @@ impl Desk {
         self
     }
 
-    /// Runs commands, of which none may fail.
-    pub async fn runs(&self, commands: &str) {
+    /// Runs commands, of which none may fail. Skips them and returns false if they need a missing program.
+    pub async fn runs(&self, commands: &str) -> bool {
+        if OPTIONAL.iter().any(|program| commands.contains(program) && !programs::available(program)) {
+            return false;
+        }
         let path = format!("{}:{}", self.programs().display(), std::env::var("PATH").unwrap_or_default());
         let mut bash = std::process::Command::new("bash");
         bash.args(["-euxo", "pipefail", "-c", commands]).current_dir(self.folder());
@@ -60,10 +68,12 @@ impl Desk {
         let output = run(bash).await;
         let said = [output.stdout, output.stderr].map(|said| String::from_utf8_lossy(&said).into_owned());
         assert!(output.status.success(), "{commands}\n---\n{}", said.join("\n---\n"));
+        true
     }
 
     /// Runs every block of a document that is marked `sh`, with what is the reader's own instead of the examples.
-    pub async fn follows(&self, document: &str, own: &[(&str, &str)]) {
+    /// Returns false if they were skipped.
+    pub async fn follows(&self, document: &str, own: &[(&str, &str)]) -> bool {
         let mut commands = String::new();
         for block in document.split("\n```sh\n").skip(1) {
             commands.push_str(block.split("```").next().unwrap_or_default());
@@ -72,6 +82,6 @@ impl Desk {
             assert!(commands.contains(example), "no command has {example}");
             commands = commands.replace(example, own);
         }
-        self.runs(&commands).await;
+        self.runs(&commands).await
     }
 }

@@ -275,6 +275,8 @@ async fn the_examples_of_the_manual_work() {
     let shell =
         Desk::new().set("STAFF", &node.staff()).set("PUBLIC", &node.public()).set("TOKEN", &ann.token);
     let shell = shell.set("SESSION", &customer.session).set("CUSTOMER_TOKEN", &customer.token);
-    shell.follows(MANUAL, &[("\"after\": 12", &after)]).await;
+    if !shell.follows(MANUAL, &[("\"after\": 12", &after)]).await {
+        return;
+    }
     assert_eq!(customer.ask("POST", "/reopen").send().await.good()["repeated"], true);
 }

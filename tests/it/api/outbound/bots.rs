@@ -169,6 +169,9 @@ async fn lex_signs_with_a_session_token_or_with_a_role_from_the_environment() {
 
 #[tokio::test]
 async fn the_example_bot_of_the_guide_answers_the_opening_question() {
+    if !holdfast_testkit::programs::available("python3") {
+        return;
+    }
     let guide = include_str!("../../../../docs/guides/bots.md");
     let example = guide.split("```python\n").nth(1).unwrap().split("if __name__").next().unwrap();
     let serve = "server = ThreadingHTTPServer(('127.0.0.1', 0), Bot)\n\

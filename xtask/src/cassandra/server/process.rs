@@ -65,8 +65,9 @@ impl Process {
         if self.state() == State::Gone {
             return Ok(());
         }
-        let mut kill = Command::new("kill");
-        let sent = kill.arg(format!("-{name}")).arg(self.pid.to_string()).stderr(Stdio::null()).status()?;
+        // The shell's builtin, because a minimal system has no `kill` program.
+        let mut kill = Command::new("sh");
+        let sent = kill.args(["-c", &format!("kill -{name} {}", self.pid)]).stderr(Stdio::null()).status()?;
         ensure!(sent.success() || self.state() == State::Gone, "process {} cannot be signalled", self.pid);
         Ok(())
     }
