@@ -1,21 +1,14 @@
-// chat.mjs BINARY: two Chromium pages hold a conversation through a reload of each and a SIGKILL and restart of the node
-// in mid-sentence. Both must show every message exactly once, in the same order. The exit code tells.
+// Two Chromium pages hold a conversation through a reload of each and a SIGKILL and restart of the node
+// in mid-sentence. Both must show every message exactly once, in the same order.
 
 import assert from "node:assert/strict";
-import { cp, mkdir, mkdtemp, rename, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { cp, rename, rm } from "node:fs/promises";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
-import { chromium } from "playwright-core";
+import { PICTURES } from "./support/browser.mjs";
 import { embed } from "./support/embed.mjs";
-import { Node, until } from "./support/node.mjs";
+import { test } from "./support/fixtures.mjs";
+import { until } from "./support/node.mjs";
 import { Agent, Customer } from "./support/pages.mjs";
-
-const ROOT = path.join(path.dirname(fileURLToPath(import.meta.url)), "../..");
-const PICTURES = path.join(ROOT, "target/browser");
-const CHROMIUM = process.env.CHROMIUM ?? "/usr/bin/chromium";
-const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-  "--disable-component-update", "--disable-sync"];
 
 const said = [];
 const step = (text) => console.log(`browser: ${text}`);
@@ -165,8 +158,7 @@ async function judge(customer, agent) {
   return { seen, staff };
 }
 
-async function story(node, browser) {
-  const person = async () => (await browser.newContext({ viewport: { width: 1100, height: 900 }, locale: "en" })).newPage();
+async function story(node, person) {
   const customer = new Customer(await person(), "the customer");
   const agent = new Agent(await person(), "the agent");
   step("a customer comes while nobody is signed in");
@@ -214,27 +206,7 @@ async function story(node, browser) {
   return before;
 }
 
-async function main() {
-  const binary = process.argv[2];
-  if (!binary) throw new Error("usage: node chat.mjs PATH_OF_THE_HOLDFAST_BINARY");
-  await mkdir(PICTURES, { recursive: true });
-  const data = await mkdtemp(path.join(tmpdir(), "holdfast-browser-"));
-  // First, for a node that nobody ends stays when there is no browser.
-  const browser = await chromium.launch({ executablePath: CHROMIUM, headless: true, args: FLAGS });
-  const node = await Node.start(path.resolve(binary), data);
-  try {
-    const { seen } = await story(node, browser);
-    console.log(`browser: ok, ${seen.length} messages, each once and in one order on both pages; pictures in ${PICTURES}`);
-  } catch (error) {
-    await Promise.all(browser.contexts().flatMap((c) => c.pages()).map((page, i) =>
-      page.screenshot({ path: path.join(PICTURES, `failed-${i}.png`) }).catch(() => null)));
-    console.error(`browser: FAILED, pictures in ${PICTURES}\n${error.stack}\n--- the node's last lines\n${node.log}`);
-    process.exitCode = 1;
-  } finally {
-    await browser.close();
-    await node.kill();
-    await rm(data, { recursive: true, force: true });
-  }
-}
-
-await main();
+test("a chat survives reloads and a restart", async ({ startNode, person }) => {
+  const { seen } = await story(await startNode(), () => person({ width: 1100, height: 900 }));
+  step(`${seen.length} messages, each once and in one order on both pages`);
+});

@@ -1,35 +1,30 @@
-// desk.mjs BINARY: the agent's desk in a real browser. Each test is a thing that people have suffered from at other desks. The
-// accessibility of every state is checked on the way, and how long a key takes on a desk that is full. The exit code tells.
+// The agent's desk in a real browser. Each test is a thing that people have suffered from at other desks. The
+// accessibility of every state is checked on the way, and how long a key takes on a desk that is full.
 
 import assert from "node:assert/strict";
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { chromium } from "playwright-core";
 import { Caller } from "./support/caller.mjs";
-import { Node, until } from "./support/node.mjs";
+import { test } from "./support/fixtures.mjs";
+import { until } from "./support/node.mjs";
 import { Agent } from "./support/pages.mjs";
 
 const ROOT = path.join(path.dirname(fileURLToPath(import.meta.url)), "../..");
 const PICTURES = path.join(ROOT, "target/browser");
-const CHROMIUM = process.env.CHROMIUM ?? "/usr/bin/chromium";
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 /** Milliseconds from a key to the picture that shows it, on a desk with this many conversations and events. */
 const KEY = { most: 50, conversations: 30, events: 2000 };
 
 /** The demo center with more room, results to choose from, and no brake on those who write 2,000 events. */
-async function center(folder) {
+async function center() {
   const demo = await readFile(path.join(ROOT, "config/demo.toml"), "utf8");
-  const file = path.join(folder, "center.toml");
-  const text = demo
+  return demo
     .replaceAll("capacity = 5", "capacity = 40")
     .replace("[service.sales]", '[service.support.limits]\nevents_per_second = 10000\nburst = 10000\n\n[service.sales]')
     .replace('queue = "support"\ngreeting', 'queue = "support"\ndispositions = ["solved", "money_back"]\ngreeting');
-  await writeFile(file, text);
-  return file;
 }
 
 /** Fails on whatever axe finds in the page as it is now, in light and in dark. */
@@ -195,38 +190,18 @@ const TESTS = {
   },
 };
 
-async function main() {
-  const binary = process.argv[2];
-  if (!binary) throw new Error("usage: node desk.mjs PATH_OF_THE_HOLDFAST_BINARY");
-  await mkdir(PICTURES, { recursive: true });
-  const folder = await mkdtemp(path.join(tmpdir(), "holdfast-desk-"));
-  const browser = await chromium.launch({ executablePath: CHROMIUM, headless: true, args: ["--no-sandbox", "--disable-gpu"] });
-  const node = await Node.start(path.resolve(binary), path.join(folder, "data"), await center(folder));
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: "en" });
-  const agent = new Agent(await context.newPage(), "the agent");
-  let known = { agent, node, context };
-  try {
-    await agent.page.goto(node.staff);
-    await accessible(agent, "signing in");
-    await agent.signIn(node.staff, "ann", "holdfast-demo");
-    await accessible(agent, "an empty desk");
-    for (const [name, test] of Object.entries(TESTS)) {
-      console.log(`browser: never again: ${name}`);
-      known = { ...known, ...(await test(known)) };
-    }
-    assert.deepEqual(agent.errors, [], "the page reported errors");
-    await agent.page.screenshot({ path: path.join(PICTURES, "desk.png") });
-  } catch (error) {
-    await agent.page.screenshot({ path: path.join(PICTURES, "desk-failed.png") }).catch(() => null);
-    console.error(`browser: FAILED, picture in ${PICTURES}\n${error.stack}\n--- the node's last lines\n${node.log.slice(-2000)}`);
-    process.exitCode = 1;
-  } finally {
-    await browser.close();
-    await node.kill();
-    await rm(folder, { recursive: true, force: true });
+test("the desk", async ({ startNode, person }) => {
+  const node = await startNode(await center());
+  const agent = new Agent(await person({ width: 1440, height: 900 }), "the agent");
+  let known = { agent, node, context: agent.page.context() };
+  await agent.page.goto(node.staff);
+  await accessible(agent, "signing in");
+  await agent.signIn(node.staff, "ann", "holdfast-demo");
+  await accessible(agent, "an empty desk");
+  for (const [name, check] of Object.entries(TESTS)) {
+    console.log(`browser: never again: ${name}`);
+    known = { ...known, ...(await check(known)) };
   }
-  // Callers keep listening for as long as the process lives.
-  process.exit();
-}
-
-await main();
+  assert.deepEqual(agent.errors, [], "the page reported errors");
+  await agent.page.screenshot({ path: path.join(PICTURES, "desk.png") });
+});

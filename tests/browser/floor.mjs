@@ -1,15 +1,13 @@
-// floor.mjs BINARY: four people in four browsers: a customer on a page of another site, two agents and a supervisor. Queue, offer, whisper,
+// Four people in four browsers: a customer on a page of another site, two agents and a supervisor. Queue, offer, whisper,
 // silent monitoring, coaching, a transfer with a note, reloads, a cut network, the node killed in mid-sentence, a result, the record. Nothing is
-// missing and nothing is there twice. The exit code tells.
+// missing and nothing is there twice.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
 import http from "node:http";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { look, PICTURES, withBrowser } from "./support/browser.mjs";
-import { Node, until } from "./support/node.mjs";
+import { look } from "./support/browser.mjs";
+import { test } from "./support/fixtures.mjs";
+import { until } from "./support/node.mjs";
 import { Agent } from "./support/pages.mjs";
 import { Supervisor, Visitor } from "./support/people.mjs";
 
@@ -145,26 +143,13 @@ async function story(node, person, site) {
   return staff.length;
 }
 
-async function main() {
-  const data = await mkdtemp(path.join(tmpdir(), "holdfast-floor-"));
-  const node = await Node.start(path.resolve(process.argv[2]), data);
+test("agents and a supervisor", async ({ startNode, person }) => {
+  const node = await startNode();
   const site = http.createServer((_, answer) => {
     answer.setHeader("Content-Type", "text/html; charset=utf-8");
     answer.end(shop(node.public));
   }).listen(0, "127.0.0.1");
   await once(site, "listening");
-  try {
-    const count = await withBrowser("floor", (person) => story(node, person, site));
-    console.log(`floor: ok, ${count} messages, each once and in one order on every page`);
-  } catch (error) {
-    console.error(`floor: FAILED, pictures in ${PICTURES}\n${error.stack}\n${node.log.slice(-3000)}`);
-    process.exitCode = 1;
-  } finally {
-    site.close();
-    site.closeAllConnections();
-    await node.kill();
-    await rm(data, { recursive: true, force: true });
-  }
-}
-
-await main();
+  const count = await story(node, person, site);
+  step(`${count} messages, each once and in one order on every page`);
+});

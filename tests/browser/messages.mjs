@@ -1,14 +1,12 @@
-// Usage: node messages.mjs BINARY
 // Checks how messages are shown in Chromium: links, Markdown, authors, file links, the history list, and that
 // the response picker and offers do not hide the agent's work.
 
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { look, withBrowser } from "./support/browser.mjs";
+import { readFile } from "node:fs/promises";
+import { look } from "./support/browser.mjs";
 import { Caller } from "./support/caller.mjs";
-import { Node, until } from "./support/node.mjs";
+import { test } from "./support/fixtures.mjs";
+import { until } from "./support/node.mjs";
 import { Agent, Customer } from "./support/pages.mjs";
 
 const PASSWORD = "holdfast-demo";
@@ -133,21 +131,15 @@ const TESTS = [
   responseSearchIgnoresAccents,
 ];
 
-const data = await mkdtemp(path.join(tmpdir(), "holdfast-messages-"));
-const node = await Node.start(path.resolve(process.argv[2]), data);
-try {
-  await withBrowser("messages", async (person) => {
-    const customer = new Customer(await person(), "the customer");
-    const agent = new Agent(await person(), "the agent");
-    const supervisor = new Agent(await person(), "the supervisor");
-    await agent.signIn(node.staff, "ann", PASSWORD);
-    for (const test of TESTS) {
-      await test({ node, customer, agent, supervisor });
-      console.log(`messages: ok: ${test.name}`);
-    }
-    assert.deepEqual([...customer.errors, ...agent.errors, ...supervisor.errors], []);
-  });
-} finally {
-  await node.kill();
-  await rm(data, { recursive: true, force: true });
-}
+test("links, Markdown and history", async ({ startNode, person }) => {
+  const node = await startNode();
+  const customer = new Customer(await person(), "the customer");
+  const agent = new Agent(await person(), "the agent");
+  const supervisor = new Agent(await person(), "the supervisor");
+  await agent.signIn(node.staff, "ann", PASSWORD);
+  for (const check of TESTS) {
+    await check({ node, customer, agent, supervisor });
+    console.log(`messages: ok: ${check.name}`);
+  }
+  assert.deepEqual([...customer.errors, ...agent.errors, ...supervisor.errors], []);
+});

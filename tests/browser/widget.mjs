@@ -1,16 +1,13 @@
-// widget.mjs BINARY: the customer's page in every state, as somebody sees it who has only a keyboard, a screen reader, another tab or a
-// site that changes its pages by itself. The exit code tells.
+// The customer's page in every state, as somebody sees it who has only a keyboard, a screen reader, another tab or a
+// site that changes its pages by itself.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import http from "node:http";
-import { mkdtemp, rm } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { chromium } from "playwright-core";
-import { Node, until } from "./support/node.mjs";
+import { test } from "./support/fixtures.mjs";
+import { until } from "./support/node.mjs";
 import { Agent, Customer } from "./support/pages.mjs";
 
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -115,33 +112,17 @@ async function siteThatChangesItsPages(node, page) {
   }
 }
 
-async function main() {
-  const data = await mkdtemp(path.join(tmpdir(), "holdfast-widget-"));
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox", "--disable-gpu"] });
-  const node = await Node.start(path.resolve(process.argv[2]), data);
-  const person = async () => (await browser.newContext({ viewport: { width: 1100, height: 900 }, locale: "en", bypassCSP: false })).newPage();
-  try {
-    const customer = new Customer(await person(), "the customer");
-    const agent = new Agent(await person(), "the agent");
-    await agent.signIn(node.staff, "ann", "holdfast-demo");
-    step("a whole conversation by the keyboard, looked at in each state");
-    await byKeyboard(node, customer, agent);
-    step("nothing that was typed is lost");
-    await nothingIsLost(customer, agent);
-    step("a site puts a new page in place");
-    await siteThatChangesItsPages(node, await person());
-    assert.deepEqual(customer.errors, [], "the page reported errors");
-    console.log("widget: ok");
-  } catch (error) {
-    const pages = browser.contexts().flatMap((context) => context.pages());
-    await Promise.all(pages.map((page, at) => page.screenshot({ path: path.join(tmpdir(), `widget-failed-${at}.png`) }).catch(() => null)));
-    console.error(`widget: FAILED, pictures in ${tmpdir()}\n${error.stack}`);
-    process.exitCode = 1;
-  } finally {
-    await browser.close();
-    await node.kill();
-    await rm(data, { recursive: true, force: true });
-  }
-}
-
-await main();
+test("the widget", async ({ startNode, person: open }) => {
+  const node = await startNode();
+  const person = () => open({ width: 1100, height: 900 });
+  const customer = new Customer(await person(), "the customer");
+  const agent = new Agent(await person(), "the agent");
+  await agent.signIn(node.staff, "ann", "holdfast-demo");
+  step("a whole conversation by the keyboard, looked at in each state");
+  await byKeyboard(node, customer, agent);
+  step("nothing that was typed is lost");
+  await nothingIsLost(customer, agent);
+  step("a site puts a new page in place");
+  await siteThatChangesItsPages(node, await person());
+  assert.deepEqual(customer.errors, [], "the page reported errors");
+});

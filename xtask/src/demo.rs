@@ -8,6 +8,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 
+use crate::binaries::{self, Profile};
 use crate::providers::{self, Simulator};
 use crate::step;
 
@@ -71,11 +72,8 @@ pub struct Args {
 
 /// Builds, then becomes the node, so that Ctrl-C reaches it.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let mut build = step::cargo(&["build", "--bin", "holdfast"]);
-    if args.release {
-        build.arg("--release");
-    }
-    step::run("build (the first build takes several minutes)", &mut build)?;
+    let profile = if args.release { Profile::Release } else { Profile::Debug };
+    let binary = binaries::build("holdfast", profile, &[])?;
     let name = match (args.flows, args.channels) {
         (true, _) => "demo-flows",
         (false, true) => "demo-channels",
@@ -85,8 +83,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if args.fresh && data.exists() {
         std::fs::remove_dir_all(&data).with_context(|| format!("{} cannot be removed", data.display()))?;
     }
-    let profile = if args.release { "release" } else { "debug" };
-    let mut node = Command::new(step::target().join(profile).join("holdfast"));
+    let mut node = Command::new(binary);
     // The simulator's credentials are public, so a warning about each would only hide the URLs.
     let level = if args.channels { "warn,holdfast_core::shard::config::versions=error" } else { "warn" };
     node.args(["serve", "--log-format", "text", "--log-level", level, "--data"]);

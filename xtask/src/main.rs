@@ -1,6 +1,7 @@
 //! `cargo xtask`: the one door for people who work on Holdfast.
 
 mod bench;
+mod binaries;
 mod cassandra;
 mod cluster;
 mod corpus;
@@ -98,7 +99,7 @@ mod shell;
 
 #[cfg(test)]
 mod tests {
-    use std::process::Command;
+    use std::path::{Path, PathBuf};
 
     use clap::CommandFactory as _;
 
@@ -109,17 +110,30 @@ mod tests {
         Task::command().debug_assert();
     }
 
+    /// The Markdown files below a folder, apart from build output and installed packages.
+    fn documents(folder: &Path) -> Vec<PathBuf> {
+        let mut found = Vec::new();
+        for entry in std::fs::read_dir(folder).unwrap().map(Result::unwrap) {
+            let path = entry.path();
+            let is_ours = !["target", "node_modules", ".git"].iter().any(|name| path.ends_with(name));
+            if entry.file_type().unwrap().is_dir() && is_ours {
+                found.extend(documents(&path));
+            } else if path.extension().is_some_and(|extension| extension == "md") {
+                found.push(path);
+            }
+        }
+        found
+    }
+
     #[test]
     fn every_command_in_the_documents_is_taken() {
         let program = ["cargo", "xtask"];
         let refused = |name: &str, text: &str| shell::refused::<Task>(&program, (name, text));
-        let mut list = Command::new("git");
-        let listed = list.args(["ls-files", "*.md"]).current_dir(step::root()).output().unwrap();
-        let names = String::from_utf8(listed.stdout).unwrap();
-        assert!(names.lines().count() > 10, "git lists the documents");
-        let text = |name: &str| std::fs::read_to_string(step::root().join(name)).unwrap();
+        let paths = documents(&step::root());
+        assert!(paths.len() > 10, "too few documents: {paths:?}");
+        let code = |path: &Path| shell::code(&std::fs::read_to_string(path).unwrap());
         let mut findings: Vec<_> =
-            names.lines().flat_map(|name| refused(name, &shell::code(&text(name)))).collect();
+            paths.iter().flat_map(|path| refused(&path.to_string_lossy(), &code(path))).collect();
         findings.extend(shell::examples::<Task>(&program, &Task::command()));
         assert!(findings.is_empty(), "{}", findings.join("\n"));
         assert_eq!(refused("here", "cargo xtask nemesis --minits 3").len(), 1);

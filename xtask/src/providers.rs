@@ -11,7 +11,7 @@ use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
 use crate::bench::server::http::{Answer, Client};
-use crate::step;
+use crate::binaries::{self, Profile};
 
 /// The simulator's binary.
 pub const BINARY: &str = "holdfast-simulator";
@@ -39,7 +39,7 @@ pub struct Args {
 
 /// Builds, then becomes the simulator.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let mut simulator = Command::new(build("debug")?);
+    let mut simulator = Command::new(build(Profile::Debug)?);
     let (port, seed) = (args.port.to_string(), args.seed.to_string());
     simulator.args(["--port", &port, "--holdfast", &args.holdfast, "--seed", &seed]);
     println!("Add the channels to center.toml:  curl 'http://127.0.0.1:{port}/control/config?service=NAME'");
@@ -47,11 +47,9 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Err(simulator.exec()).context("the simulator cannot be started")
 }
 
-/// Builds the simulator into `debug` or `release`.
-pub fn build(profile: &str) -> anyhow::Result<PathBuf> {
-    let mut build = step::cargo(&["build", "--bin", BINARY]);
-    step::run("build the provider simulator", build.args((profile == "release").then_some("--release")))?;
-    Ok(step::target().join(profile).join(BINARY))
+/// Builds the simulator.
+pub fn build(profile: Profile) -> anyhow::Result<PathBuf> {
+    binaries::build(BINARY, profile, &[])
 }
 
 /// A running simulator. It ends with this process, however that ends.

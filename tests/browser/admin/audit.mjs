@@ -1,10 +1,11 @@
-// audit.mjs BINARY: an agent replaces a temporary password and changes it again, and an admin finds that in the
+// An agent replaces a temporary password and changes it again, and an admin finds that in the
 // audit log and exports it.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { look, withBrowser } from "../support/browser.mjs";
-import { Cluster, SHOP } from "../support/cluster.mjs";
+import { look } from "../support/browser.mjs";
+import { SHOP } from "../support/cluster.mjs";
+import { test } from "../support/fixtures.mjs";
 import { Admin, account, PASSWORD } from "./support.mjs";
 
 const CENTER = `${SHOP}[privacy]\n${account("sue", "admin")}${account("tim", "agent")}temporary_password = true\n`;
@@ -89,10 +90,8 @@ async function auditLog(cluster, page) {
   assert.equal(await page.getByLabel("Who").inputValue(), "");
 }
 
-await Cluster.run(CENTER, (cluster) =>
-  withBrowser("audit", async (person) => {
-    await passwords(cluster, await person());
-    await auditLog(cluster, await person());
-    console.log("the audit log and passwords: ok");
-  }),
-);
+test("the audit log and passwords", async ({ startCluster, person }) => {
+  const cluster = await startCluster(CENTER);
+  await passwords(cluster, await person());
+  await auditLog(cluster, await person());
+});

@@ -1,18 +1,18 @@
-// Usage: node admin/console.mjs BINARY
 // Creates an entry of each kind in the admin console, edits with two admins at once, and checks that no response
 // contains a stored secret.
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import http from "node:http";
-import { look, withBrowser } from "../support/browser.mjs";
-import { Cluster, listen, SHOP } from "../support/cluster.mjs";
+import { look } from "../support/browser.mjs";
+import { listen, SHOP } from "../support/cluster.mjs";
+import { test } from "../support/fixtures.mjs";
 import { Admin, account, PASSWORD } from "./support.mjs";
 
+let hook;
 let hookCalls = 0;
-const hook = await listen(http.createServer((_, response) => response.end(JSON.stringify({ call: ++hookCalls }))));
 const SIGNING_SECRET = Buffer.from("canary-signing-secret-0123456789").toString("base64");
-const CENTER = `${SHOP}${account("ann", "admin", "supervisor")}${account("bob", "admin")}${account("cy", "agent")}
+const center = () => `${SHOP}${account("ann", "admin", "supervisor")}${account("bob", "admin")}${account("cy", "agent")}
 [privacy]
 
 # The CRM of the sales team.
@@ -265,35 +265,35 @@ async function readOnly(browser, cluster) {
   await look(page, "admin-read-only");
 }
 
-await Cluster.run(CENTER, (cluster) =>
-  withBrowser("console", async (person) => {
-    const responses = [];
-    const open = async (name) => Admin.open(record(await person(), responses), cluster.staff, name);
-    const stored = async () => (await cluster.command(["export"])).stdout;
-    const cy = await open("cy");
-    await cy.page.getByRole("alert").getByText("Only admins can use the console").waitFor();
-    assert.equal(await cy.page.getByRole("link", { name: "Admin" }).count(), 0);
+test("the admin console", async ({ startCluster, person }) => {
+  hook = await listen(http.createServer((_, response) => response.end(JSON.stringify({ call: ++hookCalls }))));
+  const cluster = await startCluster(center());
+  const responses = [];
+  const open = async (name) => Admin.open(record(await person(), responses), cluster.staff, name);
+  const stored = async () => (await cluster.command(["export"])).stdout;
+  const cy = await open("cy");
+  await cy.page.getByRole("alert").getByText("Only admins can use the console").waitFor();
+  assert.equal(await cy.page.getByRole("link", { name: "Admin" }).count(), 0);
 
-    const ann = await open("ann");
-    const key = await createEachKind(ann);
-    assert.equal((await cluster.ask("staff", "/v1/admin/config", { token: key })).version, 2);
-    assertCreated(await stored());
-    await openEverySection(ann, cluster);
-    await flow(ann);
-    const older = await stored();
-    const bob = await open("bob");
-    await twoAdmins(ann, bob, stored);
-    await overwriteAndReapply(ann, cluster, stored, older);
-    await bob.page.goto(`${cluster.staff}/admin?page=versions&version=1`);
-    await bob.page.getByRole("figure").getByText("[webhook.crm]").waitFor();
-    await entryActions(ann, cy, cluster);
-    assert.doesNotMatch(await stored(), /tag\.vip/);
+  const ann = await open("ann");
+  const key = await createEachKind(ann);
+  assert.equal((await cluster.ask("staff", "/v1/admin/config", { token: key })).version, 2);
+  assertCreated(await stored());
+  await openEverySection(ann, cluster);
+  await flow(ann);
+  const older = await stored();
+  const bob = await open("bob");
+  await twoAdmins(ann, bob, stored);
+  await overwriteAndReapply(ann, cluster, stored, older);
+  await bob.page.goto(`${cluster.staff}/admin?page=versions&version=1`);
+  await bob.page.getByRole("figure").getByText("[webhook.crm]").waitFor();
+  await entryActions(ann, cy, cluster);
+  assert.doesNotMatch(await stored(), /tag\.vip/);
 
-    const received = await Promise.all(responses);
-    assert.ok(received.some(([, text]) => text.includes("(hidden")));
-    for (const [url, text] of received) assert.doesNotMatch(text, SECRETS, url);
-    assert.deepEqual([...ann.errors, ...bob.errors, ...cy.errors], []);
-    await readOnly(ann.page.context().browser(), cluster);
-    console.log(`the admin console: ok; ${received.length} responses without a secret`);
-  }),
-);
+  const received = await Promise.all(responses);
+  assert.ok(received.some(([, text]) => text.includes("(hidden")));
+  for (const [url, text] of received) assert.doesNotMatch(text, SECRETS, url);
+  assert.deepEqual([...ann.errors, ...bob.errors, ...cy.errors], []);
+  await readOnly(ann.page.context().browser(), cluster);
+  console.log(`the admin console: ok; ${received.length} responses without a secret`);
+});

@@ -1,17 +1,16 @@
-// Usage: node admin/guide.mjs BINARY
 // Follows docs/getting-started/first-contact-center.md from `holdfast init`, without editing a file.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import http from "node:http";
-import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { ReportsPage } from "../reports/page.mjs";
-import { look, withBrowser } from "../support/browser.mjs";
+import { look } from "../support/browser.mjs";
 import { listen } from "../support/cluster.mjs";
-import { Node, until } from "../support/node.mjs";
+import { BINARY, test } from "../support/fixtures.mjs";
+import { until } from "../support/node.mjs";
 import { Agent } from "../support/pages.mjs";
 import { Admin } from "./support.mjs";
 
@@ -109,39 +108,31 @@ async function changeAndRollBack(ann) {
   await ann.page.getByRole("heading", { level: 1, name: "Version 4" }).waitFor();
 }
 
-const binary = path.resolve(process.argv[2]);
-const folder = await mkdtemp(path.join(tmpdir(), "holdfast-guide-"));
-const file = (name) => path.join(folder, name);
-await writeFile(file("password"), PASSWORDS.ann);
-const { stdout } = await promisify(execFile)(binary, ["init", "--admin", "ann", "--password-file", "password"], { cwd: folder });
-for (const printed of ["holdfast serve --center center.toml", "http://127.0.0.1:7081/admin"]) {
-  assert.ok(stdout.includes(printed) && GUIDE.includes(printed), `init and the guide must both say ${printed}`);
-}
-const node = await Node.start(binary, file("data"), file("center.toml"), {}, ["--config", file("holdfast.toml")]);
-let snippet = "";
-const site = http.createServer((_, response) =>
-  response.setHeader("Content-Type", "text/html").end(`<!doctype html><title>Shop</title><h1>Shop</h1>${snippet}`),
-);
-try {
-  const siteUrl = await listen(site);
-  await withBrowser("guide", async (person) => {
-    const ann = await Admin.open(await person(), node.staff, "ann", PASSWORDS.ann);
-    await ann.page.getByRole("heading", { name: "Set up your contact center" }).waitFor();
-    await describeCenter(ann);
-    snippet = await widgetSnippet(ann, node);
-    const ben = new Agent(await person(), "Ben");
-    await ben.signIn(node.staff, "ben", PASSWORDS.ben);
-    await chat(ben, await visit(await person(), siteUrl, "Where is my order?"));
-    await report(ann.page);
-    await changeAndRollBack(ann);
-    const next = await visit(await person(), siteUrl, "Hello again");
-    await next.getByText(GREETING).first().waitFor();
-    assert.deepEqual([...ann.errors, ...ben.errors], []);
+test("the getting-started guide", async ({ folder, startNode, person }) => {
+  const file = (name) => path.join(folder, name);
+  await writeFile(file("password"), PASSWORDS.ann);
+  const { stdout } = await promisify(execFile)(BINARY, ["init", "--admin", "ann", "--password-file", "password"], {
+    cwd: folder,
   });
-  console.log("the getting-started guide: ok");
-} finally {
-  site.close();
-  site.closeAllConnections();
-  await node.kill();
-  await rm(folder, { recursive: true, force: true });
-}
+  for (const printed of ["holdfast serve --center center.toml", "http://127.0.0.1:7081/admin"]) {
+    assert.ok(stdout.includes(printed) && GUIDE.includes(printed), `init and the guide must both say ${printed}`);
+  }
+  const node = await startNode(await readFile(file("center.toml"), "utf8"), {}, ["--config", file("holdfast.toml")]);
+  let snippet = "";
+  const site = http.createServer((_, response) =>
+    response.setHeader("Content-Type", "text/html").end(`<!doctype html><title>Shop</title><h1>Shop</h1>${snippet}`),
+  );
+  const siteUrl = await listen(site);
+  const ann = await Admin.open(await person(), node.staff, "ann", PASSWORDS.ann);
+  await ann.page.getByRole("heading", { name: "Set up your contact center" }).waitFor();
+  await describeCenter(ann);
+  snippet = await widgetSnippet(ann, node);
+  const ben = new Agent(await person(), "Ben");
+  await ben.signIn(node.staff, "ben", PASSWORDS.ben);
+  await chat(ben, await visit(await person(), siteUrl, "Where is my order?"));
+  await report(ann.page);
+  await changeAndRollBack(ann);
+  const next = await visit(await person(), siteUrl, "Hello again");
+  await next.getByText(GREETING).first().waitFor();
+  assert.deepEqual([...ann.errors, ...ben.errors], []);
+});

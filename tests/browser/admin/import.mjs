@@ -1,10 +1,10 @@
-// Usage: node admin/import.mjs BINARY
 // Imports agents from a file as German Excel saves it, contacts in two batches, and each template.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { look, withBrowser } from "../support/browser.mjs";
-import { Cluster, SHOP } from "../support/cluster.mjs";
+import { look } from "../support/browser.mjs";
+import { SHOP } from "../support/cluster.mjs";
+import { test } from "../support/fixtures.mjs";
 import { Admin, account } from "./support.mjs";
 
 const AGENTS = "Team;;;\r\n\r\nLogin;Wer;Warteschlangen;Kapazität\r\njo;Jörg <b>;desk;3\r\nann;;;2\r\nkim;Kim;dsek;1\r\n";
@@ -78,14 +78,12 @@ async function germanTemplates(ann, cluster) {
   await look(ann.page, "admin-import-narrow");
 }
 
-await Cluster.run(`${SHOP}${account("ann", "admin")}[privacy]\n`, (cluster) =>
-  withBrowser("import", async (person) => {
-    const ann = await Admin.open(await person(), cluster.staff, "ann");
-    await ann.go("Import");
-    await agents(ann, cluster);
-    await contacts(ann, cluster);
-    await germanTemplates(ann, cluster);
-    assert.deepEqual(ann.errors, []);
-    console.log("spreadsheet import: ok");
-  }),
-);
+test("spreadsheet import", async ({ startCluster, person }) => {
+  const cluster = await startCluster(`${SHOP}${account("ann", "admin")}[privacy]\n`);
+  const ann = await Admin.open(await person(), cluster.staff, "ann");
+  await ann.go("Import");
+  await agents(ann, cluster);
+  await contacts(ann, cluster);
+  await germanTemplates(ann, cluster);
+  assert.deepEqual(ann.errors, []);
+});

@@ -1,11 +1,9 @@
-// privacy.mjs BINARY: redaction on the desk and in the history, and the Privacy page, in Chromium.
+// Redaction on the desk and in the history, and the Privacy page, in Chromium.
 
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { look, withBrowser } from "../support/browser.mjs";
-import { Node } from "../support/node.mjs";
+import { readFile } from "node:fs/promises";
+import { look } from "../support/browser.mjs";
+import { test } from "../support/fixtures.mjs";
 import { Agent, Customer } from "../support/pages.mjs";
 import { Admin, PASSWORD } from "./support.mjs";
 
@@ -13,11 +11,7 @@ const DEMO = await readFile(new URL("../../../config/demo.toml", import.meta.url
 const FORM = 'fields = [{ name = "name", label = { en = "Your name" } }, { name = "email", label = { en = "Email" } }]';
 const CENTER = `${DEMO.replace("[service.support]", `[service.support]\nkeep = "730d"\n${FORM}`)}\n[privacy]\n`;
 
-const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
-const folder = await mkdtemp(path.join(tmpdir(), "holdfast-privacy-"));
-await writeFile(path.join(folder, "center.toml"), CENTER);
-const node = await Node.start(binary, path.join(folder, "data"), path.join(folder, "center.toml"));
-process.on("exit", () => node.process.kill("SIGKILL"));
+let node;
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
 const redactButton = (page, text) => button(page.locator(".entry", { hasText: text }), "Redact");
@@ -142,12 +136,7 @@ async function story(person) {
   assert.deepEqual([...kim.errors, ...sue.errors, ...admin.errors], []);
 }
 
-try {
-  await withBrowser("privacy", story);
-} catch (error) {
-  console.error(node.log.slice(-3000), error);
-  process.exitCode = 1;
-}
-await node.kill();
-await rm(folder, { recursive: true, force: true, maxRetries: 3 });
-process.exit();
+test("redaction and the Privacy page", async ({ startNode, person }) => {
+  node = await startNode(CENTER);
+  await story(person);
+});

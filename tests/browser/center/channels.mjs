@@ -1,26 +1,23 @@
-// channels.mjs BINARY: an agent and a supervisor work on messaging channels, block a customer and retract a
-// message, in Chromium. The providers are `holdfast-simulator`, from the folder of BINARY.
+// An agent and a supervisor work on messaging channels, block a customer and retract a
+// message, in Chromium. The providers are `holdfast-simulator`, from the server's folder.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { look, PICTURES, withBrowser } from "../support/browser.mjs";
+import { look, PICTURES } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
-import { Node, until } from "../support/node.mjs";
+import { BINARY, test } from "../support/fixtures.mjs";
+import { until } from "../support/node.mjs";
 import { DeskUser } from "./setup.mjs";
 
 const TIMEOUT_MS = 30_000;
 const DAY_S = 86_400;
-const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
-const folder = await mkdtemp(path.join(tmpdir(), "holdfast-channels-"));
 
-const simulator = spawn(path.join(path.dirname(binary), "holdfast-simulator"), ["--port", "0", "--until-stdin-closes"], {
-  stdio: ["pipe", "pipe", "inherit"],
-});
-const providers = String(await once(simulator.stdout, "data")).trim();
+let node;
+/** The URL of the simulator. */
+let providers;
 
 async function control(route, body) {
   const post = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
@@ -44,7 +41,7 @@ function phone(channel, number) {
 }
 
 const config = (name) => readFile(new URL(`../../../config/${name}.toml`, import.meta.url), "utf8");
-const CENTER = `${(await config("demo")).replace(/capacity = \d+/g, "capacity = 10")}
+const center = async () => `${(await config("demo")).replace(/capacity = \d+/g, "capacity = 10")}
 [service.inbox]
 unit = "demo"
 queue = "support"
@@ -58,10 +55,6 @@ ${await control("config?service=inbox")}
 text = "Hello {{1}}, we have news about {{2}}."
 values = ["{{ nick }}"]
 `;
-await writeFile(path.join(folder, "center.toml"), CENTER);
-const node = await Node.start(binary, path.join(folder, "data"), path.join(folder, "center.toml"));
-process.on("exit", () => node.process.kill("SIGKILL"));
-await control("nodes", [node.public]);
 
 async function addResponses() {
   const signIn = JSON.stringify({ agent: "sue", password: "holdfast-demo", device: "setup" });
@@ -261,24 +254,22 @@ const TESTS = {
   },
 };
 
-try {
-  await addResponses();
-  await withBrowser("channels", async (person) => {
-    const ann = await DeskUser.arrive(await person(), node, "ann");
-    await ann.setReady(true);
-    const sue = new DeskUser(await person(), "Sue");
-    await sue.signIn(`${node.staff}/watch`, "sue", "holdfast-demo", { ready: false });
-    for (const { page } of [ann, sue]) page.setDefaultTimeout(TIMEOUT_MS);
-    for (const [name, test] of Object.entries(TESTS)) {
-      console.log(`channels: ${name}`);
-      await test({ ann, sue });
-    }
-    assert.deepEqual([...ann.errors, ...sue.errors], []);
+test("channels on the desk", async ({ startNode, person }) => {
+  const simulator = spawn(path.join(path.dirname(BINARY), "holdfast-simulator"), ["--port", "0", "--until-stdin-closes"], {
+    stdio: ["pipe", "pipe", "inherit"],
   });
-} catch (error) {
-  console.error(node.log.slice(-3000), error);
-  process.exitCode = 1;
-}
-await node.kill();
-await rm(folder, { recursive: true, force: true, maxRetries: 3 });
-process.exit();
+  providers = String(await once(simulator.stdout, "data")).trim();
+  node = await startNode(await center());
+  await control("nodes", [node.public]);
+  await addResponses();
+  const ann = await DeskUser.arrive(await person(), node, "ann");
+  await ann.setReady(true);
+  const sue = new DeskUser(await person(), "Sue");
+  await sue.signIn(`${node.staff}/watch`, "sue", "holdfast-demo", { ready: false });
+  for (const { page } of [ann, sue]) page.setDefaultTimeout(TIMEOUT_MS);
+  for (const [name, check] of Object.entries(TESTS)) {
+    console.log(`channels: ${name}`);
+    await check({ ann, sue });
+  }
+  assert.deepEqual([...ann.errors, ...sue.errors], []);
+});

@@ -1,10 +1,11 @@
-// desk.mjs BINARY: contacts, routing, collaboration and asynchronous chat on the agent desk, in Chromium.
+// Contacts, routing, collaboration and asynchronous chat on the agent desk, in Chromium.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { Conversation } from "../flows/outside.mjs";
-import { look as checkPage, withBrowser } from "../support/browser.mjs";
-import { Cluster, KEY } from "../support/cluster.mjs";
+import { look as checkPage } from "../support/browser.mjs";
+import { KEY } from "../support/cluster.mjs";
+import { test } from "../support/fixtures.mjs";
 import { center, DeskUser } from "./setup.mjs";
 import { story } from "./story.mjs";
 
@@ -174,14 +175,13 @@ const TESTS = {
   },
 };
 
-await Cluster.run(await center(), (cluster) =>
-  withBrowser("center", async (open) => {
-    const [ann, ben] = await Promise.all(["ann", "ben"].map(async (name) => DeskUser.arrive(await open(), cluster, name)));
-    const scene = await story({ cluster, open, ann, ben, step, look });
-    for (const [name, test] of Object.entries(TESTS)) {
-      console.log(`center: ${name}`);
-      await test(scene);
-    }
-    assert.deepEqual([...ann.errors, ...ben.errors], []);
-  }),
-);
+test("contacts, consults and workbins", async ({ startCluster, person: open }) => {
+  const cluster = await startCluster(await center());
+  const [ann, ben] = await Promise.all(["ann", "ben"].map(async (name) => DeskUser.arrive(await open(), cluster, name)));
+  const scene = await story({ cluster, open, ann, ben, step, look });
+  for (const [name, check] of Object.entries(TESTS)) {
+    console.log(`center: ${name}`);
+    await check(scene);
+  }
+  assert.deepEqual([...ann.errors, ...ben.errors], []);
+});

@@ -1,20 +1,19 @@
-// embedding.mjs BINARY: Holdfast inside other sites, in Chromium, with the demo. A shop has the widget, and
+// Holdfast inside other sites, in Chromium, with the demo. A shop has the widget, and
 // another desktop frames one conversation.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
 import http from "node:http";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { look, PICTURES, withBrowser } from "../support/browser.mjs";
+import { look, PICTURES } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
-import { Node, until } from "../support/node.mjs";
+import { test } from "../support/fixtures.mjs";
+import { until } from "../support/node.mjs";
 
 const TIMEOUT_MS = 30_000;
-const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
-const folder = await mkdtemp(path.join(tmpdir(), "holdfast-embedding-"));
+
+let node;
+let origin;
 
 const site = http.createServer((request, response) => {
   const [, kind, name] = new URL(request.url, "http://site").pathname.split("/");
@@ -23,10 +22,6 @@ const site = http.createServer((request, response) => {
   response.setHeader("Content-Type", "text/html; charset=utf-8");
   response.end(`<!doctype html><title>A site</title><h1>A site</h1>${kind === "crm" ? frame : widget}`);
 });
-await once(site.listen(0, "127.0.0.1"), "listening");
-const origin = `http://127.0.0.1:${site.address().port}`;
-const node = await Node.start(binary, path.join(folder, "data"), null, { HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS: origin });
-process.on("exit", () => node.process.kill("SIGKILL"));
 
 /** Signs in, and returns a function that calls the staff API. */
 async function staff(agent) {
@@ -142,18 +137,13 @@ const TESTS = {
   },
 };
 
-try {
+test("embedded pages", async ({ startNode, person }) => {
+  await once(site.listen(0, "127.0.0.1"), "listening");
+  origin = `http://127.0.0.1:${site.address().port}`;
+  node = await startNode(null, { HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS: origin });
   const sue = await staff("sue");
-  await withBrowser("center-embedding", async (person) => {
-    for (const [name, test] of Object.entries(TESTS)) {
-      console.log(`embedding: ${name}`);
-      await test(person, sue);
-    }
-  });
-} catch (error) {
-  console.error(node.log.slice(-3000), error);
-  process.exitCode = 1;
-}
-await node.kill();
-await rm(folder, { recursive: true, force: true, maxRetries: 3 });
-process.exit();
+  for (const [name, check] of Object.entries(TESTS)) {
+    console.log(`embedding: ${name}`);
+    await check(person, sue);
+  }
+});

@@ -1,14 +1,11 @@
-// hung.mjs BINARY: a proxy stops forwarding on the WebSockets of the chat page and the desk. Both pages move to a
+// A proxy stops forwarding on the WebSockets of the chat page and the desk. Both pages move to a
 // second connection, and no message is duplicated when the first one later delivers its copies.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
 import net from "node:net";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { withBrowser } from "../support/browser.mjs";
-import { Node, until } from "../support/node.mjs";
+import { test } from "../support/fixtures.mjs";
+import { until } from "../support/node.mjs";
 import { Agent, Customer } from "../support/pages.mjs";
 
 const TIMEOUT_MS = 30_000;
@@ -84,12 +81,9 @@ function countFlickers() {
   }).observe(line, { attributes: true });
 }
 
-const folder = await mkdtemp(path.join(tmpdir(), "holdfast-hung-"));
-const node = await Node.start(path.resolve(process.argv[2] ?? "../../target/debug/holdfast"), folder);
-process.on("exit", () => node.process.kill("SIGKILL"));
-const [chatProxy, deskProxy] = await Promise.all([node.public, node.staff].map(startProxy));
-
-await withBrowser("hung", async (open) => {
+test("a hung connection", async ({ startNode, person: open }) => {
+  const node = await startNode();
+  const [chatProxy, deskProxy] = await Promise.all([node.public, node.staff].map(startProxy));
   const [customer, agent] = [new Customer(await open(), "customer"), new Agent(await open(), "agent")];
   const sent = ["Hello"];
   const exchange = async (from, to, ...texts) => {
@@ -116,5 +110,3 @@ await withBrowser("hung", async (open) => {
     assert.deepEqual(person.errors, []);
   }
 });
-await node.kill();
-await rm(folder, { recursive: true });

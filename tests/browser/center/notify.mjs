@@ -1,24 +1,24 @@
-// notify.mjs BINARY: "Notify me" in a widget on another site, a click on the notification, and the links of a
+// "Notify me" in a widget on another site, a click on the notification, and the links of a
 // resume email. The subscription is a stub whose endpoint is this script, so no push service is contacted.
 
 import assert from "node:assert/strict";
 import { createDecipheriv, createECDH, createHash, generateKeyPairSync, hkdfSync, randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import http from "node:http";
-import { tmpdir } from "node:os";
-import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { simpleParser } from "mailparser";
 import { SMTPServer } from "smtp-server";
-import { look, PICTURES, withBrowser } from "../support/browser.mjs";
-import { Node, until } from "../support/node.mjs";
+import { look, PICTURES } from "../support/browser.mjs";
+import { test } from "../support/fixtures.mjs";
+import { until } from "../support/node.mjs";
 
 const TIMEOUT_MS = 30_000;
 const KEY = `hk_${randomBytes(32).toString("hex")}`;
 const PUBLIC_URL = "https://chat.example.com";
-const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
-const folder = await mkdtemp(path.join(tmpdir(), "holdfast-notify-"));
+
+let node;
+/** The port of the site. */
+let port;
 const [browserKey, auth, pushes, emails] = [createECDH("prime256v1"), randomBytes(16), [], []];
 browserKey.generateKeys();
 
@@ -50,13 +50,8 @@ const smtp = new SMTPServer({
     done();
   },
 });
-await once(site.listen(0, "127.0.0.1"), "listening");
-await once(smtp.listen(0, "127.0.0.1"), "listening");
-const { port } = site.address();
 const vapid = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ type: "pkcs8", format: "pem" });
-await writeFile(
-  path.join(folder, "center.toml"),
-  `unit.shop = { title = "Shop" }
+const center = () => `unit.shop = { title = "Shop" }
 queue.help = { unit = "shop" }
 key.test = { key_sha256 = "${createHash("sha256").update(KEY).digest("hex")}", roles = ["supervisor", "admin"], units = ["shop"] }
 mail = { smtp = "smtp://127.0.0.1:${smtp.server.address().port}?tls=none", from = "chat@example.com" }
@@ -70,10 +65,7 @@ async = true
 resume_email = true
 timers = { absent_after = "1s" }
 fields = [{ name = "email", label = "Email" }]
-`,
-);
-const node = await Node.start(binary, path.join(folder, "data"), path.join(folder, "center.toml"));
-process.on("exit", () => node.process.kill("SIGKILL"));
+`;
 
 /** Runs in every page, in place of the permission prompt and the browser's push service. */
 function stubPush(subscription) {
@@ -158,12 +150,10 @@ async function story(person) {
   await phone.getByText("This link is no longer valid").waitFor();
 }
 
-try {
-  await withBrowser("notify", story);
-} catch (error) {
-  console.error(node.log.slice(-3000), error);
-  process.exitCode = 1;
-}
-await node.kill();
-await rm(folder, { recursive: true, force: true, maxRetries: 3 });
-process.exit();
+test("notifications and resume links", async ({ startNode, person }) => {
+  await once(site.listen(0, "127.0.0.1"), "listening");
+  await once(smtp.listen(0, "127.0.0.1"), "listening");
+  port = site.address().port;
+  node = await startNode(center());
+  await story(person);
+});

@@ -1,13 +1,11 @@
-// supervisor.mjs BINARY: routing reasons, overdue replies, takeover, agent states and contact search on the
+// Routing reasons, overdue replies, takeover, agent states and contact search on the
 // supervisor's pages, in Chromium.
 
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { look, withBrowser } from "../support/browser.mjs";
+import { readFile } from "node:fs/promises";
+import { look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
-import { Node } from "../support/node.mjs";
+import { test } from "../support/fixtures.mjs";
 import { DeskUser } from "./setup.mjs";
 
 const DEMO = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
@@ -25,11 +23,7 @@ skills = { billing = 3 }
 overflow = [{ queue = "support", after = "10m" }]
 `;
 
-const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
-const folder = await mkdtemp(path.join(tmpdir(), "holdfast-supervisor-"));
-await writeFile(path.join(folder, "center.toml"), CENTER);
-const node = await Node.start(binary, path.join(folder, "data"), path.join(folder, "center.toml"));
-process.on("exit", () => node.process.kill("SIGKILL"));
+let node;
 
 async function story(person) {
   const [ann, ben] = [await DeskUser.arrive(await person(), node, "ann"), await DeskUser.arrive(await person(), node, "ben")];
@@ -99,12 +93,7 @@ async function story(person) {
   assert.deepEqual([...sue.errors, ...ann.errors], []);
 }
 
-try {
-  await withBrowser("center-supervisor", story);
-} catch (error) {
-  console.error(node.log.slice(-3000), error);
-  process.exitCode = 1;
-}
-await node.kill();
-await rm(folder, { recursive: true, force: true, maxRetries: 3 });
-process.exit();
+test("routing reasons and takeover", async ({ startNode, person }) => {
+  node = await startNode(CENTER);
+  await story(person);
+});

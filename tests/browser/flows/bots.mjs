@@ -1,12 +1,13 @@
-// bots.mjs BINARY: each kind of bot holds a conversation, and webhooks that misbehave hold nobody up. Dialogflow, Lex, Rasa and the model are
-// addresses of the test that answer in their documented shapes, and check signatures by code that is not the server's. The exit code tells.
+// Each kind of bot holds a conversation, and webhooks that misbehave hold nobody up. Dialogflow, Lex, Rasa and the model are
+// addresses of the test that answer in their documented shapes, and check signatures by code that is not the server's.
 
 import assert from "node:assert/strict";
 import { generateKeyPairSync, verify } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import aws4 from "aws4";
-import { Cluster, SHOP } from "../support/cluster.mjs";
+import { SHOP } from "../support/cluster.mjs";
+import { test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
 import { Conversation, SECRET, serve, service } from "./outside.mjs";
 
@@ -63,16 +64,20 @@ const address = (name, answer) => serve((json, request) => {
   return answer(json, request);
 });
 const ends = (result) => [`on = { ${result} = "agent" }`, 'step = "wrong"; close = "Wrong result"', 'step = "agent"; queue = "desk"'];
-let center = `${SHOP}[queue.bots]\nunit = "shop"\n[agent.robin]\nnick = "Robin"\nunits = ["shop"]\nroles = ["bot"]\nqueues = ["bots"]\n${PASSWORD_HASH}\n`;
 const flow = (name, step, [on, ...rest]) => service(name, 'step = "hello"; say = "Hello"', `step = "it"; ${step}; ${on}`, ...rest);
-for (const [kind, [keys, answer]] of Object.entries(KINDS)) {
-  center += `[bot.${kind}]\nkind = "${kind}"\nurl = "${await address(kind, answer)}/bot"\n${keys}\n${flow(kind, `bot = "${kind}"`, ends("agent"))}`;
+
+/** Starts the bots and webhooks, and returns the configuration that uses them. */
+async function startSystems() {
+  let center = `${SHOP}[queue.bots]\nunit = "shop"\n[agent.robin]\nnick = "Robin"\nunits = ["shop"]\nroles = ["bot"]\nqueues = ["bots"]\n${PASSWORD_HASH}\n`;
+  for (const [kind, [keys, answer]] of Object.entries(KINDS)) {
+    center += `[bot.${kind}]\nkind = "${kind}"\nurl = "${await address(kind, answer)}/bot"\n${keys}\n${flow(kind, `bot = "${kind}"`, ends("agent"))}`;
+  }
+  for (const [name, [result, answer]] of Object.entries(HOOKS)) {
+    const url = await address(name, (_, { response }) => void answer(response));
+    center += `[webhook.${name}]\nurl = "${url}"\nsecret = "${SECRET}"\n${flow(name, `call = "${name}"; within = "3s"`, ends(result))}`;
+  }
+  return center + flow("dials", 'queue = "bots"', ends("person"));
 }
-for (const [name, [result, answer]] of Object.entries(HOOKS)) {
-  const url = await address(name, (_, { response }) => void answer(response));
-  center += `[webhook.${name}]\nurl = "${url}"\nsecret = "${SECRET}"\n${flow(name, `call = "${name}"; within = "3s"`, ends(result))}`;
-}
-center += flow("dials", 'queue = "bots"', ends("person"));
 
 async function talks(cluster, kind) {
   const text = "A lid for cora@example.com, by 4111111111111111";
@@ -101,10 +106,10 @@ async function dialsIn(cluster) {
   await until("its capacity is free", 15_000, async () => (await ask("agents/me")).busy === 0);
 }
 
-await Cluster.run(center, async (cluster) => {
+test("bots and webhooks", async ({ startCluster }) => {
+  const cluster = await startCluster(await startSystems());
   for (const kind of Object.keys(KINDS)) await talks(cluster, kind);
   await dialsIn(cluster);
   await Promise.all(Object.keys(HOOKS).map(async (name) => (await Conversation.begin(cluster, name)).comes({ type: "queued" })));
   assert.ok(heard.impatient.length <= 7, `${heard.impatient.length} tries in three seconds`);
-  console.log("bots: ok");
 });

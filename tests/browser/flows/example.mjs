@@ -1,13 +1,14 @@
-// example.mjs BINARY: the first flow of config/flows.example.toml in two browsers, with the bot of docs/guides/bots.md as it is printed there and a
-// real mail server: bot, hand-over, standard responses, survey, one letter; then a message that is left for tomorrow. The exit code tells.
+// The first flow of config/flows.example.toml in two browsers, with the bot of docs/guides/bots.md as it is printed there and a
+// real mail server: bot, hand-over, standard responses, survey, one letter; then a message that is left for tomorrow.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { simpleParser } from "mailparser";
 import { SMTPServer } from "smtp-server";
-import { look, withBrowser } from "../support/browser.mjs";
-import { Cluster, listen } from "../support/cluster.mjs";
+import { look } from "../support/browser.mjs";
+import { listen } from "../support/cluster.mjs";
+import { test } from "../support/fixtures.mjs";
 import { freePorts, until } from "../support/node.mjs";
 import { Agent, Customer } from "../support/pages.mjs";
 import { Conversation, SECRET, serve } from "./outside.mjs";
@@ -22,18 +23,22 @@ text = "When?"
 content = { type = "list", items = [{ id = "a", title = "Monday" }, { id = "b", title = "Tuesday" }] }
 `;
 
-const [port] = await freePorts(1);
-const program = /```python\n(.*?)```/s.exec(await read("docs/guides/bots.md"))[1].replace("8000", port);
-const bot = spawn("python3", ["-c", program], { env: { ...process.env, BOT_SECRET: SECRET }, stdio: "ignore" });
-process.on("exit", () => bot.kill());
-await until("the bot listens", 15_000, () => fetch(`http://127.0.0.1:${port}`).catch(() => null));
 const [letters, calls] = [[], []];
-const onData = (stream, _, done) => simpleParser(stream).then((letter) => done(void letters.push(letter)));
-const smtp = new SMTPServer({ authOptional: true, disabledCommands: ["STARTTLS"], disableReverseLookup: true, onData }).on("error", () => {});
-const center = (await read("config/flows.example.toml"))
-  .replace("127.0.0.1:8000", `127.0.0.1:${port}`)
-  .replace("http://127.0.0.1:8001", await serve(({ data }) => calls.push(data) && 204))
-  .replace("127.0.0.1:8025", new URL(await listen(smtp.server)).host);
+
+/** Starts the bot, the CRM and the mail server, and returns the configuration that uses them. */
+async function startSystems() {
+  const [port] = await freePorts(1);
+  const program = /```python\n(.*?)```/s.exec(await read("docs/guides/bots.md"))[1].replace("8000", port);
+  const bot = spawn("python3", ["-c", program], { env: { ...process.env, BOT_SECRET: SECRET }, stdio: "ignore" });
+  process.on("exit", () => bot.kill());
+  await until("the bot listens", 15_000, () => fetch(`http://127.0.0.1:${port}`).catch(() => null));
+  const onData = (stream, _, done) => simpleParser(stream).then((letter) => done(void letters.push(letter)));
+  const smtp = new SMTPServer({ authOptional: true, disabledCommands: ["STARTTLS"], disableReverseLookup: true, onData }).on("error", () => {});
+  return (await read("config/flows.example.toml"))
+    .replace("127.0.0.1:8000", `127.0.0.1:${port}`)
+    .replace("http://127.0.0.1:8001", await serve(({ data }) => calls.push(data) && 204))
+    .replace("127.0.0.1:8025", new URL(await listen(smtp.server)).host);
+}
 
 async function served(cluster, cora, ann) {
   await cora.page.goto(`${cluster.public}/chat?service=support`);
@@ -83,7 +88,8 @@ async function leftForTomorrow(cluster, ann) {
   await talk.comes({ type: "stopped" });
 }
 
-await Cluster.run(center, (cluster) => withBrowser("flow", async (person) => {
+test("the example flow", async ({ startCluster, person }) => {
+  const cluster = await startCluster(await startSystems());
   await writeFile(`${cluster.folder}/responses.toml`, RESPONSES);
   await writeFile(`${cluster.folder}/terms.txt`, "All is free.");
   await cluster.command(["responses", "apply", "responses.toml"]);
@@ -92,5 +98,4 @@ await Cluster.run(center, (cluster) => withBrowser("flow", async (person) => {
   await served(cluster, cora, ann);
   await leftForTomorrow(cluster, ann);
   assert.deepEqual([...cora.errors, ...ann.errors], []);
-  console.log("the example flow: ok");
-}));
+});

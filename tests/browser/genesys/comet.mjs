@@ -1,14 +1,14 @@
-// comet.mjs BINARY: customers whose clients speak CometD, each with the library that its makers took: the one that Genesys Widgets have in
+// Customers whose clients speak CometD, each with the library that its makers took: the one that Genesys Widgets have in
 // them and the newest, by long polling and over WebSocket, with and without acknowledgements. For each of them first the node dies that
-// knows the client, then the one that owns the conversation. The exit code tells.
+// knows the client, then the one that owns the conversation.
 
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { adapt } from "cometd-nodejs-client";
-import { Cluster, SHOP } from "../support/cluster.mjs";
+import { SHOP } from "../support/cluster.mjs";
+import { test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
 
-adapt();
 const require = createRequire(import.meta.url);
 const old = { ...require("cometd4"), AckExtension: require("cometd4/AckExtension") };
 const { CometD } = await import("cometd");
@@ -91,7 +91,9 @@ function exchange(customers, round) {
   }));
 }
 
-await Cluster.run(`${SHOP}[gms]\n`, async (cluster) => {
+test("CometD clients", async ({ startCluster }) => {
+  adapt();
+  const cluster = await startCluster(`${SHOP}[gms]\n`);
   const customers = Object.keys(LIBRARIES).flatMap((version) =>
     ["long-polling", "websocket"].flatMap((transport) => [false, true].map((acks) => new Customer(cluster, version, transport, acks))),
   );

@@ -1,10 +1,10 @@
-// page.mjs BINARY: a page of another site holds a chat by the GMS Chat API in Chromium, through the death of the node. The exit code tells.
+// A page of another site holds a chat by the GMS Chat API in Chromium, through the death of the node.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import http from "node:http";
-import { withBrowser } from "../support/browser.mjs";
-import { Cluster, listen, SHOP } from "../support/cluster.mjs";
+import { listen, SHOP } from "../support/cluster.mjs";
+import { test } from "../support/fixtures.mjs";
 
 const CLIENT = await readFile(new URL("client.mjs", import.meta.url), "utf8");
 const html = (origin) => `<!doctype html><meta charset="utf-8"><title>A shop</title><ol></ol><form hidden><input aria-label="Message"></form>
@@ -21,7 +21,8 @@ while (!client.chat.chatEnded) await client.poll();
 form.replaceWith("The chat is over.");
 </script>`;
 
-await Cluster.run(`${SHOP}[gms]\n`, (cluster) => withBrowser("genesys", async (person) => {
+test("a polling Genesys widget", async ({ startCluster, person }) => {
+  const cluster = await startCluster(`${SHOP}[gms]\n`);
   const page = await person();
   await page.goto(await listen(http.createServer((_, answer) => answer.end(html(cluster.public)))));
   const say = (text) => page.getByLabel("Message").fill(text).then(() => page.keyboard.press("Enter"));
@@ -35,5 +36,4 @@ await Cluster.run(`${SHOP}[gms]\n`, (cluster) => withBrowser("genesys", async (p
   await page.getByText("The chat is over.").waitFor();
   const shown = await page.locator("li").allTextContents();
   assert.deepEqual(shown.filter((text) => !text.startsWith("No agent")), ["Grüße & 1+1?", "Said to a dying node", "Two"]);
-  console.log("a page that polls: ok");
-}));
+});

@@ -1,12 +1,13 @@
-// reports.mjs BINARY: /reports and the wallboard's totals in Chromium, on a node with sample data.
+// /reports and the wallboard's totals in Chromium, on a node with sample data.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { look, withBrowser } from "../support/browser.mjs";
+import { look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
+import { test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
 import { Api, assertShows, ReportsPage, TABS } from "./page.mjs";
-import { daysAgo, PASSWORD, withSampleData, ZONE } from "./sample.mjs";
+import { backfilled, daysAgo, PASSWORD, ZONE } from "./sample.mjs";
 
 /** Finished days, whose figures no longer change. */
 const PERIOD = { from: daysAgo(4), to: daysAgo(1), zone: ZONE };
@@ -183,23 +184,21 @@ async function wallboard({ page }, node, api) {
   await look(page, "reports-wallboard");
 }
 
-const flags = ["--sample-conversations", "500", "--sample-days", "9"];
-await withSampleData(process.argv[2] ?? "../../target/debug/holdfast", flags, (node, api) =>
-  withBrowser("reports", async (person) => {
-    // Just after midnight, the sample data has nothing for today. This service queues at any hour.
-    await (await Caller.come(node, "Kim", "Is anyone there?", { service: "messaging" })).leave();
-    const sue = new ReportsPage(await person(), "Sue");
-    await sue.open(node.staff, "sue", PASSWORD, PERIOD);
-    await everyTab(sue, api);
-    await overview(sue, api);
-    await downloads(sue, api);
-    await drillDown(sue, api);
-    await sharedLink(sue, await choices(sue, api));
-    await states(sue, node);
-    const agent = new ReportsPage(await person(), "Agent");
-    await agentView(agent, node, api);
-    await wallboard(sue, node, api);
-    assert.deepEqual([...sue.errors, ...agent.errors], []);
-    console.log("reports: ok");
-  }),
-);
+test("reports and the wallboard", async ({ startNode, person }) => {
+  const node = await startNode(null, {}, ["--sample-data", "--sample-conversations", "500", "--sample-days", "9"]);
+  const api = await backfilled(node);
+  // Just after midnight, the sample data has nothing for today. This service queues at any hour.
+  await (await Caller.come(node, "Kim", "Is anyone there?", { service: "messaging" })).leave();
+  const sue = new ReportsPage(await person(), "Sue");
+  await sue.open(node.staff, "sue", PASSWORD, PERIOD);
+  await everyTab(sue, api);
+  await overview(sue, api);
+  await downloads(sue, api);
+  await drillDown(sue, api);
+  await sharedLink(sue, await choices(sue, api));
+  await states(sue, node);
+  const agent = new ReportsPage(await person(), "Agent");
+  await agentView(agent, node, api);
+  await wallboard(sue, node, api);
+  assert.deepEqual([...sue.errors, ...agent.errors], []);
+});

@@ -1,15 +1,14 @@
-// search.mjs BINARY: full-text search, its filters and the conversations behind a figure on /history, in
+// Full-text search, its filters and the conversations behind a figure on /history, in
 // Chromium.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import path from "node:path";
+import { readFile } from "node:fs/promises";
 import { DeskUser } from "../center/setup.mjs";
-import { look, withBrowser } from "../support/browser.mjs";
+import { look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
-import { Node, until } from "../support/node.mjs";
+import { test } from "../support/fixtures.mjs";
+import { until } from "../support/node.mjs";
 
 const KEY = `hk_${"7".repeat(64)}`;
 const CENTER = `${await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8")}
@@ -23,11 +22,7 @@ units = ["demo"]
 /** More rows than the timeline renders at first. */
 const FILLERS = 130;
 
-const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
-const folder = await mkdtemp(path.join(tmpdir(), "holdfast-search-"));
-await writeFile(path.join(folder, "center.toml"), CENTER);
-const node = await Node.start(binary, path.join(folder, "data"), path.join(folder, "center.toml"));
-process.on("exit", () => node.process.kill("SIGKILL"));
+let node;
 
 /** Calls the staff API with the key, and waits out its rate limit. */
 async function api(where, body) {
@@ -194,19 +189,14 @@ async function story(person) {
   await converse();
   const sue = new DeskUser(await person(), "Sue");
   await sue.signIn(`${node.staff}/history`, "sue", "holdfast-demo", { ready: false });
-  for (const test of TESTS) {
-    console.log(`search: ${test.name}`);
-    await test({ page: sue.page, button: sue.button.bind(sue) });
+  for (const check of TESTS) {
+    console.log(`search: ${check.name}`);
+    await check({ page: sue.page, button: sue.button.bind(sue) });
   }
   assert.deepEqual(sue.errors, []);
 }
 
-try {
-  await withBrowser("search", story);
-} catch (error) {
-  console.error(node.log.slice(-3000), error);
-  process.exitCode = 1;
-}
-await node.kill();
-await rm(folder, { recursive: true, force: true, maxRetries: 3 });
-process.exit();
+test("search", async ({ startNode, person }) => {
+  node = await startNode(CENTER);
+  await story(person);
+});

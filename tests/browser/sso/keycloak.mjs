@@ -1,4 +1,4 @@
-// keycloak.mjs [BINARY]: single sign-on through a real Keycloak. Needs Java 17 or later and Maven, downloads 170 MB
+// Single sign-on through a real Keycloak. Needs Java 17 or later and Maven, downloads 170 MB
 // once, and takes a few minutes, so CI does not run it.
 
 import { execFileSync, spawn } from "node:child_process";
@@ -8,8 +8,9 @@ import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
-import { CLIENT, PASSWORD, run, USERS } from "./story.mjs";
+import { CLIENT, PASSWORD, story, USERS } from "./story.mjs";
 
 const VERSION = "26.7.3";
 const CACHE = path.join(process.env.HOLDFAST_CACHE ?? fileURLToPath(new URL("../../../target", import.meta.url)), "keycloak");
@@ -62,7 +63,7 @@ const realm = (redirect) => ({
   ],
 });
 
-await run("keycloak", "/realms/company", async ({ port, issuer, redirect, folder }) => {
+async function start({ port, issuer, redirect, folder }) {
   const home = unpack(folder);
   await mkdir(path.join(home, "data/import"), { recursive: true });
   await writeFile(path.join(home, "data/import/company-realm.json"), JSON.stringify(realm(redirect)));
@@ -88,4 +89,7 @@ await run("keycloak", "/realms/company", async ({ port, issuer, redirect, folder
     },
     stop: async () => kill() && (await once(server, "exit")),
   };
-});
+}
+
+test.describe.configure({ timeout: 1_200_000 });
+test("single sign-on with Keycloak", { tag: "@keycloak" }, story("keycloak", "/realms/company", start));

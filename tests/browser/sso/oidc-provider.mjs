@@ -1,4 +1,4 @@
-// oidc-provider.mjs BINARY: single sign-on through the npm package oidc-provider. Its ID tokens are thin, so the name
+// Single sign-on through the npm package oidc-provider. Its ID tokens are thin, so the name
 // and the groups come from UserInfo.
 
 import { generateKeyPairSync } from "node:crypto";
@@ -6,7 +6,8 @@ import { once } from "node:events";
 import http from "node:http";
 import { text } from "node:stream/consumers";
 import Provider from "oidc-provider";
-import { CLIENT, PASSWORD, run, USERS } from "./story.mjs";
+import { test } from "../support/fixtures.mjs";
+import { CLIENT, PASSWORD, story, USERS } from "./story.mjs";
 
 const FORM = '<!doctype html><title>Provider</title><form method="post"><input name="user"><input name="password"><button>Log in';
 
@@ -20,7 +21,7 @@ async function interact(provider, request, response) {
   await provider.interactionFinished(request, response, { login: { accountId }, consent: { grantId: await grant.save() } });
 }
 
-await run("oidc-provider", "", async ({ port, issuer, redirect }) => {
+async function start({ port, issuer, redirect }) {
   const provider = new Provider(issuer, {
     clients: [{ client_id: CLIENT.id, client_secret: CLIENT.secret, redirect_uris: [redirect] }],
     jwks: { keys: [generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ format: "jwk" })] },
@@ -47,4 +48,6 @@ await run("oidc-provider", "", async ({ port, issuer, redirect }) => {
     },
     stop: () => server.close(),
   };
-});
+}
+
+test("single sign-on", story("oidc-provider", "", start));

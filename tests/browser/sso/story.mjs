@@ -2,13 +2,11 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import http from "node:http";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { look, withBrowser } from "../support/browser.mjs";
+import { look } from "../support/browser.mjs";
 import { SHOP } from "../support/cluster.mjs";
-import { freePorts, Node, until } from "../support/node.mjs";
+import { freePorts, until } from "../support/node.mjs";
 import { Agent, Customer } from "../support/pages.mjs";
 
 export const CLIENT = { id: "holdfast", secret: "a secret & more" };
@@ -127,36 +125,24 @@ async function framed(node, provider, page, hostPort) {
 }
 
 /**
- * Runs the test with the binary that the command line names. `start({ port, issuer, redirect, folder })` starts the provider
- * and returns `{ logIn(page, user), stop() }`.
+ * Returns the body of a test. `start({ port, issuer, redirect, folder })` starts the provider and returns
+ * `{ logIn(page, user), stop() }`.
  */
-export async function run(name, issuerPath, start) {
-  const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
-  const folder = await mkdtemp(path.join(tmpdir(), "holdfast-sso-"));
-  const [port, unused, hostPort] = await freePorts(3);
-  const file = path.join(folder, "center.toml");
-  // Another host name than the node's, so that the browser treats the provider as another site.
-  const issuer = `http://localhost:${port}${issuerPath}`;
-  await writeFile(file, await center(issuer, `http://127.0.0.1:${unused}`));
-  const node = await Node.start(binary, path.join(folder, "data"), file, {
-    HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS: `http://localhost:${hostPort}`,
-  });
-  process.on("exit", () => node.process.kill("SIGKILL"));
-  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
-  let provider;
-  try {
-    provider = { name, ...(await start({ port, issuer, redirect: `${node.staff}/`, folder })) };
-    await withBrowser(name, async (person) => {
+export function story(name, issuerPath, start) {
+  return async ({ folder, startNode, person }) => {
+    const [port, unused, hostPort] = await freePorts(3);
+    // Another host name than the node's, so that the browser treats the provider as another site.
+    const issuer = `http://localhost:${port}${issuerPath}`;
+    const node = await startNode(await center(issuer, `http://127.0.0.1:${unused}`), {
+      HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS: `http://localhost:${hostPort}`,
+    });
+    const provider = { name, ...(await start({ port, issuer, redirect: `${node.staff}/`, folder })) };
+    try {
       await errors(node, provider, await person());
       await shift(node, provider, person);
       await framed(node, provider, await person(), hostPort);
-    });
-    console.log(`single sign-on with ${name}: ok`);
-  } catch (error) {
-    console.error(node.log.slice(-3000), error);
-    process.exitCode = 1;
-  }
-  await Promise.all([node.kill(), provider?.stop()]);
-  await rm(folder, { recursive: true, force: true, maxRetries: 3 });
-  process.exit();
+    } finally {
+      await provider.stop();
+    }
+  };
 }

@@ -9,11 +9,18 @@ import { chromium } from "playwright-core";
 export const PICTURES = fileURLToPath(new URL("../../../target/browser", import.meta.url));
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** Runs a story, which is given a function that opens the window of one more person. */
+export const LAUNCH_OPTIONS = { executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--disable-gpu"] };
+
+/** Opens a page in a new context. */
+export async function openPage(browser, viewport = { width: 1280, height: 860 }) {
+  return (await browser.newContext({ viewport, locale: "en" })).newPage();
+}
+
+/** For commands outside the test runner: runs a story, which is given a function that opens the window of one more person. */
 export async function withBrowser(name, story) {
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--disable-gpu"] });
+  const browser = await chromium.launch(LAUNCH_OPTIONS);
   try {
-    return await story(async () => (await browser.newContext({ viewport: { width: 1280, height: 860 }, locale: "en" })).newPage());
+    return await story(() => openPage(browser));
   } catch (error) {
     const pages = browser.contexts().flatMap((context) => context.pages());
     await Promise.all(pages.map((page, at) => page.screenshot({ path: `${PICTURES}/${name}-failed-${at}.png` }).catch(() => null)));

@@ -41,12 +41,14 @@ export class Cluster {
   /** By the id of a client of CometD, the node that gave it out. */
   homes = new Map();
 
+  constructor(binary, folder) {
+    this.binary = binary;
+    this.folder = folder;
+  }
+
   /** Runs a story with the program that the command line names, and ends the process: the exit code tells. */
   static async run(center, story, settings = {}) {
-    const cluster = new Cluster();
-    cluster.binary = path.resolve(process.argv[2]);
-    cluster.folder = await mkdtemp(path.join(tmpdir(), "holdfast-cluster-"));
-    process.on("exit", () => [...cluster.nodes, ...cluster.edges].forEach((node) => node.process.kill("SIGKILL")));
+    const cluster = new Cluster(path.resolve(process.argv[2]), await mkdtemp(path.join(tmpdir(), "holdfast-cluster-")));
     for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
     try {
       await cluster.start(center, settings);

@@ -5,9 +5,9 @@ import { once } from "node:events";
 import net from "node:net";
 
 const HOST = "127.0.0.1";
-/** Scripts that run at the same time get separate ranges of ports. */
-const FIRST_PORT = Number(process.env.TEST_FIRST_PORT ?? 20_000);
-const PORTS = 5_000;
+const PORTS = 2_000;
+/** Each Playwright worker has its own range, because a port is released before its node binds it. */
+const FIRST_PORT = 20_000 + PORTS * Number(process.env.TEST_PARALLEL_INDEX ?? 0);
 /** Ports are taken in turn, because one that a script already has may be unbound at the moment. */
 let nextPort = Math.floor(Math.random() * PORTS);
 
@@ -50,6 +50,7 @@ export class Node {
     node.staff = `http://${staff}`;
     node.ops = `http://${ops}`;
     node.peer = peer;
+    process.on("exit", () => node.process?.kill("SIGKILL"));
     await node.start();
     return node;
   }

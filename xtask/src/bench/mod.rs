@@ -24,6 +24,7 @@ use std::sync::OnceLock;
 
 use anyhow::Context as _;
 
+use crate::binaries::Profile;
 use crate::{providers, step};
 
 /// The value of `--binary`.
@@ -103,7 +104,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
     }
     if !args.no_build && matches!(args.what, What::Inbound(_) | What::DeadWebhook(_)) {
-        providers::build("release")?;
+        providers::build(Profile::Release)?;
     }
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
     let report = match &args.what {

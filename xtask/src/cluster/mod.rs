@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
 
+use crate::binaries::{self, Profile};
 use crate::cassandra::State;
 use crate::{providers, step};
 use plan::Plan;
@@ -112,30 +113,27 @@ impl Program {
             ensure!(binary.is_file(), "{} is not an executable", binary.display());
             return Ok(std::path::absolute(binary)?);
         }
-        self.build("build holdfast", &[])
+        binaries::build("holdfast", self.profile(), &[])
     }
 
     /// The provider simulator: the one beside `--binary`, or else a new build.
     pub fn simulator(&self) -> anyhow::Result<PathBuf> {
         match &self.binary {
             Some(binary) => Ok(std::path::absolute(binary)?.with_file_name(providers::BINARY)),
-            None => providers::build(if self.debug { "debug" } else { "release" }),
+            None => providers::build(self.profile()),
         }
     }
 
     /// Builds one that pretends to be a later release, and keeps it beside the other.
     pub fn next(&self) -> anyhow::Result<PathBuf> {
-        let built = self.build("build a later release", &["--features", "next"])?;
+        let built = binaries::build("holdfast", self.profile(), &["--features", "next"])?;
         let next = built.with_file_name("holdfast-next");
         std::fs::rename(built, &next).context("cannot save the binary of the later release")?;
         Ok(next)
     }
 
-    fn build(&self, what: &str, features: &[&str]) -> anyhow::Result<PathBuf> {
-        let (profile, name) = if self.debug { ("dev", "debug") } else { ("release", "release") };
-        let mut cargo = step::cargo(&["build", "--profile", profile, "--bin", "holdfast"]);
-        step::run(what, cargo.args(features))?;
-        Ok(std::path::absolute(step::target().join(name).join("holdfast"))?)
+    fn profile(&self) -> Profile {
+        if self.debug { Profile::Debug } else { Profile::Release }
     }
 }
 

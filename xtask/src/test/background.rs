@@ -3,7 +3,6 @@
 use std::fs::File;
 use std::path::PathBuf;
 use std::process::{Child, Command};
-use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 
@@ -27,15 +26,13 @@ impl Background {
         Ok(Self { name, child, log })
     }
 
-    /// Prints what it said and fails if it did; answers how long it had to be waited for.
-    #[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
-    pub fn wait(mut self) -> anyhow::Result<Duration> {
+    /// Waits for the command, prints its output, and fails if it did.
+    pub fn wait(mut self) -> anyhow::Result<()> {
         eprintln!("--- {}: waiting for it to finish; output is in {}", self.name, self.log.display());
-        let began = std::time::Instant::now();
         let status = self.child.wait()?;
         std::io::copy(&mut File::open(&self.log)?, &mut std::io::stdout())?;
         ensure!(status.success(), "{} failed ({status})", self.name);
-        Ok(began.elapsed())
+        Ok(())
     }
 }
 

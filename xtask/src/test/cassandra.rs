@@ -7,6 +7,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
+use super::browser;
+use super::summary::Summary;
 use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, missing, named};
 use crate::step;
 
@@ -116,21 +118,22 @@ pub struct Extras {
     pub cluster: bool,
 }
 
-/// Runs them; tells of each its minutes.
-pub fn run(
-    filter: &[&str],
-    extras: Extras,
-    mut spent: impl FnMut(&'static str, Duration),
-) -> anyhow::Result<()> {
+/// What this machine lacks to start servers, unless that must fail the run or an existing cluster is used.
+pub fn missing_if_optional() -> Option<&'static str> {
+    missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
+}
+
+/// Runs the tests on each cluster, even after those on another have failed.
+pub fn run(filter: &[&str], extras: Extras, summary: &mut Summary) -> anyhow::Result<()> {
     let long = extras.long;
     if let Some(points) = named() {
         let mut tests = binary()?.command(filter)?;
         tests.env(VARIABLE, points);
         let name = "on the Cassandra that is named";
-        spent(name, step::run_within(name, &mut tests, Duration::from_secs(3600))?);
-        return Ok(());
+        return step::run_within(name, &mut tests, Duration::from_secs(3600)).map(drop);
     }
     let binary = binary()?;
+    let mut failures = Vec::new();
     for on in clusters(long) {
         if let Some(option) = on.needs.missing(extras).filter(|_| filter.is_empty()) {
             eprintln!("--- {}: skipped; enable with {option}", on.name);
@@ -142,11 +145,14 @@ pub fn run(
         }
         if let Some(missing) = missing(on.settings.version) {
             ensure!(!is_required(), "{missing} is missing, and {REQUIRED} is set");
-            eprintln!("\n!!! SKIPPED: tests {}: {missing} is missing\n", on.name);
+            summary.skip(format!("tests {}: {missing} is missing", on.name));
             continue;
         }
-        spent(on.name, on.run(&binary, &filter, extras).context(on.name)?);
+        if let Err(error) = on.run(&binary, &filter, extras, summary) {
+            failures.push(format!("{}: {error:#}", on.name));
+        }
     }
+    ensure!(failures.is_empty(), "{}", failures.join("\n"));
     Ok(())
 }
 
@@ -168,9 +174,13 @@ fn both<'a>(tests: &[&'a str], filter: &[&'a str]) -> Vec<&'a str> {
 }
 
 impl On {
-    #[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
-    fn run(&self, binary: &Binary, filter: &[&str], extras: Extras) -> anyhow::Result<Duration> {
-        let began = std::time::Instant::now();
+    fn run(
+        &self,
+        binary: &Binary,
+        filter: &[&str],
+        extras: Extras,
+        summary: &mut Summary,
+    ) -> anyhow::Result<()> {
         eprintln!("--- start the servers: {}", self.name);
         let cluster = Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone())?;
         let mut tests = binary.command(filter)?;
@@ -202,12 +212,12 @@ impl On {
         if is_plain && filter.is_empty() {
             self.drills(&cluster)?;
             if extras.cluster {
-                self.clients(&cluster)?;
+                self.clients(&cluster, summary)?;
             } else {
                 eprintln!("--- backup, runbooks, clients and bots: skipped; enable with --cluster");
             }
         }
-        Ok(began.elapsed())
+        Ok(())
     }
 }
 
@@ -224,16 +234,17 @@ impl On {
     }
 
     /// Other makers' clients and bots, behind a balancer in front of three nodes that are killed.
-    fn clients(&self, cluster: &Cluster) -> anyhow::Result<()> {
-        if !step::installed("npm") {
-            eprintln!("\n!!! SKIPPED: clients and bots on a cluster: npm is missing\n");
+    fn clients(&self, cluster: &Cluster, summary: &mut Summary) -> anyhow::Result<()> {
+        if let Some(reason) = super::web::missing() {
+            summary.skip(format!("clients and bots on a cluster: {reason}"));
             return Ok(());
         }
-        step::run("packages of the clients", &mut super::packages())?;
-        for file in
-            ["genesys/comet.mjs", "genesys/pollers.mjs", "flows/kills.mjs", "flows/contacts.mjs", "edge.mjs"]
-        {
-            step::run_within(file, super::script(file).envs(cluster.variables()?), self.limit)?;
+        browser::install()?;
+        let mut comet = browser::playwright();
+        comet.arg("genesys/comet.mjs").envs(cluster.variables()?);
+        step::run_within("CometD clients", &mut comet, self.limit)?;
+        for file in ["genesys/pollers.mjs", "flows/kills.mjs", "flows/contacts.mjs", "edge.mjs"] {
+            step::run_within(file, browser::script(file).envs(cluster.variables()?), self.limit)?;
         }
         Ok(())
     }

@@ -1,8 +1,7 @@
 //! The chart on a real Kubernetes, as far as it fits between other tests: `cargo xtask k8s test` does everything. A machine that
 //! can have no cluster leaves it out, and says so.
 
-use std::time::Duration;
-
+use super::summary::Summary;
 use crate::{k8s, step};
 
 /// What happens to the release. Its program is not optimised, so no pause is judged, and half as much is said: with all of it two cores
@@ -10,12 +9,8 @@ use crate::{k8s, step};
 const TEST: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,scale-up,scale-down,delete-pod,kill-leader,kill-edge,freeze,cut,\
                     power-off,drain,lose-first";
 
-/// Does it; answers how long that took.
-pub fn test() -> anyhow::Result<Option<Duration>> {
-    if let Some(missing) = k8s::missing() {
-        eprintln!("\n!!! SKIPPED: on Kubernetes: {missing} is missing\n");
-        return Ok(None);
-    }
+/// Starts a cluster if none is running, and tests the chart on it.
+pub fn test(summary: &mut Summary) -> anyhow::Result<()> {
     let run =
         |name, arguments: &str| step::run(name, &mut step::cargo(&arguments.split(' ').collect::<Vec<_>>()));
     let was_there = k8s::is_there();
@@ -27,9 +22,9 @@ pub fn test() -> anyhow::Result<Option<Duration>> {
     }
     if let Err(trouble) = &begun {
         // What a kernel lacks is not the fault of a change.
-        eprintln!("\n!!! SKIPPED: on Kubernetes: no cluster can be started here: {trouble:#}\n");
+        summary.skip(format!("tests on Kubernetes: no cluster can be started here: {trouble:#}"));
     }
-    tested.transpose()
+    tested.transpose().map(drop)
 }
 
 #[cfg(test)]

@@ -12,7 +12,8 @@ use crate::step;
                         After a merge conflict in web/dist:  cargo xtask web\n\
                         As CI does:  cargo xtask web --check")]
 pub struct Args {
-    /// Fail if the build differs from the committed web/dist; skipped with a notice without Node.js
+    /// Fail if the build differs from the committed web/dist, and leave the tests to `cargo xtask test`;
+    /// skipped with a notice without Node.js
     #[arg(long)]
     check: bool,
 }
@@ -29,11 +30,20 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         }
         bail!("{missing}: install it from https://nodejs.org");
     }
+    if args.check {
+        run_scripts(&["types", "lint", "build"])?;
+        return committed();
+    }
+    run_scripts(&["types", "lint", "test", "build"])
+}
+
+/// Installs the packages, and runs scripts of `web/package.json`.
+pub(super) fn run_scripts(scripts: &[&str]) -> anyhow::Result<()> {
     step::run("pages: npm ci", &mut npm(&["ci", "--silent", "--no-audit", "--no-fund"]))?;
-    for script in ["types", "lint", "test", "build"] {
+    for script in scripts {
         step::run(&format!("pages: {script}"), &mut npm(&["run", "--silent", script]))?;
     }
-    if args.check { committed() } else { Ok(()) }
+    Ok(())
 }
 
 fn npm(arguments: &[&str]) -> Command {
@@ -43,7 +53,7 @@ fn npm(arguments: &[&str]) -> Command {
 }
 
 /// What the build needs and this machine lacks.
-fn missing() -> Option<String> {
+pub(super) fn missing() -> Option<String> {
     if !step::installed("node") || !step::installed("npm") {
         return Some("node or npm is missing".to_owned());
     }

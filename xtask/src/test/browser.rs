@@ -1,0 +1,43 @@
+//! The commands for `tests/browser`. They use the debug build and the embedded store.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::step;
+
+/// Why the browser tests cannot run on this machine.
+pub fn missing() -> Option<String> {
+    let has_browser = std::env::var_os("CHROMIUM").is_some() || Path::new("/usr/bin/chromium").is_file();
+    super::web::missing()
+        .or_else(|| (!has_browser).then(|| "/usr/bin/chromium is missing, and CHROMIUM is not set".into()))
+}
+
+/// Installs the npm packages.
+pub fn install() -> anyhow::Result<()> {
+    step::run("install the browser tests' packages", command("npm").args(["ci", "--no-audit", "--no-fund"]))
+        .map(drop)
+}
+
+/// Playwright Test. Further arguments select files.
+pub fn playwright() -> Command {
+    let mut playwright = command("node");
+    playwright.args(["node_modules/.bin/playwright", "test", "--forbid-only"]).env("HOLDFAST_BIN", binary());
+    playwright
+}
+
+/// A script that is a command of its own.
+pub fn script(file: &str) -> Command {
+    let mut node = command("node");
+    node.arg(file).arg(binary());
+    node
+}
+
+fn binary() -> PathBuf {
+    step::root().join(step::target()).join("debug/holdfast")
+}
+
+fn command(program: &str) -> Command {
+    let mut command = Command::new(program);
+    command.current_dir(step::root().join("tests/browser")).env_remove(crate::cassandra::VARIABLE);
+    command
+}
