@@ -30,6 +30,10 @@ jobs:
     needs: tag
     uses: ./.github/workflows/ci.yml
 
+  nightly:
+    needs: tag
+    uses: ./.github/workflows/nightly.yml
+
   build:
     needs: tag
     strategy:
@@ -52,7 +56,7 @@ jobs:
           retention-days: 7
 
   publish:
-    needs: [ci, build]
+    needs: [ci, nightly, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
