@@ -32,7 +32,10 @@ pub struct Binary(pub Vec<u8>);
 /// Builds [`Routes`] from the names of handlers.
 macro_rules! handlers {
     ($($handler:ident),+ $(,)?) => {
-        utoipa_axum::router::OpenApiRouter::new()$(.routes(utoipa_axum::routes!($handler)))+
+        utoipa_axum::router::OpenApiRouter::new()$(.routes({
+            let $handler = $crate::edge::http::boxed::boxed($handler);
+            utoipa_axum::routes!($handler)
+        }))+
     };
 }
 pub(crate) use handlers;

@@ -17,6 +17,7 @@ use utoipa_axum::routes;
 
 use super::ApiState;
 use super::http::body;
+use super::http::boxed::boxed;
 use super::http::layers::Surface;
 use super::resource::Routes;
 use crate::json::acts::{ActBody, consult, messaging, park, pull, tags};
@@ -115,8 +116,8 @@ const fn for_staff<B: ActBody>(op: &'static str, path: &'static str, doc: &'stat
         doc,
         staff_only: true,
         handler: |surface| match surface {
-            Surface::Public => post(handlers::perform::<false, B>),
-            Surface::Staff => post(handlers::perform::<true, B>),
+            Surface::Public => post(boxed(handlers::perform::<false, B>)),
+            Surface::Staff => post(boxed(handlers::perform::<true, B>)),
         },
         register: schema::register::<B>,
         parse: |bytes| body::parse::<B>(bytes).map(|body| body.into_write().act),

@@ -3,6 +3,7 @@
 
 pub mod address;
 pub mod body;
+pub(crate) mod boxed;
 pub mod buffer;
 pub mod download;
 pub mod forward;
