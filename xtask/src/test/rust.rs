@@ -25,7 +25,7 @@ pub fn cargo_test(arguments: &[&str]) -> Command {
 /// The unit tests, and every test target that is not in `SEPARATE`.
 pub fn general(filter: &[&str]) -> anyhow::Result<Command> {
     let metadata = stdout(&mut step::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
-    let mut command = runner();
+    let mut command = runner(filter);
     command.args(["--lib", "--bins"]).args(general_targets(&serde_json::from_str(&metadata)?)?);
     command.arg("--").args(filter);
     Ok(command)
@@ -42,14 +42,16 @@ fn general_targets(metadata: &Value) -> anyhow::Result<Vec<String>> {
 /// The end-to-end tests. They often wait for a node, so one thread per core would leave the cores partly idle.
 pub fn end_to_end(filter: &[&str]) -> anyhow::Result<Command> {
     let threads = (std::thread::available_parallelism()?.get() + 1).to_string();
-    let mut command = runner();
+    let mut command = runner(filter);
     command.args(["--test=it", "--"]).args(filter);
     command.env("NEXTEST_TEST_THREADS", &threads).env("RUST_TEST_THREADS", &threads);
     Ok(command)
 }
 
-fn runner() -> Command {
-    if step::installed(NEXTEST) {
+fn runner(filter: &[&str]) -> Command {
+    // cargo-nextest rejects most options of the standard harness, such as `--nocapture`.
+    let has_options = filter.iter().any(|word| word.starts_with('-'));
+    if step::installed(NEXTEST) && !has_options {
         step::cargo(&["nextest", "run", "--workspace", "--no-tests=pass"])
     } else {
         cargo_test(&[])
