@@ -109,13 +109,7 @@ impl Customers {
         });
         contact.update(contact.id(), |profile| self.add_history(profile, conversation.started, out));
         self.links += 1;
-        let link = Link {
-            contact: contact.id(),
-            verified: false,
-            decided: self.links,
-            stamp: 1,
-            requests: Vec::new(),
-        };
+        let link = Link { stamp: 1, ..Link::new(contact.id(), false, self.links) };
         out.extend([
             rows::put_conversation(conversation, &link),
             rows::put_link(conversation.session, &link),
@@ -127,6 +121,7 @@ impl Customers {
             tags: contact.tags(),
             stamp: link.stamp,
             blocked: false,
+            disclosure: None,
         })
     }
 

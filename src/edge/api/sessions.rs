@@ -8,6 +8,7 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
 use crate::center::{Service, meant};
+use crate::contact::{provenance, signed};
 use crate::edge::ApiState;
 use crate::edge::auth::token::Claim;
 use crate::edge::auth::{Customer, Session, identity};
@@ -47,17 +48,26 @@ async fn create(
 ) -> Result<Response, Problem> {
     let center = shared.router.center();
     let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
-    let subject = subject(&shared, service, body.identity.as_deref())?;
+    let identity = read_identity(&shared, service, body.identity.as_deref())?;
+    let (subject, claims) = identity.map(|identity| (identity.subject, identity.identifiers)).unzip();
     let caller = subject.as_deref().map_or(Caller::Anonymous, Caller::Identity);
     let session = key.session(&shared, name, &caller)?;
     if caller.is_anonymous() {
         shared.creations.count(address)?;
     }
     let customer = body.nick.unwrap_or_else(|| "Customer".to_owned());
-    let (contact, data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
-    let legacy_id = key.create(&(&customer, &contact, &data, &body.text));
+    let (contact, mut data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
+    let mut legacy_id = key.create(&(&customer, &contact, &data, &body.text));
     let text = body.text.as_deref().map(lines);
-    let id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
+    let mut id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
+    if let Some(claims) = claims.filter(|claims| !claims.is_empty() && center.level >= provenance::LEVEL) {
+        if data.keys().any(|key| signed::is_key(key)) {
+            return Err(Refusal::WrongNamespace.into());
+        }
+        data.extend(claims);
+        id = MessageId(format!("{}{}", signed::ID_PREFIX, id.0));
+        legacy_id = id.clone();
+    }
     let by = Actor::Party(PartyId(1));
     let init = SessionInit {
         service: name.clone(),
@@ -120,9 +130,13 @@ pub fn no_service() -> Problem {
     Problem { field: Some("service".into()), ..Code::NoService.into() }
 }
 
-fn subject(shared: &ApiState, service: &Service, jwt: Option<&str>) -> Result<Option<String>, Problem> {
+fn read_identity(
+    shared: &ApiState,
+    service: &Service,
+    jwt: Option<&str>,
+) -> Result<Option<identity::Identity>, Problem> {
     match jwt {
-        Some(jwt) => identity::verify(service, jwt, shared.runtime.now()).map(Some),
+        Some(jwt) => identity::read(service, jwt, shared.runtime.now()).map(Some),
         None if service.anonymous => Ok(None),
         None => Err(Problem { field: Some("identity".into()), ..Code::IdentityRequired.into() }),
     }

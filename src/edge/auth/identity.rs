@@ -1,10 +1,14 @@
 //! Signed identities of customers: a JWT that the company's own site signs with the service's key. The algorithm is what
 //! the key is for, never what the token says.
 
+use std::collections::BTreeMap;
+
 use jsonwebtoken::{Algorithm, DecodingKey, Validation, decode};
 use serde::Deserialize;
+use serde_json::Value;
 
 use crate::center::Service;
+use crate::contact::{limits, signed};
 use crate::json::errors::Code;
 use crate::json::errors::Problem;
 use crate::limits::IDENTITY_LEEWAY;
@@ -16,10 +20,44 @@ struct Claims {
     sub: String,
     exp: f64,
     nbf: Option<f64>,
+    #[serde(flatten)]
+    others: BTreeMap<String, Value>,
+}
+
+impl Claims {
+    /// The identifiers among the claims, by userdata key. A claim of another form is ignored, because a site
+    /// may use the name for something else.
+    fn identifiers(&self) -> BTreeMap<String, String> {
+        let claims =
+            [("customer", signed::CUSTOMER), ("email", signed::EMAIL), ("phone_number", signed::PHONE)];
+        let read = |(claim, key): (&str, &str)| {
+            let flag = self.others.get(&format!("{claim}_verified"));
+            let is_verified =
+                flag.is_none_or(|flag| flag.as_bool() == Some(true) || flag.as_str() == Some("true"));
+            let value = self.others.get(claim)?;
+            let text = value.as_str().map(str::to_owned).or_else(|| Some(value.as_u64()?.to_string()))?;
+            let is_valid =
+                (1..=limits::IDENTIFIER_BYTES).contains(&text.len()) && !text.contains(char::is_control);
+            (is_verified && is_valid).then(|| (key.to_owned(), text))
+        };
+        claims.into_iter().filter_map(read).collect()
+    }
+}
+
+/// What a verified identity states.
+pub struct Identity {
+    pub subject: String,
+    /// Further identifiers, by their key in [`signed`].
+    pub identifiers: BTreeMap<String, String>,
 }
 
 /// The verified subject of an identity.
 pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem> {
+    read(service, jwt, now).map(|identity| identity.subject)
+}
+
+/// Verifies an identity.
+pub fn read(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem> {
     let refuse = |detail: &'static str| Problem::field(Code::IdentityInvalid, "identity", detail);
     let key = service
         .identity_key
@@ -56,5 +94,5 @@ pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem
     if claims.sub.is_empty() || claims.sub.len() > 256 {
         return Err(refuse("`sub` must have 1 to 256 bytes"));
     }
-    Ok(claims.sub)
+    Ok(Identity { identifiers: claims.identifiers(), subject: claims.sub })
 }

@@ -112,6 +112,7 @@ impl<'a> From<&'a Identified> for EventKindJson<'a> {
         Self::Identified {
             contact_id: event.contact_id.to_string(),
             verified: event.verified,
+            recognized: event.is_recognized(),
             previous: event.previous.as_ref().map(PreviousJson::from),
             tags: &event.tags,
             blocked: event.blocked,

@@ -216,6 +216,10 @@ enum EventKindJson<'a> {
     Identified {
         contact_id: String,
         verified: bool,
+        /// Present if the link is unverified, but a signed identity or a channel address verifies the customer for
+        /// their own conversations.
+        #[serde(skip_serializing_if = "std::ops::Not::not")]
+        recognized: bool,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         previous: Option<PreviousJson<'a>>,

@@ -32,7 +32,7 @@ fn files(directory: &Path) -> Vec<PathBuf> {
 }
 
 /// The files that contain the text. Blocks of zeros are skipped, because the store's log is large.
-fn containing(directory: &Path, text: &str) -> Vec<PathBuf> {
+pub(super) fn containing(directory: &Path, text: &str) -> Vec<PathBuf> {
     let contains = |path: &PathBuf| {
         let bytes = std::fs::read(path).unwrap_or_default();
         let used: Vec<&[u8]> = bytes.chunks(4096).filter(|block| **block != [0; 4096]).collect();

@@ -10,6 +10,7 @@ mod init;
 mod integrations;
 mod passwords;
 mod privacy;
+mod provenance;
 mod records;
 mod redaction;
 mod support;

@@ -10,6 +10,8 @@ use crate::types::{SessionId, Time};
 const IMPORT: u128 = 1;
 /// The most bytes of a profile or a note in the stored form.
 const ROW_BYTES: usize = 256 << 10;
+/// The most bytes of a link in the stored form.
+const LINK_BYTES: usize = 16 << 10;
 /// The most years with history.
 const YEARS: usize = 256;
 /// The highest version, which leaves room to count on.
@@ -88,7 +90,8 @@ impl ContactImport {
                 let Item { unit, kind, at, title, text, url, .. } = (**item).clone();
                 check_item(&NewItem { unit, kind, at: Some(at), title, text, url }, now)
             }
-            Self::Link { .. } | Self::Identify(_) => Ok(()),
+            Self::Link { link, .. } => check_size("link", encode(link).len(), LINK_BYTES),
+            Self::Identify(_) => Ok(()),
         }
     }
 }
@@ -134,9 +137,14 @@ impl Profile {
             requests: Vec::new(),
             units: Vec::new(),
             years: Vec::new(),
+            sources: Vec::new(),
+            tag_sources: Vec::new(),
             ..profile.clone()
         };
+        // A store below level 4 keeps no sources.
+        let has_no_sources = self.sources.is_empty() && self.tag_sources.is_empty();
         content(self) == content(other)
+            && (has_no_sources || (&self.sources, &self.tag_sources) == (&other.sources, &other.tag_sources))
             && other.units.iter().all(|unit| self.units.contains(unit))
             && other.years.iter().all(|year| self.years.contains(year))
     }
@@ -154,7 +162,7 @@ impl Link {
     /// The link to store instead of `stored`.
     pub(crate) fn imported(&self, stored: Option<&Self>, decided: u128) -> Self {
         let stamp = stored.map_or(0, |stored| stored.stamp);
-        Self { decided, stamp, requests: vec![mark(self.stamp)], ..*self }
+        Self { decided, stamp, requests: vec![mark(self.stamp)], ..self.clone() }
     }
 }
 

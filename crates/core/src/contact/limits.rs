@@ -1,4 +1,4 @@
-//! The limits of a contact. Together they keep a profile under 64 KiB.
+//! The limits of a contact. Together they keep a profile under 128 KiB.
 
 /// Identifiers of one profile. A conversation's further ones are not indexed; an edit is rejected.
 pub const IDENTIFIERS: usize = 32;
@@ -20,6 +20,10 @@ pub const ATTRIBUTE_BYTES: usize = 8 << 10;
 pub const KEY_CHARS: usize = 64;
 /// Tags of one contact.
 pub const TAGS: usize = 16;
+/// Sources of tags in one profile, beyond which a tag gets no further one from a conversation.
+pub const TAG_SOURCES: usize = 32;
+/// The newest conversations that are searched for another source of a value.
+pub const VISITS: usize = 1_000;
 /// Contacts that are merged into one, directly or indirectly.
 pub const MEMBERS: usize = 16;
 /// Units that one profile records.

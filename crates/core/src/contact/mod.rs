@@ -10,12 +10,15 @@
 //! | `profile` | The stored values: profile, link, note and item |
 //! | `view` | A [`Contact`]: a profile together with the profiles that were merged into it |
 //! | [`matching`] | Selects the contact for a set of identifiers |
+//! | [`provenance`], `withdrawal` | Where each value came from; what leaves a profile with a conversation |
+//! | [`signed`], [`disclosure`] | Identifiers in a signed identity; what a proof opens, and which tags a flow sees |
 //! | [`edit`], [`merge`] | Changes to profiles |
 //! | [`import`] | Which copies from another store replace stored ones |
 //! | `request`, `validate` | What the directory is asked, with its results and errors; the checks of input |
 
 mod address;
 mod block;
+pub mod disclosure;
 pub mod edit;
 mod identifier;
 pub mod import;
@@ -26,13 +29,16 @@ pub mod names;
 mod placeholder;
 mod policy;
 mod profile;
+pub mod provenance;
 mod reading;
 mod request;
 mod search;
+pub mod signed;
 #[cfg(test)]
 mod tests;
 mod validate;
 mod view;
+pub(crate) mod withdrawal;
 
 pub use address::ChannelAddress;
 pub use block::ContactBlock;

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use super::disclosure::TagSource;
+use super::provenance::{Source, Supplied, Visit};
 use super::{ContactBlock, Conversation, Identifier, limits, names};
 use crate::codec::{Redacted, Row, newtypes, not_redacted};
 use crate::types::{ContactId, Time};
@@ -41,6 +43,13 @@ pub struct Applied {
     /// Set if the request selected this profile by identifiers.
     #[store(3)]
     pub decision: Option<Decision>,
+}
+
+impl Applied {
+    /// Whether staff or an integration made it. The requests of a conversation have no content.
+    pub(super) const fn is_by_staff(&self) -> bool {
+        self.content != 0
+    }
 }
 
 /// How a profile was selected. A retry completes this decision instead of making another.
@@ -124,6 +133,11 @@ pub struct Profile {
     pub requests: Vec<Applied>,
     #[store(14)]
     pub blocks: Vec<ContactBlock>,
+    /// Where its identifiers and names came from.
+    #[store(15, level = 4)]
+    pub sources: Vec<Source>,
+    #[store(16, level = 4)]
+    pub tag_sources: Vec<TagSource>,
     /// Whether the contact was erased. The row then only reserves its id.
     #[store(244)]
     pub erased: bool,
@@ -148,6 +162,8 @@ impl Profile {
             merged_into: None,
             requests: Vec::new(),
             blocks: Vec::new(),
+            sources: Vec::new(),
+            tag_sources: Vec::new(),
             erased: false,
         }
     }
@@ -201,6 +217,11 @@ impl Profile {
         self.requests.iter().find(|request| request.id == id)
     }
 
+    /// The request that created the profile, while the profile remembers it.
+    pub(super) fn creation(&self) -> Option<&Applied> {
+        self.requests.first().filter(|request| request.decision.is_some_and(|decision| decision.created))
+    }
+
     /// Records a request, and forgets the oldest one beyond the limit.
     pub fn remember(&mut self, request: Applied) {
         remember(&mut self.requests, request, limits::PROFILE_REQUESTS);
@@ -231,9 +252,27 @@ pub struct Link {
     /// The latest requests by which staff set the link.
     #[store(5)]
     pub requests: Vec<Applied>,
+    /// The values that the conversation supplied; `None` if it was linked below level 4.
+    #[store(6, level = 4)]
+    pub supplied: Option<Supplied>,
+    /// The profile from which staff first moved the conversation.
+    #[store(7, level = 4)]
+    pub first: Option<ContactId>,
 }
 
 impl Link {
+    /// A link that is not stored yet.
+    #[must_use]
+    pub const fn new(contact: ContactId, verified: bool, decided: u128) -> Self {
+        Self { contact, verified, decided, stamp: 0, requests: Vec::new(), supplied: None, first: None }
+    }
+
+    /// Its conversation, with the values that it had when it was linked, if those are known.
+    pub(crate) fn visit(&self, conversation: &Conversation) -> Visit {
+        let supplied = self.supplied.clone().unwrap_or_else(|| Supplied::by(conversation));
+        Visit { session: conversation.session, verified: self.verified, supplied }
+    }
+
     /// Records a request, and forgets the oldest one beyond the limit.
     pub fn remember(&mut self, request: Applied) {
         remember(&mut self.requests, request, limits::LINK_REQUESTS);

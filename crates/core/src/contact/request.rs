@@ -7,7 +7,7 @@ use super::import::{ContactImport, ContactImported};
 use super::{Contact, ContactRow, EntryId, Identifier};
 use crate::codec::interned::get_field_name;
 use crate::codec::{Redacted, Row, not_redacted};
-use crate::types::{ContactId, MessageId, Previous, Seq, SessionId, Time};
+use crate::types::{ContactId, Disclosure, MessageId, Previous, Seq, SessionId, Time};
 
 /// What the directory needs to know of a conversation; see [`super::Policy::conversation`].
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -41,8 +41,8 @@ pub struct Identify {
     pub tags: Option<ContactTags>,
 }
 
-/// A flow's or bot's change to the contact's tags. It is applied once, and only if the link is verified. Tags
-/// beyond the limit are dropped.
+/// A flow's or bot's change to the contact's tags. It is applied once, and only for a verified customer.
+/// Tags beyond the limit are dropped.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct ContactTags {
     /// The latest event that the change includes; it identifies the change.
@@ -72,6 +72,9 @@ pub struct Identification {
     /// Whether a block applies to the conversation.
     #[peer(6)]
     pub blocked: bool,
+    /// What the flow sees. Without it, a flow sees everything through a verified link, and otherwise nothing.
+    #[peer(7)]
+    pub disclosure: Option<Box<Disclosure>>,
 }
 
 /// Changes to a contact's profile. Removals are applied first.
@@ -90,6 +93,9 @@ pub struct Edit {
     pub add_tags: Vec<String>,
     #[peer(6)]
     pub remove_tags: Vec<String>,
+    /// The conversation in which staff made the change.
+    #[peer(7)]
+    pub through: Option<SessionId>,
 }
 
 /// An item to add to a contact's history.
@@ -274,6 +280,9 @@ pub enum ContactRequest {
     Unlink(#[peer(244)] SessionId),
     #[peer(245)]
     Erase(#[peer(245)] ContactErasure),
+    /// Removes from the profile what a conversation added, before it is erased. Requires level 4.
+    #[peer(246)]
+    Withdraw(#[peer(246)] Conversation),
 }
 
 /// The directory's response, as it is sent between nodes.

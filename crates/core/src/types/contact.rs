@@ -56,4 +56,13 @@ pub struct Previous {
     pub at: Time,
 }
 
+/// The part of a contact that one conversation's flow may see.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Disclosure {
+    #[row(1)]
+    pub previous: Option<Previous>,
+    #[row(2)]
+    pub tags: Vec<String>,
+}
+
 not_redacted!(ContactId, Previous);

@@ -12,7 +12,7 @@ use std::fmt;
 
 use crate::codec::Row;
 pub use collaboration::{ConsultMode, Via};
-pub use contact::{ContactId, Previous};
+pub use contact::{ContactId, Disclosure, Previous};
 pub use reservation::{Alert, Invitation, Purpose, Terms};
 pub use workbin::{WorkbinEntry, WorkbinId};
 

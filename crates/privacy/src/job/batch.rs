@@ -4,10 +4,11 @@
 use std::fmt::Display;
 use std::time::Duration;
 
-use holdfast_core::contact::ContactErasure;
+use holdfast_core::contact::{ContactErasure, provenance};
 use holdfast_core::metrics;
 use holdfast_core::session::Refusal;
 use holdfast_core::shard::api::RequestError;
+use holdfast_core::shard::api::background::supplied::supplied_by;
 use holdfast_core::store::reading;
 use holdfast_core::types::{JournalId, SessionId};
 use tokio::sync::MutexGuard;
@@ -106,7 +107,7 @@ impl Turn<'_> {
         }
         let job = self.job;
         *self.next_batch = job.clock() + PACE * entries.len() as u32;
-        let stops = concurrently(entries.iter().map(|entry| job.stop(&entry.subject)).collect()).await;
+        let stops = concurrently(entries.iter().map(|entry| job.prepare(entry)).collect()).await;
         let stopped = entries.iter().zip(&stops).filter(|(_, stop)| stop.is_ok());
         let journals: Vec<JournalId> = stopped.filter_map(|(entry, _)| entry.subject.journal()).collect();
         let counted = job.ports.finalize_statistics(journals).await;
@@ -130,6 +131,22 @@ impl Turn<'_> {
 }
 
 impl Job {
+    /// Ends a conversation. On request, its values also leave its profile; for retention, profiles have their own
+    /// period.
+    async fn prepare(&self, entry: &BatchEntry) -> Result<()> {
+        self.stop(&entry.subject).await?;
+        let (source, reader) = (&*self.privacy.source, self.privacy.contacts());
+        if let Subject::Conversation { session } = entry.subject
+            && entry.cause == Cause::Request
+            && source.center().level >= provenance::LEVEL
+            && let (Some(head), Some(_)) = reader.head_and_link(session).await?
+        {
+            let withdrawn = self.eraser.withdraw(supplied_by(source, &reader, &head).await?).await;
+            withdrawn.map_err(|error| failure(format!("updating the contact of {session}"), error))?;
+        }
+        Ok(())
+    }
+
     async fn stop(&self, subject: &Subject) -> Result<()> {
         match subject {
             // Asking its owner would load it, and an empty journal cannot be erased while it is in memory.

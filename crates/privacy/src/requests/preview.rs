@@ -19,6 +19,9 @@ use crate::{Privacy, PrivacyError, Result, text, try_concurrently};
 /// The most integrations that a certificate names.
 pub(super) const INTEGRATIONS_MAX: usize = 100;
 
+/// The most abandoned profiles that a request covers.
+pub(super) const ABANDONED_MAX: usize = 1_000;
+
 const TOO_LARGE: PrivacyError = PrivacyError::TooLarge { limit: CONVERSATIONS_MAX };
 
 struct Candidate {
@@ -103,7 +106,24 @@ impl Privacy {
                 || PrivacyError::invalid("exclude", format!("names {session}, which is not in the preview"));
             candidates.get_mut(session).ok_or_else(problem)?.is_excluded = true;
         }
-        Ok(Selection { contacts, candidates })
+        let mut selection = Selection { contacts, candidates };
+        if !selection.contacts.is_empty() {
+            self.add_abandoned_profiles(&mut selection).await?;
+        }
+        Ok(selection)
+    }
+
+    /// Adds the profiles that the conversations had before staff moved them, and that nobody else uses.
+    async fn add_abandoned_profiles(&self, selection: &mut Selection) -> Result<()> {
+        let (reader, mut reads) = (&self.contacts(), Vec::new());
+        for candidate in selection.candidates.values().filter(|it| it.is_verified && !it.is_excluded) {
+            reads.push(
+                async move { reader.abandoned_profile(&candidate.head).await.map_err(PrivacyError::from) },
+            );
+        }
+        let abandoned: BTreeSet<ContactId> = try_concurrently(reads).await?.into_iter().flatten().collect();
+        selection.contacts.extend(abandoned.into_iter().take(ABANDONED_MAX));
+        Ok(())
     }
 
     async fn history(&self, contact: &Contact) -> Result<Candidates> {

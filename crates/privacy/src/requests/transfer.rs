@@ -178,7 +178,7 @@ fn parse_erasure(exported: &ExportedErasure) -> Result<Parsed> {
         exported;
     for (field, count, limit) in [
         ("sessions", sessions.len(), CONVERSATIONS_MAX),
-        ("contacts", contacts.len(), limits::MEMBERS + 1),
+        ("contacts", contacts.len(), limits::MEMBERS + 1 + super::preview::ABANDONED_MAX),
         ("integrations", integrations.len(), INTEGRATIONS_MAX),
         ("certificates", certificates.len(), CERTIFICATES_MAX),
     ] {

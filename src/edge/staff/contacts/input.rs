@@ -104,6 +104,7 @@ impl<'a> Sanitizer<'a> {
             (body.add_tags.unwrap_or_default(), body.remove_tags.unwrap_or_default());
         bounded("add_tags", add_tags.len(), limits::TAGS)?;
         Ok(Edit {
+            through: None,
             set: self.attributes(body.set),
             remove: body.remove.unwrap_or_default(),
             add_identifiers: self

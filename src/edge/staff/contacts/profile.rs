@@ -17,6 +17,7 @@ use crate::edge::http::{Body, Key, Params};
 use crate::edge::resource::{Routes, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::store::contacts::ContactReader;
+use crate::types::SessionId;
 
 /// The search parameters, and the kind of identifier that each one finds.
 const TERMS: [(&str, Option<IdentifierKind>); 4] = [
@@ -136,7 +137,8 @@ async fn edit_contact(
     let outcome = async {
         let target = user.editable(contact, &params).await?;
         let version = if_match(&headers).ok_or(Code::IfMatchRequired)?;
-        let edit = Sanitizer::new(&user.center, &target.units).edit(body)?;
+        let mut edit = Sanitizer::new(&user.center, &target.units).edit(body)?;
+        edit.through = params.text("through").and_then(SessionId::parse);
         user.change(id, Change::Edit { contact: target.id, version, edit }).await
     };
     Ok(Json(user.audited("contact_edit", contact, outcome.await)?.into()))

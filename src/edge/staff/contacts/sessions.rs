@@ -16,10 +16,11 @@ use crate::edge::resource::{Routes, handlers};
 use crate::edge::responses::Known;
 use crate::edge::staff::records::contact_links::link_head;
 use crate::edge::staff::records::related_sessions::{held_summary, still_holds};
-use crate::json::errors::Problem;
+use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, Identified};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{RecordState, Refusal};
+use crate::shard::api::background::supplied::supplied_by;
 use crate::shard::api::{Principal, RequestError, Summary};
 use crate::types::{MessageId, Seq, SessionId};
 
@@ -74,7 +75,9 @@ async fn relink(
             return Err(Problem::malformed("contact_id", detail));
         }
     };
-    let conversation = user.router.contacts().conversation(&head);
+    let conversation = supplied_by(&*user.router.journals(), &user.router.contacts(), &head)
+        .await
+        .map_err(|_| Code::Unknown)?;
     let written = user.change(id, Change::Relink { conversation, contact, identifiers }).await?;
     if let Some(link) = written.link.clone().filter(|_| head.state != RecordState::Closed) {
         notify_session(user, session, link).await?;

@@ -17,6 +17,7 @@ use std::borrow::Cow;
 
 use self::chat::messages;
 use crate::center::StaffRole;
+use crate::contact::signed;
 use crate::session::event::{Actor, Event, EventKind, Target, UnparkWhy};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
@@ -96,6 +97,10 @@ impl Session {
             decided?
         } else if let Act::Create { birth, customer, text } = &request.act {
             let mut builder = DecisionBuilder::new(self, rules, now);
+            let is_signed = birth.identity.is_some() && request.id.0.starts_with(signed::ID_PREFIX);
+            if !is_signed && birth.data.keys().any(|key| signed::is_key(key)) {
+                return Err(Refusal::WrongNamespace);
+            }
             builder.create(&request.by, birth, customer.as_deref(), text.as_deref())?;
             builder.finish()
         } else {

@@ -1,7 +1,7 @@
 //! A session's request to the contact directory, and the result as an event.
 
 use crate::center::Center;
-use crate::contact::{ContactTags, Identification, Identify, NAME_ATTRIBUTE, Policy};
+use crate::contact::{ContactTags, Identification, Identify, NAME_ATTRIBUTE, Policy, signed};
 use crate::session::Session;
 use crate::session::event::Identified;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
@@ -20,6 +20,7 @@ impl Session {
         let policy = Policy::new(center, Some(self.service()));
         let mut conversation =
             policy.conversation((self.id, self.unit(), self.born_at), &attributes, identity);
+        signed::add(center, &policy, self.data(), &mut conversation.identifiers);
         if let Some(channel) = self.channel() {
             let addresses = std::iter::once(&channel.address).chain(&channel.aliases);
             policy.add_addresses(&mut conversation.identifiers, &channel.name, addresses);
@@ -40,7 +41,7 @@ impl Identified {
     /// The directory's result for a request that reflected the events up to `covers`.
     #[must_use]
     pub fn new(result: Identification, covers: Seq) -> Self {
-        let Identification { contact, verified, previous, tags, stamp, blocked } = result;
-        Self { contact_id: contact, verified, previous, tags, covers, stamp, blocked }
+        let Identification { contact, verified, previous, tags, stamp, blocked, disclosure } = result;
+        Self { contact_id: contact, verified, previous, tags, covers, stamp, blocked, disclosure }
     }
 }

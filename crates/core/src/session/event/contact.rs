@@ -1,7 +1,7 @@
 //! The link between a conversation and its contact.
 
 use crate::codec::{Row, not_redacted};
-use crate::types::{ContactId, Previous, Seq, SessionId};
+use crate::types::{ContactId, Disclosure, Previous, Seq, SessionId};
 
 /// The contact directory's result for a conversation. A later one replaces an earlier one.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -25,6 +25,10 @@ pub struct Identified {
     /// Whether a block of the contact applies to this conversation.
     #[row(70)]
     pub blocked: bool,
+    /// What the flow sees. Without it, a flow sees everything through a verified link, and otherwise nothing.
+    #[store(7, level = 4)]
+    #[peer(7)]
+    pub disclosure: Option<Box<Disclosure>>,
 }
 
 not_redacted!(Identified);
@@ -41,6 +45,21 @@ impl Identified {
             covers,
             stamp: 0,
             blocked: false,
+            disclosure: None,
+        }
+    }
+
+    /// Whether the customer is verified for their own conversations, but not as the contact.
+    #[must_use]
+    pub const fn is_recognized(&self) -> bool {
+        !self.verified && self.disclosure.is_some()
+    }
+
+    /// The previous conversation and the tags that the flow may see; `None` for an unverified customer.
+    pub(crate) fn disclosed(&self) -> Option<(Option<&Previous>, &[String])> {
+        match &self.disclosure {
+            Some(part) => Some((part.previous.as_ref(), &part.tags[..])),
+            None => self.verified.then_some((self.previous.as_ref(), &self.tags[..])),
         }
     }
 

@@ -49,6 +49,10 @@ impl Directory {
         if let Change::Relink { conversation, .. } = &mut change {
             (conversation.identifiers, conversation.name) = (Vec::new(), None);
         }
+        // Earlier releases did not send it, and a retry may cross an upgrade.
+        if let Change::Edit { edit, .. } = &mut change {
+            edit.through = None;
+        }
         let mut content = Vec::new();
         Writer::<Peer>::row(1, &mut content, |row| row.flatten(&change));
         let hasher = &self.services.hasher;
@@ -83,7 +87,7 @@ impl Directory {
         if is_retry(&before, request)? {
             return Ok(Written::of(&self.confirm(&before).await?));
         }
-        let mut after = edit::apply(&before, version, edit)?;
+        let mut after = self.edited(&before, version, edit).await?;
         after.update(before.id(), |survivor| survivor.remember(request));
         Ok(Written::of(&self.store(Some(&before), after).await?))
     }

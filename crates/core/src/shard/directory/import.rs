@@ -64,6 +64,12 @@ impl Directory {
         if old.as_ref().is_some_and(|old| !link.replaces(old)) {
             return Ok(ContactImported::Unchanged);
         }
+        // An earlier import without the contact identified the conversation here.
+        if let Some(old) = old.as_ref().filter(|old| old.requests.is_empty() && old.contact != link.contact)
+            && reader.stored_contact(link.contact).await?.is_some()
+        {
+            self.leave_profile(&reader.conversation(&head), old).await?;
+        }
         let Some(_guard) = self.add_history(link.contact, &head.unit, head.started).await? else {
             return self.absence(link.contact).await;
         };

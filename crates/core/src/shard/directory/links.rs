@@ -2,13 +2,13 @@
 
 use super::selection::Selection;
 use super::{Attempt, Directory};
+use crate::contact::provenance::{Supplied, Visit};
 use crate::contact::{
-    Applied, Contact, ContactError, ContactTags, Conversation, Identification, Identifier, Identify, Link,
-    Profile, SharedNumbers, Written, edit, limits, matching,
+    Applied, Contact, Conversation, Identification, Identify, Link, Profile, SharedNumbers, limits,
 };
 use crate::session::Head;
-use crate::store::contacts::{HistoryEntry, HistoryQuery, rows};
-use crate::types::{AgentId, ContactId, Previous, SessionId};
+use crate::store::contacts::{HistoryEntry, HistoryQuery};
+use crate::types::{AgentId, ContactId, Disclosure, Previous, SessionId};
 
 /// A contact whose last [`limits::RECENT`] conversations began within this many milliseconds is logged.
 const PLACEHOLDER_WITHIN: u64 = 3_600_000;
@@ -29,10 +29,12 @@ impl Directory {
                 tags: Vec::new(),
                 stamp: 0,
                 blocked: false,
+                disclosure: None,
             });
         };
-        if let Some(tags) = request.tags.as_ref().filter(|_| link.verified) {
-            contact = self.change_tags(conversation.session, link.contact, tags).await?;
+        let visit = link.visit(conversation);
+        if let Some(tags) = request.tags.as_ref().filter(|_| self.is_verified(&visit)) {
+            contact = self.change_tags(&visit, link.contact, tags).await?;
         }
         drop(guard);
         self.identification(conversation, &link, &contact).await
@@ -54,22 +56,29 @@ impl Directory {
             crate::metrics::contacts().repeated.inc();
             return self.confirm_link(conversation, link).await.map(Some);
         }
-        let request = self.own_request("identify", conversation.session, 0);
+        let request = Applied {
+            id: self.services.hasher.identification(conversation.session),
+            content: 0,
+            decision: None,
+        };
         let inherited = match inherits {
             Some(predecessor) => self.inheritable_link(predecessor).await?,
             None => None,
         };
         let (contact, link) = if let Some(inherited) = inherited {
-            let contact = self.attach(conversation, inherited.contact, None).await?;
-            (contact, new_link(inherited.contact, inherited.verified, self.next_decision()))
+            let (contact, verified) = self.inherit(conversation, &inherited, request).await?;
+            (contact, Link::new(inherited.contact, verified, self.next_decision()))
         } else if conversation.identifiers.is_empty() {
             return Ok(None);
         } else {
-            let fill = |profile: &mut Profile, _: bool| add_conversation(profile, conversation);
+            let fill = |profile: &mut Profile, _: bool| {
+                profile.add_history(&conversation.unit, conversation.started)
+            };
             let Selection { contact, profile, decision } =
-                self.select(&conversation.identifiers, request, fill).await?;
-            (contact, new_link(profile, decision.verified, decision.position))
+                self.select_for(Some(conversation), &conversation.identifiers, request, fill).await?;
+            (contact, Link::new(profile, decision.verified, decision.position))
         };
+        let link = Link { supplied: Some(Supplied::by(conversation)), ..link };
         Ok(Some((self.store_link(conversation, link).await?, contact)))
     }
 
@@ -81,7 +90,11 @@ impl Directory {
     }
 
     /// Reads a link's contact, and stores again whatever is of an earlier epoch.
-    async fn confirm_link(&self, conversation: &Conversation, mut link: Link) -> Attempt<(Link, Contact)> {
+    pub(super) async fn confirm_link(
+        &self,
+        conversation: &Conversation,
+        mut link: Link,
+    ) -> Attempt<(Link, Contact)> {
         if self.is_earlier(link.stamp) {
             link = self.store_link(conversation, link).await?;
         }
@@ -94,42 +107,31 @@ impl Directory {
         Ok((link, contact))
     }
 
-    /// Adds a conversation's name, unit and year to a given profile. If staff requested it, the profile also
-    /// remembers the request, and the conversation's verified identifiers become verified in it.
-    async fn attach(
+    /// Adds a conversation that continues another to that one's profile, and returns whether its link is
+    /// verified. It adds no identifiers, because staff may have corrected the link that those selected.
+    async fn inherit(
         &self,
         conversation: &Conversation,
-        id: ContactId,
-        by_staff: Option<Applied>,
-    ) -> Attempt<Contact> {
-        let (_guard, [before]) = self.lock_contacts([id]).await?;
-        let mut after = before.clone();
-        after.update(id, |profile| {
-            add_conversation(profile, conversation);
-            if let Some(request) = by_staff {
-                matching::confirm(profile, &conversation.identifiers);
-                profile.remember(request);
-            } else if !profile.is_stored() {
+        link: &Link,
+        request: Applied,
+    ) -> Attempt<(Contact, bool)> {
+        let (_guard, [before]) = self.lock_contacts([link.contact]).await?;
+        let (mut after, mut verified) = (before.clone(), link.verified);
+        after.update(link.contact, |profile| {
+            verified |= self.tracks_sources() && profile.admits(&conversation.identifiers);
+            let supplied = Supplied { identifiers: Vec::new(), ..Supplied::by(conversation) };
+            profile.contribute(&Visit { session: conversation.session, verified, supplied });
+            profile.add_history(&conversation.unit, conversation.started);
+            if !profile.is_stored() {
                 // A profile that is linked to must have a row, and only a changed one is written.
-                profile.remember(self.own_request("identify", conversation.session, 0));
+                profile.remember(request);
             }
         });
-        self.store(Some(&before), after).await
-    }
-
-    async fn change_tags(&self, session: SessionId, id: ContactId, tags: &ContactTags) -> Attempt<Contact> {
-        let request = self.own_request("tags", session, tags.seq.0);
-        let (_guard, [before]) = self.lock_contacts([id]).await?;
-        let mut after = before.clone();
-        if before.applied(request.id).is_none() {
-            edit::change_tags(&mut after, tags);
-            after.update(before.id(), |survivor| survivor.remember(request));
-        }
-        self.store(Some(&before), after).await
+        Ok((self.store(Some(&before), after).await?, verified))
     }
 
     /// A request that a session makes, which has no id of a client.
-    fn own_request(&self, purpose: &str, session: SessionId, seq: u64) -> Applied {
+    pub(super) fn own_request(&self, purpose: &str, session: SessionId, seq: u64) -> Applied {
         Applied {
             id: self.services.hasher.hash(purpose, &[&session.0, &seq.to_be_bytes()]),
             content: 0,
@@ -137,77 +139,7 @@ impl Directory {
         }
     }
 
-    /// Sets a verified link to `target`, or else to the contact that the identifiers select.
-    pub(super) async fn relink(
-        &self,
-        conversation: &Conversation,
-        (target, identifiers): (Option<ContactId>, &[Identifier]),
-        request: Applied,
-    ) -> Attempt<Written> {
-        let session = conversation.session;
-        let guard = self.lock_subjects(&[session.0, target.map_or(session.0, |id| id.0)], identifiers).await;
-        let (head, old) = self.services.contacts().stored_head_and_link(session).await?;
-        if head.is_some_and(|head| head.erased) {
-            return Err(ContactError::NoContact.into());
-        }
-        let known =
-            old.as_ref().and_then(|link| link.requests.iter().find(|known| known.id == request.id)).copied();
-        let (link, contact) = match old.zip(known) {
-            Some((_, known)) if known.content != request.content => return Err(ContactError::IdReused.into()),
-            Some((link, _)) => self.confirm_link(conversation, link).await?,
-            None => {
-                let (contact, profile) =
-                    self.relink_target(conversation, (target, identifiers), request).await?;
-                (self.replace_link(conversation, profile, request).await?, contact)
-            }
-        };
-        drop(guard);
-        let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
-        Ok(Written {
-            created: decision.is_some_and(|decision| decision.created),
-            link: Some(self.identification(conversation, &link, &contact).await?),
-            ..Written::of(&contact)
-        })
-    }
-
-    async fn relink_target(
-        &self,
-        conversation: &Conversation,
-        (target, identifiers): (Option<ContactId>, &[Identifier]),
-        request: Applied,
-    ) -> Attempt<(Contact, ContactId)> {
-        if let Some(target) = target {
-            return Ok((self.attach(conversation, target, Some(request)).await?, target));
-        }
-        let fill = |profile: &mut Profile, _: bool| {
-            add_conversation(profile, conversation);
-            matching::confirm(profile, &conversation.identifiers);
-        };
-        let Selection { contact, profile, .. } = self.select(identifiers, request, fill).await?;
-        Ok((contact, profile))
-    }
-
-    async fn replace_link(
-        &self,
-        conversation: &Conversation,
-        profile: ContactId,
-        request: Applied,
-    ) -> Attempt<Link> {
-        // Read again, because storing the conversation's own contact writes its link.
-        let old = self.services.contacts().link(conversation.session).await?;
-        let mut link = new_link(profile, true, self.next_decision());
-        if let Some(old) = &old {
-            (link.stamp, link.requests) = (old.stamp, old.requests.clone());
-        }
-        link.remember(request);
-        let link = self.store_link(conversation, link).await?;
-        if let Some(old) = old.filter(|old| old.contact != profile) {
-            self.write(vec![rows::delete_conversation(conversation, old.contact, link.stamp)]).await;
-        }
-        Ok(link)
-    }
-
-    async fn identification(
+    pub(super) async fn identification(
         &self,
         conversation: &Conversation,
         link: &Link,
@@ -229,13 +161,20 @@ impl Directory {
         {
             self.log_placeholder(contact.id());
         }
+        let served = recent.into_iter().filter(|(head, _)| head.started <= conversation.started);
+        let served: Vec<(Previous, bool)> = served
+            .filter_map(|(head, verified)| {
+                Some((
+                    Previous { session: head.id, agent: self.last_human(head)?, at: head.started },
+                    verified,
+                ))
+            })
+            .collect();
         // Flows show `previous` to a verified customer, and an unverified conversation may be someone else's.
-        let mut earlier = recent
-            .into_iter()
-            .filter(|(head, verified)| head.started <= conversation.started && (*verified || !link.verified));
-        let previous = earlier.find_map(|(head, _)| {
-            Some(Previous { session: head.id, agent: self.last_human(head)?, at: head.started })
-        });
+        let previous =
+            served.iter().find(|(_, verified)| *verified || !link.verified).map(|(it, _)| it.clone());
+        let mut disclosure = self.disclosure(&link.visit(conversation), contact, served).await?;
+        disclosure.take_if(|part| link.verified && part.previous == previous && part.tags == contact.tags());
         Ok(Identification {
             contact: contact.id(),
             verified: link.verified,
@@ -243,7 +182,37 @@ impl Directory {
             tags: contact.tags(),
             stamp: link.stamp,
             blocked: contact.block(conversation, link, self.services.runtime.now()).is_some(),
+            disclosure: disclosure.map(Box::new),
         })
+    }
+
+    /// Whether the customer is verified, as the contact or only for their own conversations.
+    fn is_verified(&self, visit: &Visit) -> bool {
+        visit.verified || self.tracks_sources() && visit.supplied.proofs().next().is_some()
+    }
+
+    /// What a verified customer's flow may see. `served` holds earlier conversations, newest first, and whether
+    /// each has a verified link.
+    async fn disclosure(
+        &self,
+        visit: &Visit,
+        contact: &Contact,
+        served: Vec<(Previous, bool)>,
+    ) -> Attempt<Option<Disclosure>> {
+        if !self.is_verified(visit) {
+            return Ok(None);
+        }
+        let (reader, tags) = (self.services.contacts(), contact.tags_for(visit));
+        let is_own =
+            |(_, other): (ContactId, Visit)| other.supplied.proofs().any(|it| visit.supplied.proves(it));
+        for (previous, verified) in served {
+            if verified && visit.verified
+                || self.tracks_sources() && reader.visit(contact, previous.session).await?.is_some_and(is_own)
+            {
+                return Ok(Some(Disclosure { previous: Some(previous), tags }));
+            }
+        }
+        Ok(Some(Disclosure { previous: None, tags }))
     }
 
     /// The last human agent of a conversation. Heads of earlier releases list only the assigned agents.
@@ -268,13 +237,4 @@ impl Directory {
              addresses; if its identifier is a placeholder, add that to `ignore` in [contacts]"
         );
     }
-}
-
-const fn new_link(contact: ContactId, verified: bool, decided: u128) -> Link {
-    Link { contact, verified, decided, stamp: 0, requests: Vec::new() }
-}
-
-fn add_conversation(profile: &mut Profile, conversation: &Conversation) {
-    profile.add_name(conversation.name.as_deref());
-    profile.add_history(&conversation.unit, conversation.started);
 }

@@ -7,7 +7,9 @@
 //! | `locks` | Makes requests that share an identifier, a session or a contact run in turn |
 //! | `writing` | Stamps, and the order in which rows are stored |
 //! | `selection` | Finds or creates the contact for a set of identifiers |
-//! | `links` | Identifies a conversation, or moves it to another contact |
+//! | `links` | Identifies a conversation |
+//! | `departures` | Moves a conversation to another contact, or withdraws its values |
+//! | `tags` | Tags and their sources |
 //! | `changes` | Edits, notes, merges, splits and items |
 //! | `import` | Contacts and links from another store |
 //! | `erasure` | Unlinks erased conversations, and erases contacts |
@@ -18,6 +20,7 @@
 mod backfill;
 mod blocks;
 mod changes;
+mod departures;
 mod erasure;
 mod import;
 mod links;
@@ -25,6 +28,7 @@ mod locks;
 mod prefixes;
 mod selection;
 mod spreadsheet;
+mod tags;
 #[cfg(test)]
 pub(in crate::shard) mod tests;
 mod writing;
@@ -39,7 +43,7 @@ use futures_util::stream::{FuturesUnordered, StreamExt};
 use parking_lot::Mutex;
 
 use self::locks::Locks;
-use crate::contact::{ContactErased, ContactError, ContactRequest, LEVEL, Outcome};
+use crate::contact::{ContactErased, ContactError, ContactRequest, LEVEL, Outcome, provenance};
 use crate::runtime::mpsc;
 use crate::shard::api::RequestError;
 use crate::shard::api::contacts::ToDirectory;
@@ -126,7 +130,10 @@ impl Directory {
             return;
         }
         // Erasure frees space, so it may use the reserve.
-        let is_erasure = matches!(request, ContactRequest::Unlink(_) | ContactRequest::Erase(_));
+        let is_erasure = matches!(
+            request,
+            ContactRequest::Unlink(_) | ContactRequest::Erase(_) | ContactRequest::Withdraw(_)
+        );
         let result = match self.services.rows.admits() {
             Some(Refused::Full) if is_erasure => self.outcome(&request).await,
             Some(Refused::Full) => Err(RequestError::Full),
@@ -175,12 +182,19 @@ impl Directory {
             ContactRequest::Unlink(session) => {
                 self.unlink(*session).await.map(|()| Outcome::Erased(ContactErased::default()))
             }
+            ContactRequest::Withdraw(conversation) => {
+                self.withdraw(conversation).await.map(|()| Outcome::Erased(ContactErased::default()))
+            }
             ContactRequest::Erase(erasure) => self.erase_contact(erasure).await.map(Outcome::Erased),
         }
     }
 
     fn has_level(&self) -> bool {
         self.services.centers.current().level >= LEVEL
+    }
+
+    fn tracks_sources(&self) -> bool {
+        self.services.centers.current().level >= provenance::LEVEL
     }
 
     /// The next position in the order of decisions. The caller holds the locks of its decision.

@@ -3,7 +3,10 @@
 use futures_util::future::try_join_all;
 
 use super::{Attempt, Directory};
-use crate::contact::{Applied, Contact, ContactError, Decision, Identifier, Profile, limits, matching};
+use crate::contact::provenance::{Supplied, Visit};
+use crate::contact::{
+    Applied, Contact, ContactError, Conversation, Decision, Identifier, Profile, disclosure, limits, matching,
+};
 use crate::types::ContactId;
 
 /// Contacts that are tried for a free id, among those created from one identifier.
@@ -26,13 +29,27 @@ impl Directory {
         request: Applied,
         fill: impl FnOnce(&mut Profile, bool) + Send,
     ) -> Attempt<Selection> {
+        self.select_for(None, identifiers, request, fill).await
+    }
+
+    /// Like [`Self::select`]. If a conversation supplied the identifiers, its name is added too.
+    pub(super) async fn select_for(
+        &self,
+        conversation: Option<&Conversation>,
+        identifiers: &[Identifier],
+        request: Applied,
+        fill: impl FnOnce(&mut Profile, bool) + Send,
+    ) -> Attempt<Selection> {
         let (_guard, candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
         if let Some((before, profile, decision)) = earlier_attempt(&candidates, request)? {
             let mut after = before.clone();
             after.update(profile, |profile| fill(profile, false));
             return Ok(Selection { contact: self.store(Some(before), after).await?, profile, decision });
         }
-        let found = matching::select(identifiers, &candidates);
+        let mut found = matching::select(identifiers, &candidates);
+        if self.tracks_sources() && !found.is_some_and(|found| found.verified) {
+            found = disclosure::opened(identifiers, &candidates).or(found);
+        }
         let (mut after, profile, verified) = match (found, identifiers.first()) {
             (Some(found), _) => (found.contact.clone(), found.profile, found.verified),
             (None, Some(strongest)) => {
@@ -43,7 +60,23 @@ impl Directory {
         };
         let before = found.map(|found| found.contact);
         let decision = Decision { position: self.next_decision(), verified, created: before.is_none() };
-        matching::absorb(&mut after, profile, identifiers, verified);
+        match (conversation, self.tracks_sources()) {
+            (Some(conversation), true) => {
+                let visit =
+                    Visit { session: conversation.session, verified, supplied: Supplied::by(conversation) };
+                after.update(profile, |profile| profile.contribute(&visit));
+            }
+            (None, true) => {
+                matching::absorb(&mut after, profile, identifiers, verified);
+                after.record_lookup(before, identifiers);
+            }
+            (_, false) => {
+                matching::absorb(&mut after, profile, identifiers, verified);
+                after.update(profile, |profile| {
+                    profile.add_name(conversation.and_then(|it| it.name.as_deref()))
+                });
+            }
+        }
         after.update(profile, |profile| fill(profile, decision.created));
         // A decision that changes nothing cannot influence another, so its retry may decide anew.
         if before != Some(&after) {

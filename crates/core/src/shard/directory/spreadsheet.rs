@@ -22,7 +22,8 @@ impl Directory {
             let request = Applied { decision: Some(decision), ..request };
             after.update(after.id(), |survivor| survivor.remember(request));
         }
-        let after = after.or_else(|| before.cloned()).ok_or(ContactError::NoContact)?;
+        let mut after = after.or_else(|| before.cloned()).ok_or(ContactError::NoContact)?;
+        after.enter(&row.identifiers);
         let contact = self.store(before, after).await?;
         if before.is_none() {
             crate::metrics::contacts().created.inc();

@@ -68,6 +68,15 @@ impl Directory {
         let stored = before.filter(|before| before.is_stored());
         let is_earlier = stored.is_some_and(|stored| self.is_earlier(stored.stamp));
         after.stamp = stored.map_or(0, |stored| stored.stamp);
+        after.prune_sources();
+        // Stored sources show that another node has already loaded level 4.
+        let has_sources =
+            stored.is_some_and(|stored| !stored.sources.is_empty() || !stored.tag_sources.is_empty());
+        if !self.tracks_sources() && !has_sources {
+            (after.sources, after.tag_sources) = (Vec::new(), Vec::new());
+        } else if let Some(stored) = stored.filter(|stored| **stored != after) {
+            after.adopt_sources(stored);
+        }
         let is_changed = before != Some(&after);
         if !is_changed && !is_earlier {
             return Ok(after);
@@ -95,13 +104,7 @@ impl Directory {
     async fn link_to_itself(&self, session: SessionId) -> Attempt<()> {
         let reader = self.services.contacts();
         if let (Some(head), link) = reader.head_and_link(session).await? {
-            let own = || Link {
-                contact: session.into(),
-                verified: false,
-                decided: self.next_decision(),
-                stamp: 0,
-                requests: Vec::new(),
-            };
+            let own = || Link::new(session.into(), false, self.next_decision());
             self.store_link(&reader.conversation(&head), link.unwrap_or_else(own)).await?;
         }
         Ok(())
@@ -111,6 +114,9 @@ impl Directory {
     /// replaces.
     pub(super) async fn store_link(&self, conversation: &Conversation, mut link: Link) -> Attempt<Link> {
         link.stamp = self.next_stamp(link.stamp)?;
+        if !self.tracks_sources() {
+            (link.supplied, link.first) = (None, None);
+        }
         self.write(vec![rows::put_conversation(conversation, &link)]).await;
         self.write(vec![rows::put_link(conversation.session, &link)]).await;
         Ok(link)

@@ -82,6 +82,11 @@ impl Hasher {
         ContactId(self.hash("contact", &[&parts[0], &parts[1]]).to_be_bytes())
     }
 
+    /// The id of the request by which a conversation selects its contact.
+    pub(crate) fn identification(&self, session: SessionId) -> u128 {
+        self.hash("identify", &[&session.0, &0_u64.to_be_bytes()])
+    }
+
     /// The name of the list in `record_index` that holds the records with this attribute value.
     #[must_use]
     pub fn record_list(&self, key: &str, value: &str) -> String {

@@ -10,6 +10,7 @@ pub mod rows;
 mod search;
 #[cfg(test)]
 mod tests;
+mod visits;
 
 pub use erasure::HistoryRow;
 pub use history::{HistoryCursor, HistoryEntry, HistoryPage, HistoryQuery};

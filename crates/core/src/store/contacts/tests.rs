@@ -47,7 +47,7 @@ fn rows_match_their_golden_lines() {
         requests: requests.clone(),
         ..Profile::of_conversation(&conversation)
     };
-    let link = Link { contact: id, verified: true, decided: 6, stamp: 9, requests };
+    let link = Link { stamp: 9, requests, ..Link::new(id, true, 6) };
     let note = Note { id: EntryId(8), author: "agent:ann".into(), unit: unit(), at: AT, text: text() };
     let (kind, url) = ("call".into(), Some("https://example.org".into()));
     let item = Item {

@@ -70,6 +70,9 @@ impl Import<'_> {
     }
 
     pub(super) async fn ask_directory(&self, import: ContactImport) -> Result<ContactImported, Failure> {
+        if matches!(import, ContactImport::Link { .. }) {
+            import.validate(self.records.now()).map_err(rejected)?;
+        }
         let request = Request::Contact(Box::new(ContactRequest::Import(import)));
         match self.records.router.send(request).await?.into_contact()? {
             contact::Outcome::Imported(outcome) => Ok(outcome),

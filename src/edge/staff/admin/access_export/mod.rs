@@ -25,11 +25,14 @@ use self::export::Export;
 use super::audit::outcome;
 use super::privacy::privacy;
 use super::{LargeBody, unavailable};
+use crate::contact::Contact;
 use crate::edge::auth::Staff;
 use crate::edge::http::download::BodySender;
 use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::runtime::oneshot;
+use crate::shard::api::StaffRouter;
+use crate::shard::api::background::supplied::supplied_by;
 use crate::types::{ContactId, SessionId};
 
 /// Enough for 25,000 excluded conversations.
@@ -76,7 +79,7 @@ async fn create_access_export(
     let subject = request.contact_id.or(request.session).as_deref().and_then(SessionId::parse);
     let subject = subject.ok_or(Code::Internal)?;
     let contact = match preview.contacts.first().and_then(|id| ContactId::parse(id)) {
-        Some(id) => router.contacts().contact(id).await.map_err(unavailable)?,
+        Some(id) => profile(&*router.0, id, &request.exclude).await?,
         None => None,
     };
     let included = preview.conversations.iter().filter(|conversation| !conversation.excluded);
@@ -90,6 +93,23 @@ async fn create_access_export(
     let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
     Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)
         .into_response())
+}
+
+/// The contact without what the excluded conversations added to it.
+async fn profile(
+    router: &dyn StaffRouter,
+    id: ContactId,
+    exclude: &[String],
+) -> Result<Option<Contact>, Problem> {
+    let (reader, journals, mut excluded) = (router.contacts(), router.journals(), Vec::new());
+    let Some(contact) = reader.contact(id).await.map_err(unavailable)? else { return Ok(None) };
+    let sessions: Vec<SessionId> = exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
+    for session in sessions {
+        if let Some(head) = reader.head(session).await.map_err(unavailable)? {
+            excluded.push(supplied_by(&*journals, &reader, &head).await.map_err(unavailable)?);
+        }
+    }
+    reader.without(contact, &excluded).await.map(Some).map_err(unavailable)
 }
 
 /// Stores the `requested` entry, and writes the archive in a task that then records the outcome.

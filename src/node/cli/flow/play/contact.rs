@@ -82,6 +82,7 @@ impl Play<'_> {
             covers,
             stamp: *stamp,
             blocked: false,
+            disclosure: None,
         };
         self.ask(Actor::System, Act::Identified(link))
     }

@@ -5,12 +5,13 @@ use jiff::Timestamp;
 use crate::center::ServiceText;
 use crate::center::flow::steps::{Step, StepAction};
 use crate::center::flow::templates::{Context, is_template};
+use crate::contact::provenance;
 use crate::session::decide::custom_flow::Move;
 use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, Identified};
 use crate::session::{DecisionContext, Phase, Refusal, Session};
-use crate::types::{Audience, Time};
+use crate::types::{Audience, Previous, Time};
 
 /// Milliseconds for which a flow waits for the contact directory.
 const WAIT_MAX: u64 = 500;
@@ -31,7 +32,14 @@ impl DecisionBuilder<'_> {
         let known = self.state.contact.link.as_deref();
         // Staff changed the link while this result was on its way.
         let newer = known.filter(|known| known.stamp > result.stamp);
-        let link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };
+        let mut link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };
+        // The directory's node has loaded level 4 before this one.
+        if !self.rules.has_level(provenance::LEVEL)
+            && let Some(part) = link.disclosure.take()
+            && link.verified
+        {
+            (link.previous, link.tags) = (part.previous, part.tags);
+        }
         let is_awaited = self.state.pending_identification().is_some_and(|seq| seq <= link.covers);
         if is_awaited || known.is_none_or(|known| known.stamp < link.stamp) {
             self.system(Audience::Staff, EventKind::Identified(link));
@@ -87,10 +95,12 @@ impl Session {
         self.flow.is_none() && (rules.queue.prefer_for.is_some() || texts.any(|text| mentions_contact(text)))
     }
 
-    /// Adds the contact's variables. They are empty for an unverified link, so that typing another
+    /// Adds the contact's variables. They are empty for an unverified customer, so that typing another
     /// person's address reveals nothing.
     pub(in crate::session::decide) fn put_contact(&self, context: &mut Context, rules: &DecisionContext<'_>) {
-        put_link(context, self.contact.link.as_deref().filter(|link| link.verified), rules);
+        let link = self.contact.link.as_deref();
+        let previous = link.and_then(Identified::disclosed).and_then(|(previous, _)| previous);
+        put_link(context, link.filter(|link| link.verified), previous, rules);
         context.put("contact_tags", self.contact_tags());
     }
 
@@ -100,13 +110,19 @@ impl Session {
         context: &mut Context,
         rules: &DecisionContext<'_>,
     ) {
-        put_link(context, self.contact.link.as_deref(), rules);
+        let link = self.contact.link.as_deref();
+        put_link(context, link, link.and_then(|link| link.previous.as_ref()), rules);
     }
 }
 
-fn put_link(context: &mut Context, link: Option<&Identified>, rules: &DecisionContext<'_>) {
+fn put_link(
+    context: &mut Context,
+    link: Option<&Identified>,
+    previous: Option<&Previous>,
+    rules: &DecisionContext<'_>,
+) {
     context.put("contact_id", link.map(|link| link.contact_id.to_string()).unwrap_or_default());
-    let fields = link.and_then(|link| link.previous.as_ref()).map(|previous| {
+    let fields = previous.map(|previous| {
         let nick = rules.center.agents.get(&previous.agent).map(|agent| agent.nick.clone());
         let at = Timestamp::from_second((previous.at.0 / 1_000).cast_signed()).map(|at| at.to_string());
         [

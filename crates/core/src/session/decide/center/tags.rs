@@ -64,9 +64,9 @@ impl DecisionBuilder<'_> {
     }
 
     /// Tags for a flow or a bot, where nobody would receive a rejection. Tags of another unit and those
-    /// beyond the limit are dropped, and a contact is tagged only through a verified link.
+    /// beyond the limit are dropped, and a contact is tagged only for a verified customer.
     pub(crate) fn tag_automatically(&mut self, by: Actor, change: &TagChange) {
-        let is_verified = self.state.has_verified_contact();
+        let is_verified = self.state.contact.link.as_ref().is_some_and(|link| link.disclosed().is_some());
         if !self.rules.has_level(LEVEL) || change.of == TagScope::Contact && !is_verified {
             return;
         }

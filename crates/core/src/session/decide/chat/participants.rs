@@ -1,6 +1,7 @@
 //! Creating a session, and joining, leaving, removing and closing. `settle` works out who else must then
 //! leave, and what the interaction needs next.
 
+use crate::contact::signed;
 use crate::limits;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
 use crate::session::event::{Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Party, SessionInit};
@@ -31,7 +32,11 @@ impl DecisionBuilder<'_> {
             Actor::Staff(_) => Rank::Agent,
             Actor::Integration(_) | Actor::System => Rank::Program,
         };
-        if !birth.data.keys().all(|key| messages::may_write(rank, key)) {
+        if !birth
+            .data
+            .keys()
+            .all(|key| messages::may_write(rank, key) || birth.identity.is_some() && signed::is_key(key))
+        {
             return Err(Refusal::WrongNamespace);
         }
         validate::data(&std::collections::BTreeMap::new(), &birth.data, &[])?;

@@ -70,17 +70,24 @@ impl Session {
         attributes
     }
 
+    /// Whether the directory has stored a link.
+    pub(crate) fn is_linked(&self) -> bool {
+        self.contact.link.as_ref().is_some_and(|link| link.is_linked())
+    }
+
     /// Whether a verified identifier or a staff member established the link.
     #[must_use]
     pub fn has_verified_contact(&self) -> bool {
         self.contact.link.as_ref().is_some_and(|link| link.verified)
     }
 
-    /// The tags of a verified contact, including this conversation's unconfirmed changes.
+    /// The contact's tags that the flow may see, including this conversation's unconfirmed changes.
     #[must_use]
     pub fn contact_tags(&self) -> Vec<String> {
-        let Some(link) = self.contact.link.as_ref().filter(|link| link.verified) else { return Vec::new() };
-        let mut tags = link.tags.clone();
+        let Some((_, disclosed)) = self.contact.link.as_deref().and_then(Identified::disclosed) else {
+            return Vec::new();
+        };
+        let mut tags = disclosed.to_vec();
         if let Some(pending) = &self.contact.pending_tags {
             tags.retain(|tag| !pending.remove.contains(tag) && !pending.add.contains(tag));
             tags.extend_from_slice(&pending.add);

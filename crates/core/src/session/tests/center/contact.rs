@@ -40,6 +40,7 @@ fn link(play: &Play, verified: bool, stamp: u8) -> Identified {
         covers: play.session.pending_identification().unwrap_or(Seq(0)),
         stamp: stamp.into(),
         blocked: false,
+        disclosure: None,
     }
 }
 

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use crate::codec::Row;
-use crate::contact::{ContactErased, ContactErasure};
+use crate::contact::{ContactErased, ContactErasure, Conversation};
 use crate::session::Head;
 use crate::shard::api::contacts::DirectoryError;
 use crate::shard::api::{RequestError, Wait};
@@ -50,6 +50,9 @@ pub struct SearchPurged {
 pub trait Eraser: Send + Sync + 'static {
     /// Ends an open conversation at once, and waits until it is archived.
     fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>>;
+
+    /// Removes from a conversation's contact what only that conversation supplied. Requires level 4.
+    fn withdraw(&self, conversation: Conversation) -> Wait<Result<(), DirectoryError>>;
 
     /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
     /// `Refusal::SessionOpen` for a conversation that must be stopped first, and for an agent's current or newest

@@ -2,6 +2,7 @@
 
 pub mod erasure;
 pub mod import;
+pub mod supplied;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

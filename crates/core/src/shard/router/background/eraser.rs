@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures_util::future::{Either, join, join_all, select};
 
-use crate::contact::{ContactErased, ContactErasure, ContactRequest};
+use crate::contact::{ContactErased, ContactErasure, ContactRequest, Conversation};
 use crate::session::Head;
 use crate::session::Refusal;
 use crate::session::event::Actor;
@@ -136,6 +136,11 @@ async fn purge_node(cluster: OwnerSearch, node: Arc<str>) -> (String, bool) {
 impl Eraser for NodeEraser {
     fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>> {
         Box::pin(self.clone().stop_and_archive(session))
+    }
+
+    fn withdraw(&self, conversation: Conversation) -> Wait<Result<(), DirectoryError>> {
+        let eraser = self.clone();
+        Box::pin(async move { eraser.ask_directory(ContactRequest::Withdraw(conversation)).await.map(drop) })
     }
 
     fn erase(&self, journal: JournalId) -> Wait<Result<Marker, RequestError>> {

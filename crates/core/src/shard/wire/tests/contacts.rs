@@ -34,6 +34,7 @@ fn changes() -> Vec<(&'static str, Change)> {
         remove_identifiers: identifiers(),
         add_tags: vec!["a".into()],
         remove_tags: vec!["b".into()],
+        through: None,
     };
     let item = NewItem {
         unit: unit(),
@@ -106,6 +107,7 @@ pub(super) fn responses() -> Vec<(&'static str, Response)> {
     let previous = Some(Previous { session: SESSION, agent: ann(), at: Time(9) });
     let link = Identification {
         blocked: false,
+        disclosure: None,
         contact: CONTACT,
         verified: true,
         previous,

@@ -15,7 +15,16 @@ fn eve() -> AgentId {
 pub(crate) fn identified() -> Identified {
     let previous = Some(Previous { session: SessionId([6; 16]), agent: eve(), at: Time(42) });
     let (contact_id, tags) = (ContactId([5; 16]), vec!["pro".into()]);
-    Identified { contact_id, verified: true, previous, tags, covers: Seq(2), stamp: 77, blocked: false }
+    Identified {
+        contact_id,
+        verified: true,
+        previous,
+        tags,
+        covers: Seq(2),
+        stamp: 77,
+        blocked: false,
+        disclosure: None,
+    }
 }
 
 pub(crate) fn reopened() -> Box<Reopened> {

@@ -1,0 +1,206 @@
+//! Where a profile's identifiers and names came from. A value that conversations supplied names one of them as
+//! its source. A value that was stored below [`LEVEL`] has no source; the profile's requests are the only
+//! evidence for it.
+
+use super::{Contact, Conversation, Identifier, NAME_ATTRIBUTE, Profile, limits, names};
+use crate::codec::{Redacted, Row};
+use crate::types::SessionId;
+
+/// The storage level that sources require.
+pub const LEVEL: u32 = 4;
+
+/// A value by which a contact is found.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[store(tag = 1)]
+pub enum Value {
+    #[store(1)]
+    Identifier(#[store(2)] Identifier),
+    #[store(2)]
+    Name(#[store(3)] String),
+}
+
+impl Value {
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Identifier(one), Self::Identifier(other)) => one.is_same(other),
+            (Self::Name(one), Self::Name(other)) => names::words(one) == names::words(other),
+            (Self::Identifier(_) | Self::Name(_), _) => false,
+        }
+    }
+}
+
+/// The source of one value.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Source {
+    #[store(1)]
+    pub value: Value,
+    /// `None` if staff, an integration or an import entered the value.
+    #[store(2)]
+    pub conversation: Option<SessionId>,
+}
+
+/// The values that one conversation supplied.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct Supplied {
+    #[store(1)]
+    pub identifiers: Vec<Identifier>,
+    #[store(2)]
+    pub name: Option<String>,
+}
+
+impl Supplied {
+    /// The values of a conversation that a profile can hold.
+    #[must_use]
+    pub fn by(conversation: &Conversation) -> Self {
+        Self {
+            identifiers: conversation.identifiers.iter().take(limits::IDENTIFIERS).cloned().collect(),
+            name: conversation.name.as_deref().and_then(names::stored),
+        }
+    }
+
+    /// The identifiers that were signed, or that a channel supplied.
+    pub fn proofs(&self) -> impl Iterator<Item = &Identifier> {
+        self.identifiers.iter().filter(|identifier| identifier.verified)
+    }
+
+    /// Whether the customer has proven this identifier.
+    #[must_use]
+    pub fn proves(&self, identifier: &Identifier) -> bool {
+        self.proofs().any(|proof| proof.finds(identifier))
+    }
+
+    pub(super) fn values(&self) -> Vec<Value> {
+        values(&self.identifiers, self.name.as_slice())
+    }
+
+    pub(super) fn has(&self, value: &Value) -> bool {
+        self.values().iter().any(|own| own.is_same(value))
+    }
+}
+
+/// A conversation that is linked to a profile.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Visit {
+    pub session: SessionId,
+    /// Whether its link is verified.
+    pub verified: bool,
+    pub supplied: Supplied,
+}
+
+fn values(identifiers: &[Identifier], names: &[String]) -> Vec<Value> {
+    let identifiers = identifiers.iter().cloned().map(Value::Identifier);
+    identifiers.chain(names.iter().cloned().map(Value::Name)).collect()
+}
+
+impl Profile {
+    pub(super) fn values(&self) -> Vec<Value> {
+        values(&self.identifiers, &self.names)
+    }
+
+    pub(super) fn source(&self, value: &Value) -> Option<&Source> {
+        self.sources.iter().find(|source| source.value.is_same(value))
+    }
+
+    /// The conversation that is the source of an identifier.
+    pub(super) fn supplier(&self, identifier: &Identifier) -> Option<SessionId> {
+        self.source(&Value::Identifier(identifier.clone()))?.conversation
+    }
+
+    pub(super) fn set_source(&mut self, value: Value, conversation: Option<SessionId>) {
+        match self.sources.iter_mut().find(|source| source.value.is_same(&value)) {
+            Some(source) => source.conversation = conversation,
+            None => self.sources.push(Source { value, conversation }),
+        }
+    }
+
+    pub(super) fn is_staff_name(&self, value: &Value) -> bool {
+        self.attributes.get(NAME_ATTRIBUTE).is_some_and(|name| value.is_same(&Value::Name(name.clone())))
+    }
+
+    /// Whether staff, an integration or an import entered an identifier that the profile holds.
+    pub(super) fn is_entered(&self, held: &Identifier) -> bool {
+        if let Some(source) = self.source(&Value::Identifier(held.clone())) {
+            return source.conversation.is_none();
+        }
+        let was_created_by_staff = self.creation().is_some_and(|request| request.is_by_staff());
+        let is_untouched = self.requests.iter().all(|request| request.is_by_staff());
+        was_created_by_staff && held.scope.is_empty() && (is_untouched || self.is_origin(held))
+    }
+
+    pub(super) fn is_origin(&self, identifier: &Identifier) -> bool {
+        self.origin.as_ref().is_some_and(|origin| origin.is_same(identifier))
+    }
+
+    /// Adds a conversation's values as far as there is room, and records it as the source of the new ones.
+    /// Only a verified link makes an identifier verified.
+    pub fn contribute(&mut self, visit: &Visit) {
+        let known = self.values();
+        for identifier in &visit.supplied.identifiers {
+            let verified = visit.verified && identifier.verified;
+            let has_room = self.identifiers.len() < limits::IDENTIFIERS;
+            match self.identifiers.iter_mut().find(|held| held.is_same(identifier)) {
+                Some(held) => held.verified |= verified,
+                None if has_room => self.identifiers.push(Identifier { verified, ..identifier.clone() }),
+                None => {}
+            }
+        }
+        self.add_name(visit.supplied.name.as_deref());
+        for value in self.values() {
+            if !known.iter().any(|known| known.is_same(&value)) {
+                self.set_source(value, Some(visit.session));
+            }
+        }
+    }
+
+    /// Records what the requests of the stored profile show, because later requests displace them.
+    pub(crate) fn adopt_sources(&mut self, stored: &Self) {
+        for held in stored.identifiers.iter().filter(|held| stored.is_entered(held)) {
+            let value = Value::Identifier(held.clone());
+            if self.source(&value).is_none() && self.identifiers.iter().any(|kept| kept.is_same(held)) {
+                self.set_source(value, None);
+            }
+        }
+    }
+
+    /// Drops the sources of values that the profile no longer holds.
+    pub(crate) fn prune_sources(&mut self) {
+        let held = self.values();
+        self.sources.retain(|source| held.iter().any(|value| value.is_same(&source.value)));
+        self.tag_sources.retain(|source| self.tags.contains(&source.tag));
+    }
+}
+
+impl Contact {
+    /// Records that staff or an import entered these identifiers, so that no conversation takes them along.
+    pub(crate) fn enter(&mut self, identifiers: &[Identifier]) {
+        for profile in self.profiles_mut() {
+            for held in profile.identifiers.clone() {
+                if identifiers.iter().any(|entered| entered.is_same(&held)) {
+                    profile.set_source(Value::Identifier(held), None);
+                }
+            }
+        }
+    }
+
+    /// Records the sources after a request that is no conversation has selected the contact, which was `before`.
+    pub(crate) fn record_lookup(&mut self, before: Option<&Self>, identifiers: &[Identifier]) {
+        let known = before.map(Self::profiles).unwrap_or_default();
+        let is_new = |one: &Identifier| before.is_none_or(|old| !old.held().any(|held| held.is_same(one)));
+        // A lookup of a number that a stranger typed does not make it the contact's own.
+        let names_contact = known.iter().any(|profile| {
+            let mut own =
+                profile.identifiers.iter().filter(|held| profile.is_entered(held)).chain(&profile.origin);
+            own.any(|held| identifiers.iter().any(|one| one.finds(held)))
+        });
+        let entered = identifiers.iter().filter(|one| !one.verified && (names_contact || is_new(one)));
+        self.enter(&entered.cloned().collect::<Vec<_>>());
+        // A provider reported a further address, which belongs with the known one.
+        for profile in known {
+            let Some(session) = identifiers.iter().find_map(|one| profile.supplier(one)) else { continue };
+            for address in identifiers.iter().filter(|one| one.verified && is_new(one)) {
+                let value = Value::Identifier(address.clone());
+                self.update(profile.id, |profile| profile.set_source(value, Some(session)));
+            }
+        }
+    }
+}

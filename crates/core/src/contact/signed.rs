@@ -1,0 +1,46 @@
+//! The identifiers that a signed identity states beside its subject. A conversation keeps them as userdata in a
+//! namespace that no client, flow or bot can write.
+
+use std::collections::BTreeMap;
+
+use super::{Identifier, IdentifierKind, Policy};
+use crate::center::Center;
+
+/// The userdata key of a signed customer number.
+pub const CUSTOMER: &str = "signed.customer";
+/// The userdata key of a signed email address.
+pub const EMAIL: &str = "signed.email";
+/// The userdata key of a signed phone number.
+pub const PHONE: &str = "signed.phone";
+
+/// Starts the message id of a creation with such keys. An edge of an earlier release forwards any key that a
+/// client sends, but never derives such an id.
+pub const ID_PREFIX: &str = "signed-";
+
+const KEYS: [(&str, IdentifierKind); 3] =
+    [(CUSTOMER, IdentifierKind::Customer), (EMAIL, IdentifierKind::Email), (PHONE, IdentifierKind::Phone)];
+
+/// Whether a userdata key holds a signed identifier.
+#[must_use]
+pub fn is_key(key: &str) -> bool {
+    KEYS.iter().any(|(known, _)| *known == key)
+}
+
+/// Replaces typed identifiers with the signed ones of the same kind, and keeps the strongest first.
+pub(crate) fn add(
+    center: &Center,
+    policy: &Policy<'_>,
+    data: &BTreeMap<String, String>,
+    all: &mut Vec<Identifier>,
+) {
+    for (key, kind) in KEYS {
+        if let Some(identifier) = data.get(key).and_then(|value| policy.parse(kind, value).ok()) {
+            all.retain(|typed| typed.kind != kind);
+            all.push(Identifier { verified: true, ..identifier });
+        }
+    }
+    let order = &center.contact_rules().identify;
+    all.sort_by_key(|identifier| {
+        order.iter().position(|kind| IdentifierKind::from(*kind) == identifier.kind)
+    });
+}

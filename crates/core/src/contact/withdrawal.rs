@@ -1,0 +1,135 @@
+//! Takes out of a profile what one conversation added, when it is moved, excluded or erased.
+
+use super::disclosure::TagSource;
+use super::provenance::{Supplied, Value, Visit};
+use super::{Contact, ContactBlock, Identifier, Profile, limits};
+use crate::types::{ContactId, SessionId};
+
+/// A conversation that leaves a profile.
+#[derive(Clone, Debug)]
+pub struct Departure {
+    pub visit: Visit,
+    /// Set if its values were stored without a source: the id of the request that identified it.
+    pub untracked: Option<u128>,
+}
+
+/// What left a profile with a conversation.
+#[derive(Clone, Debug, Default)]
+pub struct Withdrawn {
+    identifiers: Vec<Identifier>,
+    tags: Vec<TagSource>,
+    blocks: Vec<ContactBlock>,
+}
+
+impl Withdrawn {
+    /// Omits the identifiers that a member of the previous contact still holds.
+    pub(crate) fn leave_with(&mut self, previous: &Contact) {
+        self.identifiers.retain(|identifier| !previous.holds(identifier));
+    }
+}
+
+impl Profile {
+    /// Whether the profile has values that depend on this conversation, unless another one supplies them too.
+    pub(crate) fn depends_on(&self, departure: &Departure) -> bool {
+        self.values().iter().any(|value| self.is_from(value, departure))
+            || self.identifiers.iter().any(|held| self.is_only_proven(held, &departure.visit))
+    }
+
+    /// Whether a conversation's proof may be the only reason that a typed identifier is verified.
+    fn is_only_proven(&self, held: &Identifier, visit: &Visit) -> bool {
+        held.verified && held.scope.is_empty() && self.supplier(held).is_some() && visit.supplied.proves(held)
+    }
+
+    fn is_from(&self, value: &Value, Departure { visit, untracked }: &Departure) -> bool {
+        match (self.source(value), untracked) {
+            _ if self.is_staff_name(value) => false,
+            (Some(source), _) => source.conversation == Some(visit.session),
+            (None, Some(request)) => visit.supplied.has(value) && self.may_have_added(value, visit, *request),
+            (None, None) => false,
+        }
+    }
+
+    /// Values are stored in the order of their arrival. Unless the conversation created the profile, it added
+    /// neither the first name nor the earliest of its identifiers, by which it found the profile.
+    fn may_have_added(&self, value: &Value, visit: &Visit, request: u128) -> bool {
+        if self.was_created_by(visit.session, request) {
+            return true;
+        }
+        match value {
+            Value::Name(name) => {
+                self.names.first() != Some(name) || self.creation().is_some_and(|first| first.is_by_staff())
+            }
+            // The profile remembers every request that has changed it.
+            Value::Identifier(_) if self.creation().is_some() && self.applied(request).is_none() => false,
+            Value::Identifier(identifier) => {
+                let is_supplied =
+                    |held: &&Identifier| visit.supplied.identifiers.iter().any(|one| one.finds(held));
+                !self.is_entered(identifier) && self.identifiers.iter().find(is_supplied) != Some(identifier)
+            }
+        }
+    }
+
+    fn was_created_by(&self, session: SessionId, request: u128) -> bool {
+        self.id == ContactId::from(session) || self.creation().is_some_and(|creation| creation.id == request)
+    }
+
+    /// Removes what a conversation added. A value that one of the `remaining` conversations also supplied stays,
+    /// and gets the first of them as its source.
+    pub(crate) fn withdraw(&mut self, departure: &Departure, remaining: &[Visit]) -> Withdrawn {
+        let mut identifiers = Vec::new();
+        let mut added = self.values();
+        added.retain(|value| self.is_from(value, departure));
+        for value in added {
+            match (remaining.iter().find(|visit| visit.supplied.has(&value)), value) {
+                (Some(heir), value) => self.set_source(value, Some(heir.session)),
+                (None, Value::Name(name)) => self.names.retain(|held| *held != name),
+                (None, Value::Identifier(removed)) => {
+                    self.identifiers.retain(|held| *held != removed);
+                    self.origin.take_if(|origin| origin.is_same(&removed));
+                    identifiers.push(removed);
+                }
+            }
+        }
+        let mut kept = self.identifiers.clone();
+        for held in kept.iter_mut().filter(|held| self.is_only_proven(held, &departure.visit)) {
+            held.verified = remaining.iter().any(|visit| visit.verified && visit.supplied.proves(held));
+        }
+        self.identifiers = kept;
+        let has_left = |block: &mut ContactBlock| {
+            block.identity.as_ref().is_some_and(|blocked| identifiers.iter().any(|one| one.is_same(blocked)))
+        };
+        let blocks = self.blocks.extract_if(.., has_left).collect();
+        let tags = self.take_tags(|source| source.conversation == Some(departure.visit.session));
+        self.prune_sources();
+        Withdrawn { identifiers, tags, blocks }
+    }
+
+    /// Adds what a conversation brings along when staff link it to this profile.
+    pub(crate) fn receive(&mut self, visit: &Visit, withdrawn: Withdrawn) {
+        let as_supplied = |moved: Identifier| Identifier { verified: visit.supplied.proves(&moved), ..moved };
+        let identifiers = withdrawn.identifiers.into_iter().map(as_supplied).collect();
+        let supplied = Supplied { identifiers, name: visit.supplied.name.clone() };
+        self.contribute(&Visit { session: visit.session, verified: true, supplied });
+        for source in withdrawn.tags {
+            self.add_tag(TagSource { verified: true, ..source });
+        }
+        for block in withdrawn.blocks {
+            if !self.blocks.contains(&block) && self.blocks.len() < 2 * limits::UNITS {
+                self.blocks.push(block);
+            }
+        }
+    }
+
+    /// Restores one identifier of a conversation that has left, so that staff can still find the profile.
+    pub(crate) fn keep_findable(&mut self, identifier: &Identifier, session: SessionId) {
+        self.identifiers.push(identifier.clone());
+        self.set_source(Value::Identifier(identifier.clone()), Some(session));
+    }
+
+    /// Whether a profile without history describes nobody but the customer of a conversation that has left it.
+    pub(crate) fn is_left_over(&self, session: SessionId, request: u128) -> bool {
+        let was_looked_up = self.requests.iter().any(|known| known.is_by_staff() && known.decision.is_some());
+        let is_own = self.was_created_by(session, request) && !was_looked_up;
+        is_own || self.identifiers.iter().all(|held| self.supplier(held) == Some(session))
+    }
+}

@@ -1,0 +1,38 @@
+//! Recovers the values that a conversation gave to its contact.
+
+use super::{JournalSource, SourceError};
+use crate::contact::Conversation;
+use crate::contact::provenance::Supplied;
+use crate::session::event::Event;
+use crate::session::{Head, Session};
+use crate::store::contacts::ContactReader;
+
+/// A conversation with the values that it supplied. Below level 4, only its journal has the nickname, the channel
+/// address and identifiers from userdata.
+pub async fn supplied_by(
+    source: &dyn JournalSource,
+    reader: &ContactReader,
+    head: &Head,
+) -> Result<Conversation, SourceError> {
+    let recorded = reader.conversation(head);
+    let Some(link) = reader.link(head.id).await? else { return Ok(recorded) };
+    if let Some(Supplied { identifiers, name }) = link.supplied {
+        return Ok(Conversation { identifiers, name, ..recorded });
+    }
+    match source.conversation(head.id).await {
+        Ok(Some(journal)) => {
+            let mut session = Session::new(head.id);
+            journal.events.iter().for_each(|event| apply_until_linked(&mut session, event));
+            Ok(session.identify_request(&source.center()).conversation)
+        }
+        Ok(None) | Err(SourceError::Unreadable(_)) => Ok(recorded),
+        Err(error @ SourceError::Unavailable(_)) => Err(error),
+    }
+}
+
+/// The customer may later change their nickname and userdata, or leave.
+fn apply_until_linked(session: &mut Session, event: &Event) {
+    if !session.is_linked() {
+        session.apply(event);
+    }
+}

@@ -1,0 +1,205 @@
+//! Moves a conversation to another contact, or withdraws its values before it is erased.
+
+use super::locks::Guard;
+use super::selection::Selection;
+use super::{Attempt, Directory};
+use crate::contact::provenance::Supplied;
+use crate::contact::withdrawal::Withdrawn;
+use crate::contact::{
+    Applied, Contact, ContactError, Conversation, Identifier, Link, Profile, Written, matching,
+};
+use crate::store::contacts::rows;
+use crate::types::{ContactId, SessionId};
+
+impl Directory {
+    /// Sets a verified link to `target`, or else to the contact that the identifiers select.
+    pub(super) async fn relink(
+        &self,
+        conversation: &Conversation,
+        (target, identifiers): (Option<ContactId>, &[Identifier]),
+        request: Applied,
+    ) -> Attempt<Written> {
+        let session = conversation.session;
+        let locked = [identifiers, &conversation.identifiers].concat();
+        let guard = self.lock_subjects(&[session.0, target.map_or(session.0, |id| id.0)], &locked).await;
+        let (head, old) = self.services.contacts().stored_head_and_link(session).await?;
+        if head.is_some_and(|head| head.erased) {
+            return Err(ContactError::NoContact.into());
+        }
+        let known =
+            old.as_ref().and_then(|link| link.requests.iter().find(|known| known.id == request.id)).copied();
+        let (link, contact) = match old.zip(known) {
+            Some((_, known)) if known.content != request.content => return Err(ContactError::IdReused.into()),
+            Some((link, _)) => self.confirm_link(conversation, link).await?,
+            None => {
+                let profile = self.relink_target(conversation, (target, identifiers), request).await?;
+                self.replace_link(conversation, profile, request).await?
+            }
+        };
+        drop(guard);
+        let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
+        Ok(Written {
+            created: decision.is_some_and(|decision| decision.created),
+            link: Some(self.identification(conversation, &link, &contact).await?),
+            ..Written::of(&contact)
+        })
+    }
+
+    /// Stores the target's profile with the conversation's unit and year.
+    async fn relink_target(
+        &self,
+        conversation: &Conversation,
+        (target, identifiers): (Option<ContactId>, &[Identifier]),
+        request: Applied,
+    ) -> Attempt<ContactId> {
+        let fill =
+            |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started);
+        let Some(target) = target else {
+            let Selection { profile, .. } = self.select(identifiers, request, fill).await?;
+            return Ok(profile);
+        };
+        let (_guard, [before]) = self.lock_contacts([target]).await?;
+        let mut after = before.clone();
+        after.update(target, |profile| {
+            fill(profile, false);
+            profile.remember(request);
+        });
+        self.store(Some(&before), after).await?;
+        Ok(target)
+    }
+
+    /// Stores the target, the previous profile and the link, in this order, so that no value is lost wherever
+    /// the writes stop.
+    async fn replace_link(
+        &self,
+        conversation: &Conversation,
+        target: ContactId,
+        request: Applied,
+    ) -> Attempt<(Link, Contact)> {
+        let (reader, session) = (self.services.contacts(), conversation.session);
+        // Read again, because storing the conversation's own contact writes its link.
+        let stored = reader.link(session).await?;
+        let old = stored.clone().unwrap_or_else(|| Link::new(session.into(), false, 0));
+        // A successor has confirmed the link if this fails, so its values must stay.
+        self.next_stamp(old.stamp)?;
+        let (_guard, found) = self.lock_candidates(&[target, old.contact]).await?;
+        let holder = |id| found.iter().find(|contact| contact.profile(id).is_some());
+        let before = holder(target).ok_or(ContactError::NoContact)?;
+        let (mut after, visit, is_moved) = (before.clone(), old.visit(conversation), old.contact != target);
+        let (mut left, mut withdrawn) = (None, Withdrawn::default());
+        if let Some(previous) = holder(old.contact).filter(|_| is_moved) {
+            let (remainder, mut taken) = self.without(previous, conversation, &old).await?;
+            if previous.id() != before.id() {
+                taken.leave_with(&remainder);
+            }
+            // Without sources, a second move could not take the values along again.
+            withdrawn = if self.tracks_sources() { taken } else { withdrawn };
+            left = Some((previous, remainder));
+        }
+        after.update(target, |profile| {
+            profile.receive(&visit, withdrawn);
+            matching::confirm(profile, &visit.supplied.identifiers);
+        });
+        let doubt = if after.doubts(session) { self.doubt(&after, &[session]).await? } else { None };
+        after.confirm_tags(session, doubt);
+        let mut contact = self.store(Some(before), after).await?;
+        match left {
+            Some((previous, _)) if previous.id() == contact.id() => {
+                let (remainder, _) = self.without(&contact, conversation, &old).await?;
+                contact = self.store(Some(&contact), remainder).await?;
+            }
+            Some((previous, remainder)) => {
+                // A proof that stayed behind would lead the customer back to this profile.
+                let typed =
+                    previous.identifiers().into_iter().find(|held| held.scope.is_empty() && !held.verified);
+                self.store_remainder(previous, remainder, (typed, session)).await?;
+            }
+            None => {}
+        }
+        let mut link = Link { contact: target, verified: true, decided: self.next_decision(), ..old.clone() };
+        if is_moved {
+            (link.supplied, link.first) = (Some(visit.supplied), old.first.or(Some(old.contact)));
+        }
+        link.remember(request);
+        let link = self.store_link(conversation, link).await?;
+        if is_moved && stored.is_some() {
+            self.write(vec![rows::delete_conversation(conversation, old.contact, link.stamp)]).await;
+        }
+        Ok((link, contact))
+    }
+
+    /// Removes a conversation's values from its profile, and then from its link, which stays until the erasure.
+    pub(super) async fn withdraw(&self, conversation: &Conversation) -> Attempt<()> {
+        let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
+        let Some(link) = self.services.contacts().link(conversation.session).await? else { return Ok(()) };
+        if let Some(_guard) = self.leave_profile(conversation, &link).await? {
+            self.store_link(conversation, Link { supplied: Some(Supplied::default()), ..link }).await?;
+        }
+        Ok(())
+    }
+
+    /// Removes a conversation's values from its profile. Returns the contact's lock, if it is stored.
+    pub(super) async fn leave_profile(
+        &self,
+        conversation: &Conversation,
+        link: &Link,
+    ) -> Attempt<Option<Guard<'_>>> {
+        let (guard, mut found) = self.lock_candidates(&[link.contact]).await?;
+        let Some(before) = found.pop() else { return Ok(None) };
+        let (remainder, _) = self.without(&before, conversation, link).await?;
+        let first = before.identifiers().into_iter().next();
+        self.store_remainder(&before, remainder, (first, conversation.session)).await?;
+        Ok(Some(guard))
+    }
+
+    /// A locked contact without what the conversation added to it, and those values.
+    async fn without(
+        &self,
+        contact: &Contact,
+        conversation: &Conversation,
+        link: &Link,
+    ) -> Attempt<(Contact, Withdrawn)> {
+        let reader = self.services.contacts();
+        let before = contact.profile(link.contact).ok_or(ContactError::NoContact)?;
+        let (mut after, departure) = (before.clone(), reader.departure(conversation, link));
+        let mut remaining = Vec::new();
+        if before.depends_on(&departure) {
+            remaining = reader.visits(&Contact::single(before.clone()), &[conversation.session]).await?;
+        }
+        let withdrawn = after.withdraw(&departure, &remaining);
+        if after != *before {
+            // This counts as a local change, so an import of an older copy does not restore the values.
+            after.remember(self.own_request("withdraw", conversation.session, 0));
+        }
+        let mut remainder = contact.clone();
+        remainder.update(link.contact, |profile| *profile = after);
+        Ok((remainder, withdrawn))
+    }
+
+    /// Stores a contact that a conversation has left. If it has lost all identifiers but holds data from staff,
+    /// it keeps `last`; otherwise nobody could find that data to export or erase it.
+    async fn store_remainder(
+        &self,
+        before: &Contact,
+        mut after: Contact,
+        (last, session): (Option<Identifier>, SessionId),
+    ) -> Attempt<()> {
+        if let Some(last) = last
+            && after.identifiers().is_empty()
+            && self.has_staff_data(&after).await?
+            && let Some(holder) = before.profiles().iter().find(|profile| !profile.identifiers.is_empty())
+        {
+            after.update(holder.id, |profile| profile.keep_findable(&last, session));
+        }
+        self.store(Some(before), after).await.map(drop)
+    }
+
+    async fn has_staff_data(&self, contact: &Contact) -> Attempt<bool> {
+        let reader = self.services.contacts();
+        let is_blocked = contact.profiles().iter().any(|profile| !profile.blocks.is_empty());
+        Ok(is_blocked
+            || !contact.attributes().is_empty()
+            || !reader.notes(contact).await?.is_empty()
+            || reader.whole_history(contact, &[]).await?.iter().any(|row| row.session().is_none()))
+    }
+}

@@ -1,0 +1,69 @@
+//! Changes a contact's tags, and records whom each one describes.
+
+use super::{Attempt, Directory};
+use crate::contact::disclosure::TagSource;
+use crate::contact::provenance::Visit;
+use crate::contact::{Contact, ContactTags, Edit, edit};
+use crate::types::{ContactId, SessionId};
+
+impl Directory {
+    /// Applies a flow's or bot's change once.
+    pub(super) async fn change_tags(
+        &self,
+        visit: &Visit,
+        id: ContactId,
+        tags: &ContactTags,
+    ) -> Attempt<Contact> {
+        let request = self.own_request("tags", visit.session, tags.seq.0);
+        let (_guard, [before]) = self.lock_contacts([id]).await?;
+        let mut after = before.clone();
+        if before.applied(request.id).is_none() {
+            if self.tracks_sources() {
+                after.change_tags_for(id, visit, tags);
+            } else {
+                edit::change_tags(&mut after, tags);
+            }
+            after.update(before.id(), |survivor| survivor.remember(request));
+        }
+        self.store(Some(&before), after).await
+    }
+
+    /// A locked contact after an edit, with the sources of what the edit adds.
+    pub(super) async fn edited(&self, before: &Contact, version: u64, change: &Edit) -> Attempt<Contact> {
+        let validated = edit::apply(before, version, change)?;
+        if !self.tracks_sources() {
+            return Ok(validated);
+        }
+        let mut after = edit::apply(before, version, &Edit { add_tags: Vec::new(), ..change.clone() })?;
+        after.enter(&change.add_identifiers);
+        if change.add_tags.is_empty() {
+            return Ok(after);
+        }
+        if let Some(session) = change.through
+            && let Some((profile, visit)) = self.services.contacts().visit(before, session).await?
+        {
+            change.add_tags.iter().for_each(|tag| after.add_tag(profile, TagSource::of_visit(tag, &visit)));
+        } else {
+            let doubt = self.doubt(&after, &[]).await?;
+            change
+                .add_tags
+                .iter()
+                .for_each(|tag| after.add_tag(before.id(), TagSource::of_contact(tag, doubt)));
+        }
+        Ok(after)
+    }
+
+    /// A conversation that may be another person's than the contact's verified customer. Members without such a
+    /// customer do not count, because staff have merged them.
+    pub(super) async fn doubt(&self, contact: &Contact, except: &[SessionId]) -> Attempt<Option<SessionId>> {
+        for profile in contact.profiles() {
+            let member = Contact::single(profile.clone());
+            if member.has_verified_identifier()
+                && let Some(session) = contact.doubt(&self.services.contacts().visits(&member, except).await?)
+            {
+                return Ok(Some(session));
+            }
+        }
+        Ok(None)
+    }
+}

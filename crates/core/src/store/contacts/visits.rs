@@ -1,0 +1,127 @@
+//! Reads what the conversations of a profile supplied, and what the profile is without some of them.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use futures_util::future::try_join_all;
+
+use super::{ContactReader, HistoryRow};
+use crate::contact::provenance::{Supplied, Visit};
+use crate::contact::withdrawal::Departure;
+use crate::contact::{Contact, Conversation, Identifier, IdentifierKind, Link, Profile, limits};
+use crate::session::Head;
+use crate::store::rows::ReadError;
+use crate::types::{ContactId, SessionId};
+
+/// Links that are read at once.
+const AT_ONCE: usize = 32;
+
+impl ContactReader {
+    /// The newest [`limits::VISITS`] conversations of a contact that are not in `except`, newest first.
+    pub(crate) async fn visits(
+        &self,
+        contact: &Contact,
+        except: &[SessionId],
+    ) -> Result<Vec<Visit>, ReadError> {
+        let mut rows = self.whole_history(contact, except).await?;
+        rows.sort_by_key(|row| Reverse(row.at));
+        let sessions: Vec<SessionId> =
+            rows.iter().filter_map(HistoryRow::session).take(limits::VISITS).collect();
+        let mut visits = Vec::new();
+        for some in sessions.chunks(AT_ONCE) {
+            let reads: Vec<_> = some.iter().map(|session| self.visit(contact, *session)).collect();
+            visits.extend(try_join_all(reads).await?.into_iter().flatten().map(|(_, visit)| visit));
+        }
+        Ok(visits)
+    }
+
+    /// A conversation and its profile, if it belongs to this contact.
+    pub(crate) async fn visit(
+        &self,
+        contact: &Contact,
+        session: SessionId,
+    ) -> Result<Option<(ContactId, Visit)>, ReadError> {
+        let (head, link) = self.head_and_link(session).await?;
+        let (id, verified) =
+            link.as_ref().map_or((session.into(), false), |link| (link.contact, link.verified));
+        let Some(profile) = contact.profile(id) else { return Ok(None) };
+        let supplied = link.and_then(|link| link.supplied).or_else(|| Some(self.estimate(&head?, profile)));
+        Ok(supplied.map(|supplied| (id, Visit { session, verified, supplied })))
+    }
+
+    /// What a conversation from below level 4 supplied. Its head lacks the channel address, so it may have
+    /// supplied any of that channel, and proves none.
+    fn estimate(&self, head: &Head, profile: &Profile) -> Supplied {
+        let mut supplied = Supplied::by(&self.conversation(head));
+        for address in &profile.identifiers {
+            if address.kind == IdentifierKind::Channel && Some(&address.scope) == head.channel.as_ref() {
+                let forms = profile.identifiers.iter().filter(|held| held.value == address.value);
+                let unproven = |held| Identifier { verified: false, ..held };
+                supplied.identifiers.extend(forms.cloned().map(unproven));
+            }
+        }
+        supplied
+    }
+
+    /// Describes a conversation that leaves the profile that its link names.
+    pub(crate) fn departure(&self, conversation: &Conversation, link: &Link) -> Departure {
+        let is_untracked = link.supplied.is_none() || link.contact == ContactId::from(conversation.session);
+        let untracked = is_untracked.then(|| self.hasher.identification(conversation.session));
+        Departure { visit: link.visit(conversation), untracked }
+    }
+
+    /// A contact without what these conversations added to it. Nothing is written.
+    pub async fn without(
+        &self,
+        mut contact: Contact,
+        excluded: &[Conversation],
+    ) -> Result<Contact, ReadError> {
+        let sessions: Vec<SessionId> = excluded.iter().map(|conversation| conversation.session).collect();
+        let mut departures: BTreeMap<ContactId, Vec<Departure>> = BTreeMap::new();
+        for conversation in excluded {
+            let own = || Link::new(conversation.session.into(), false, 0);
+            let link = self.link(conversation.session).await?.unwrap_or_else(own);
+            departures.entry(link.contact).or_default().push(self.departure(conversation, &link));
+        }
+        for (id, departures) in departures {
+            let Some(profile) = contact.profile(id) else { continue };
+            let remaining = self.visits(&Contact::single(profile.clone()), &sessions).await?;
+            for departure in &departures {
+                contact.update(id, |profile| drop(profile.withdraw(departure, &remaining)));
+            }
+        }
+        Ok(contact)
+    }
+
+    /// The profile from which staff moved a conversation, if nobody else has used it.
+    pub async fn abandoned_profile(&self, head: &Head) -> Result<Option<ContactId>, ReadError> {
+        let Some(link) = self.link(head.id).await?.filter(|link| !link.requests.is_empty()) else {
+            return Ok(None);
+        };
+        let request = self.hasher.identification(head.id);
+        let mut ids: Vec<ContactId> = link.first.into_iter().chain([head.id.into()]).collect();
+        let certain = ids.len();
+        if link.first.is_none()
+            && let Some(strongest) = self.conversation(head).identifiers.first()
+        {
+            // A link from below level 4 does not name it, but its id was derived from this identifier.
+            ids.push(self.hasher.contact(strongest, 0));
+            ids.extend(self.listed(self.hasher.identifier(strongest), limits::CANDIDATES).await?);
+        }
+        for (index, id) in ids.into_iter().enumerate() {
+            if id == link.contact {
+                continue;
+            }
+            let Some(contact) = self.stored_contact(id).await? else { continue };
+            let profile = contact.survivor();
+            if (index < certain || profile.applied(request).is_some())
+                && contact.members().is_empty()
+                && profile.is_left_over(head.id, request)
+                && self.whole_history(&contact, &[head.id]).await?.is_empty()
+            {
+                return Ok(Some(id));
+            }
+        }
+        Ok(None)
+    }
+}

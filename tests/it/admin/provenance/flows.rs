@@ -1,0 +1,94 @@
+//! What a signed identity or a channel address verifies, and which tags reach a flow.
+
+use holdfast_simulator::Kind;
+use serde_json::{Value, json};
+
+use super::{Chat, chat, find, get, identified, import, plan, post, string, tables, tag, token};
+use crate::messaging::support::Harness;
+use crate::support::http::ask;
+use crate::support::wait::until;
+use crate::support::{Agent, Node};
+
+const NOTHING: &str = "agent= tags=";
+
+/// A chat in which Vera's address is typed.
+async fn as_vera(node: &Node, claims: Value) -> Chat {
+    chat(node, "Guest", claims, json!({"email": "vera@example.com"})).await
+}
+
+#[tokio::test]
+async fn a_signed_subject_is_verified_for_its_own_conversations_only() {
+    let node = plan().start().await;
+    import(&node, "v-1,Vera,vera@example.com,").await;
+    let contact = find(&node, "customer=v-1").await.remove(0);
+    tag(&node, &contact, None, "vip").await;
+    let first =
+        chat(&node, "Eve", json!({"sub": "eve"}), json!({"email": "vera@example.com", "mark": "yes"})).await;
+    assert_eq!((&first.contact, &*first.greeting), (&contact, NOTHING));
+    let ann = Agent::sign_in(&node, "ann").await;
+    ann.accept(&mut ann.ready().await, &first.session).await;
+    ann.ask("POST", &format!("/v1/sessions/{}/conclude", first.session)).json(&json!({})).send().await.good();
+    until("the stored record", || async {
+        (get(&node, "/v1/records?state=closed").await["records"][0]["last_agent"] == "ann").then_some(())
+    })
+    .await;
+
+    let again = as_vera(&node, json!({"sub": "eve"})).await;
+    assert_eq!(again.greeting, "agent=Ann tags=returning");
+    let link = identified(&node, &again.session).await;
+    assert_eq!((&link["recognized"], &link["verified"]), (&json!(true), &json!(false)));
+    assert_eq!(as_vera(&node, Value::Null).await.greeting, NOTHING);
+    let vera = as_vera(&node, json!({"sub": "vera", "email": "Vera@example.com"})).await;
+    assert_eq!((&vera.contact, &*vera.greeting), (&contact, "agent= tags=vip"));
+}
+
+#[tokio::test]
+async fn only_a_verified_claim_opens_an_imported_profile() {
+    let node = plan().start().await;
+    import(&node, "4711,Vera,vera@example.com,").await;
+    tag(&node, &find(&node, "customer=4711").await[0], None, "vip").await;
+    for claims in [
+        json!({"sub": "eve", "email": "vera@example.com", "email_verified": false}),
+        json!({"sub": "4711", "email": ["vera@example.com"], "customer": "\u{0}"}),
+    ] {
+        assert_eq!(as_vera(&node, claims).await.greeting, NOTHING);
+    }
+    for claims in [json!({"sub": "eve"}), json!({"sub": "eve", "email": "eve@example.com"})] {
+        let body =
+            json!({"service": "portal", "identity": token(claims), "data": {"signed.customer": "4711"}});
+        let response = ask("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await;
+        assert_eq!(response.code(), "wrong_namespace");
+    }
+    assert_eq!(as_vera(&node, json!({"sub": "vera", "customer": 4711})).await.greeting, "agent= tags=vip");
+}
+
+#[tokio::test]
+async fn a_channel_address_opens_an_imported_number_but_not_a_typed_one() {
+    let harness = Harness::builder(&[Kind::Whatsapp]).tables(&tables()).start().await;
+    let (node, phones) = (&harness.node, [1, 2].map(|number| harness.phone(Kind::Whatsapp, number)));
+    let [own, typed] = phones.each_ref().map(|phone| format!("+{}", phone.address().trim_start_matches('+')));
+    import(node, &format!("v-1,Vera,vera@example.com,{own}")).await;
+    let stranger = chat(node, "Eve", Value::Null, json!({"email": "vera@example.com", "phone": typed})).await;
+    for (phone, is_verified) in [(&phones[1], false), (&phones[0], true)] {
+        phone.text("Hello").await;
+        let link = identified(node, &harness.session(phone).await).await;
+        assert_eq!(string(&link["contact_id"]), stranger.contact);
+        assert_eq!((link["verified"] == true, link["recognized"] == true), (is_verified, !is_verified));
+    }
+}
+
+#[tokio::test]
+async fn a_tag_that_may_describe_an_unverified_customer_reaches_no_other_flow() {
+    let node = plan().start().await;
+    let eve = async || as_vera(&node, json!({"sub": "eve"})).await;
+    let contact = eve().await.contact;
+    tag(&node, &contact, None, "partner").await;
+    let vera = as_vera(&node, Value::Null).await;
+    tag(&node, &vera.contact, Some(&vera.session), "debtor").await;
+    tag(&node, &vera.contact, None, "vip").await;
+    assert_eq!(eve().await.greeting, "agent= tags=partner");
+
+    // Staff find that both are the same person.
+    post(&node, &format!("/v1/sessions/{}/identify", vera.session), json!({"contact_id": contact})).await;
+    assert_eq!(eve().await.greeting, "agent= tags=debtor,partner,vip");
+}

@@ -1,0 +1,226 @@
+//! Three people chat, often under each other's email address, while staff tag, link, merge, split, import and
+//! erase. `HOLDFAST_SEED` selects other runs.
+
+use serde_json::{Value, json};
+
+use super::{chat, erase, export, find, get, history, import, link, plan, post, string, tag, text};
+use crate::admin::erased::containing;
+use crate::support::Node;
+
+const STEPS: usize = 45;
+/// Each person gets only one of these tags.
+const TAGS: [&str; 3] = ["vip", "debtor", "partner"];
+
+/// An erased person is replaced by one with the next generation's values.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Person(usize);
+
+impl Person {
+    /// Name, phone number, signed subject and customer number, which nobody else ever types.
+    fn values(self) -> [String; 4] {
+        let Self(n) = self;
+        [format!("Zqname{n}x"), format!("+493090182{n}77"), format!("zqsub{n}x"), format!("zqnumber{n}x")]
+    }
+
+    fn email(self) -> String {
+        format!("zqmail{}x@example.com", self.0)
+    }
+
+    const fn tag(self) -> &'static str {
+        TAGS[self.0 % TAGS.len()]
+    }
+}
+
+struct World {
+    node: Node,
+    random: u64,
+    people: [Person; 3],
+    erased: Vec<Person>,
+    chats: Vec<(Person, String)>,
+    /// Who has typed whose email address.
+    typed: Vec<(Person, Person)>,
+    /// Survivors and their members.
+    merges: Vec<(String, String)>,
+}
+
+impl World {
+    fn below(&mut self, bound: usize) -> usize {
+        self.random =
+            self.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.random >> 33) as usize % bound
+    }
+
+    fn person(&mut self) -> Person {
+        let index = self.below(TAGS.len());
+        self.people[index]
+    }
+
+    fn some_chat(&mut self) -> (Person, String) {
+        let index = self.below(self.chats.len());
+        self.chats[index].clone()
+    }
+
+    async fn contact_of(&self, session: &str) -> String {
+        string(&get(&self.node, &format!("/v1/records/{session}")).await["contact_id"])
+    }
+
+    /// The conversations of other people in a contact's history.
+    async fn foreign(&self, person: Person, contact: &str) -> Vec<String> {
+        let mut sessions = history(&self.node, contact).await;
+        sessions.retain(|session| !self.chats.contains(&(person, session.clone())));
+        sessions
+    }
+
+    /// Whether staff have given the contact another person's customer number.
+    async fn is_anothers(&self, person: Person, contact: &str) -> bool {
+        let identifiers =
+            get(&self.node, &format!("/v1/contacts/{contact}")).await["identifiers"].to_string();
+        self.people.iter().any(|other| *other != person && identifiers.contains(&other.values()[3]))
+    }
+
+    async fn step(&mut self) {
+        let kind = if self.chats.is_empty() { 0 } else { self.below(10) };
+        if kind < 4 {
+            return self.chat().await;
+        }
+        let (person, session) = self.some_chat();
+        println!("step {kind} for {person:?}, {session}");
+        match kind {
+            4 | 5 => drop(link(&self.node, &session, &person.values()[3]).await),
+            6 => self.import(person).await,
+            7 => self.merge(person, &session).await,
+            8 => self.split().await,
+            _ => self.check_export(person, &self.contact_of(&session).await).await,
+        }
+    }
+
+    async fn chat(&mut self) {
+        let person = self.person();
+        let owner = if self.below(2) == 0 { self.person() } else { person };
+        let [name, phone, sub, _] = person.values();
+        let claims = [Value::Null, json!({"sub": sub}), json!({"sub": sub, "phone_number": phone})];
+        let claims = claims[self.below(3)].clone();
+        println!("{person:?} chats as {owner:?} with {claims}");
+        let chat = chat(&self.node, &name, claims, json!({"email": owner.email(), "phone": phone})).await;
+        let tags = chat.greeting.trim_start_matches("agent= tags=");
+        assert!(tags.is_empty() || tags == person.tag(), "{person:?} was told {}", chat.greeting);
+        tag(&self.node, &chat.contact, Some(&chat.session), person.tag()).await;
+        self.typed.push((person, owner));
+        self.chats.push((person, chat.session));
+    }
+
+    /// An import trusts the addresses in its file, so it omits one that may lead to another person's contact.
+    async fn import(&self, person: Person) {
+        let is_mixed = self.typed.iter().any(|(who, whose)| who != whose && [*who, *whose].contains(&person));
+        let email = if is_mixed || !self.merges.is_empty() { String::new() } else { person.email() };
+        let [name, _, _, number] = person.values();
+        import(&self.node, &format!("{number},{name},{email},")).await;
+    }
+
+    /// Merges a conversation's contact into the person's, and undoes that if it involves someone else.
+    async fn merge(&mut self, person: Person, session: &str) {
+        let from = self.contact_of(session).await;
+        let body = json!({"identifiers": [{"kind": "customer", "value": person.values()[3]}]});
+        let survivor = string(&post(&self.node, "/v1/contacts", body).await["contact_id"]);
+        if from == survivor {
+            return;
+        }
+        let is_mistake =
+            self.is_anothers(person, &from).await || !self.foreign(person, &from).await.is_empty();
+        post(&self.node, &format!("/v1/contacts/{survivor}/merge"), json!({"from": from})).await;
+        self.merges.push((survivor, from));
+        if is_mistake {
+            self.split().await;
+        }
+    }
+
+    async fn split(&mut self) {
+        if let Some((survivor, member)) = self.merges.pop() {
+            post(&self.node, &format!("/v1/contacts/{survivor}/split"), json!({"member": member})).await;
+        }
+    }
+
+    async fn check_export(&self, person: Person, contact: &str) {
+        if self.is_anothers(person, contact).await {
+            return;
+        }
+        let body =
+            json!({"contact_id": contact, "exclude": self.foreign(person, contact).await, "internal": true});
+        let entries = export(&self.node, &body).await;
+        let (all, tags) = (text(&entries, "", ""), text(&entries, "internal/contact.json", ""));
+        assert!(all.contains(&person.values()[0]), "{person:?} is missing from their export");
+        for other in self.people.iter().chain(&self.erased).filter(|other| **other != person) {
+            let email = (!self.typed.contains(&(person, *other))).then(|| other.email());
+            for value in other.values().into_iter().chain(email) {
+                assert!(!all.contains(&value), "the export of {person:?} has {value}");
+            }
+            assert!(other.tag() == person.tag() || !tags.contains(other.tag()), "{person:?} has {tags}");
+        }
+    }
+
+    /// Erases one conversation where it is, and the others with the person's contact.
+    async fn erase(&mut self) {
+        let (person, single) = self.some_chat();
+        println!("{person:?} is erased");
+        let number = &person.values()[3];
+        erase(&self.node, json!({"session": single})).await;
+        for (_, session) in self.chats.iter().filter(|(who, session)| *who == person && *session != single) {
+            link(&self.node, session, number).await;
+        }
+        for contact in find(&self.node, &format!("customer={number}")).await {
+            let exclude = self.foreign(person, &contact).await;
+            erase(&self.node, json!({"contact_id": contact, "exclude": exclude})).await;
+            self.merges.retain(|(survivor, _)| *survivor != contact);
+        }
+        self.chats.retain(|(who, _)| *who != person);
+        self.people[person.0 % TAGS.len()] = Person(person.0 + TAGS.len());
+        self.erased.push(person);
+    }
+
+    async fn check_store(mut self) {
+        assert!(self.node.stop().await.success());
+        let data = self.node.data();
+        let compacted =
+            self.node.command_line(&["store", "compact", "--data", &data.display().to_string()]).await;
+        assert!(compacted.status.success(), "{compacted:?}");
+        assert!(!containing(&data, &self.chats[0].0.values()[0]).is_empty(), "the scan finds stored names");
+        for person in &self.erased {
+            let is_private = self.typed.iter().all(|(who, whose)| whose != person || who == person);
+            for value in person.values().into_iter().chain(is_private.then(|| person.email())) {
+                let files = containing(&data, &value);
+                assert!(files.is_empty(), "{value} is in {files:?}");
+            }
+        }
+    }
+}
+
+async fn run(seed: u64) {
+    println!("seed {seed}");
+    let mut world = World {
+        node: plan().start().await,
+        random: seed,
+        people: [0, 1, 2].map(Person),
+        erased: Vec::new(),
+        chats: Vec::new(),
+        typed: Vec::new(),
+        merges: Vec::new(),
+    };
+    for step in 0..STEPS {
+        world.step().await;
+        if step == STEPS * 2 / 3 {
+            world.erase().await;
+        }
+    }
+    for (person, session) in &world.chats {
+        world.check_export(*person, &world.contact_of(session).await).await;
+    }
+    world.check_store().await;
+}
+
+#[tokio::test]
+async fn no_value_reaches_another_person_or_survives_an_erasure() {
+    match std::env::var("HOLDFAST_SEED") {
+        Ok(seed) => run(seed.parse().expect("HOLDFAST_SEED is a number")).await,
+        Err(_) => drop(futures_util::future::join_all([1, 2].map(run)).await),
+    }
+}

@@ -1,0 +1,118 @@
+//! Names and identifiers move, are excluded and are erased with the conversation that added them.
+
+use serde_json::{Value, json};
+
+use super::{Chat, admin, chat, erase, exported, find, get, import, link, plan, post, tag};
+use crate::support::Node;
+use crate::support::wait::until;
+
+const PHONE: &str = "+4930901820";
+const NOBODY: [&str; 0] = [];
+
+async fn cora(node: &Node) -> Chat {
+    chat(node, "Cora", json!({"sub": "cora"}), json!({"email": "cora@example.com"})).await
+}
+
+async fn stranger(node: &Node) -> Chat {
+    chat(node, "Stanley", Value::Null, json!({"email": "cora@example.com", "phone": PHONE})).await
+}
+
+/// The contacts with the stranger's name, which must be those with his phone number.
+async fn holders(node: &Node) -> Vec<String> {
+    let by_name = find(node, "q=stanley").await;
+    assert_eq!(find(node, &format!("phone={PHONE}")).await, by_name);
+    by_name
+}
+
+async fn assert_excluded(node: &Node, stranger: &Chat) {
+    let text = exported(node, &stranger.contact, &[&stranger.session]).await;
+    assert!(
+        text.contains("cora@example.com") && !text.contains("Stanley") && !text.contains(PHONE),
+        "{text}"
+    );
+}
+
+async fn assert_moves(node: &Node, stranger: &Chat) {
+    for number in ["wrong-1", "right-2"] {
+        let target = link(node, &stranger.session, number).await;
+        assert_eq!(holders(node).await, [target]);
+        assert_eq!(find(node, "email=cora@example.com").await, [stranger.contact.as_str()]);
+        assert_eq!(get(node, &format!("/v1/contacts/{}", stranger.contact)).await["names"], json!(["Cora"]));
+    }
+}
+
+#[tokio::test]
+async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
+    let node = plan().start().await;
+    let (cora, stranger) = (cora(&node).await, stranger(&node).await);
+    assert_eq!(holders(&node).await, [cora.contact]);
+    assert_excluded(&node, &stranger).await;
+    assert_moves(&node, &stranger).await;
+}
+
+#[tokio::test]
+async fn a_value_stays_until_its_last_conversation_is_erased() {
+    let node = plan().start().await;
+    import(&node, "c-1,Cora,cora@example.com,").await;
+    let (first, second) = (stranger(&node).await, stranger(&node).await);
+    erase(&node, json!({"session": first.session})).await;
+    assert_eq!(holders(&node).await, [first.contact.as_str()]);
+    erase(&node, json!({"session": second.session})).await;
+    assert_eq!(holders(&node).await, NOBODY);
+    assert_eq!(find(&node, "email=cora@example.com").await, [first.contact]);
+}
+
+#[tokio::test]
+async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_contact() {
+    for plan in [plan(), plan().at_level_3()] {
+        let node = plan.start().await;
+        let moved = stranger(&node).await;
+        let notes = format!("/v1/contacts/{}/notes", moved.contact);
+        post(&node, &notes, json!({"text": "Prefers calls"})).await;
+        erase(&node, json!({"contact_id": link(&node, &moved.session, "s-1").await})).await;
+        assert_eq!(holders(&node).await, NOBODY);
+        assert_eq!(find(&node, "email=cora@example.com").await, NOBODY);
+        assert_eq!(admin(&node, "GET", &notes).send().await.code(), "no_contact");
+    }
+}
+
+#[tokio::test]
+async fn values_from_level_3_are_traced_to_their_conversation() {
+    let node = plan().at_level_3().start().await;
+    import(&node, "c-1,Cora,cora@example.com,").await;
+    import(&node, "c-2,Ida,ida@example.com,").await;
+    let stranger = stranger(&node).await;
+    post(&node, &format!("/v1/sessions/{}/close", stranger.session), json!({})).await;
+    assert_excluded(&node, &stranger).await;
+    tag(&node, &find(&node, "customer=c-2").await[0], None, "vip").await;
+
+    let active = node.admin("GET", "/v1/config").send().await;
+    let raised = format!("{}\n[storage]\nlevel = 4\n", active.text);
+    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
+    assert_moves(&node, &stranger).await;
+    let ida = chat(&node, "Ida", json!({"sub": "ida", "email": "ida@example.com"}), json!({})).await;
+    assert_eq!(ida.greeting, "agent= tags=vip");
+}
+
+#[tokio::test]
+async fn sources_survive_a_records_export_and_import() {
+    let (source, target) = (plan().start().await, plan().start().await);
+    let (own, stranger) = (cora(&source).await, stranger(&source).await);
+    for (chat, name) in [(&own, "vip"), (&stranger, "debtor")] {
+        tag(&source, &chat.contact, Some(&chat.session), name).await;
+        post(&source, &format!("/v1/sessions/{}/close", chat.session), json!({})).await;
+    }
+    let archive = source.scratch().join("archive").display().to_string();
+    until("both records in the target", || async {
+        for (node, command) in [(&source, "export"), (&target, "import")] {
+            let output = node.command_line(&["records", command, &archive]).await;
+            assert!(output.status.success(), "{output:?}");
+        }
+        (super::history(&target, &own.contact).await.len() == 2).then_some(())
+    })
+    .await;
+    assert_eq!(cora(&target).await.greeting, "agent= tags=vip");
+    assert_excluded(&target, &stranger).await;
+    assert_moves(&target, &stranger).await;
+    assert_eq!(get(&target, &format!("/v1/contacts/{}", own.contact)).await["tags"], json!(["vip"]));
+}
