@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use super::{Backfill, Hasher, keys, rows};
 use crate::codec::tests::assert_golden;
+use crate::contact::disclosure::TagSource;
+use crate::contact::provenance::{Supplied, Visit};
 use crate::contact::{
     Applied, Conversation, Decision, EntryId, Identifier, Item, Link, Member, Note, Profile,
 };
@@ -105,6 +107,30 @@ fn prefix_rows_match_their_golden_lines() {
     }
     assert_golden(
         "tests/golden/contact_prefixes_v1.hex",
+        &samples,
+        Vec::clone,
+        |bytes| Ok(bytes.to_vec()),
+        |line| line,
+    );
+}
+
+#[test]
+fn sources_match_their_golden_lines() {
+    let (id, identifiers) = (ContactId([4; 16]), vec![Identifier::identity("shop", "sub-1")]);
+    let visit = Visit {
+        session: SESSION,
+        verified: true,
+        supplied: Supplied { identifiers, name: Some("Kim".into()) },
+    };
+    let tag_sources = vec![TagSource::of_visit("vip", &visit), TagSource::of_contact("vip", Some(SESSION))];
+    let mut profile = Profile { tags: vec!["vip".into()], tag_sources, ..Profile::new(id) };
+    profile.contribute(&visit);
+    let link = Link { supplied: Some(visit.supplied), first: Some(id), ..Link::new(id, true, 6) };
+    let samples =
+        [parts("profile", rows::put_profile(&profile)), parts("link", rows::put_link(SESSION, &link))]
+            .concat();
+    assert_golden(
+        "tests/golden/contact_sources_v1.hex",
         &samples,
         Vec::clone,
         |bytes| Ok(bytes.to_vec()),

@@ -103,7 +103,7 @@ pub struct Set {
     /// Tags to remove.
     #[key(List(Reference("tag")))]
     pub remove_tags: Vec<String>,
-    /// What is tagged. `contact` has an effect only if the conversation's link to its contact is verified.
+    /// What is tagged. `contact` has an effect only if the customer is verified or recognized.
     #[key(Choice(&[("conversation", false), ("contact", true)]), name = "of")]
     pub of_contact: bool,
 }

@@ -73,7 +73,10 @@ fn by_staff(change: Change) -> ContactRequest {
 }
 
 fn assert_succeeded(outcome: Option<Outcome>) {
-    assert!(matches!(outcome, Some(Outcome::Identified(_) | Outcome::Written(_))), "{outcome:?}");
+    assert!(
+        matches!(outcome, Some(Outcome::Identified(_) | Outcome::Written(_) | Outcome::Erased(_))),
+        "{outcome:?}"
+    );
 }
 
 /// Asserts that a retry at the successor gives the same result as an uninterrupted request.
@@ -147,6 +150,11 @@ fn an_interrupted_relink_is_completed() {
     };
     assert_retry_completes(|setup| relink(setup, Some(setup.b), Vec::new()));
     assert_retry_completes(|setup| relink(setup, None, vec![email("d")]));
+}
+
+#[test]
+fn an_interrupted_withdrawal_is_completed() {
+    assert_retry_completes(|setup| ContactRequest::Withdraw(setup.first.clone()));
 }
 
 #[test]

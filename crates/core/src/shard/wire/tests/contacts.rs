@@ -11,7 +11,7 @@ use crate::contact::{
     Written,
 };
 use crate::shard::api::request::{Request, Response};
-use crate::types::{ContactId, MessageId, Previous, Seq, Time};
+use crate::types::{ContactId, Disclosure, MessageId, Previous, Seq, Time};
 
 const CONTACT: ContactId = ContactId([3; 16]);
 
@@ -98,6 +98,7 @@ pub(super) fn requests() -> Vec<(&'static str, Request)> {
     let all = changes.chain([
         ("contact-identify", ContactRequest::Identify(identify)),
         ("contact-unlink", ContactRequest::Unlink(SESSION)),
+        ("contact-withdraw", ContactRequest::Withdraw(conversation())),
         ("contact-erase", ContactRequest::Erase(erasure)),
     ]);
     all.map(|(name, request)| (name, Request::Contact(Box::new(request)))).collect()
@@ -105,6 +106,7 @@ pub(super) fn requests() -> Vec<(&'static str, Request)> {
 
 pub(super) fn responses() -> Vec<(&'static str, Response)> {
     let previous = Some(Previous { session: SESSION, agent: ann(), at: Time(9) });
+    let disclosure = Some(Box::new(Disclosure { previous: previous.clone(), tags: vec!["b".into()] }));
     let link = Identification {
         blocked: false,
         disclosure: None,
@@ -122,6 +124,7 @@ pub(super) fn responses() -> Vec<(&'static str, Response)> {
         link: Some(link.clone()),
     };
     let results = [
+        ("contact-disclosed", Outcome::Identified(Identification { disclosure, ..link.clone() })),
         ("contact-identified", Outcome::Identified(link)),
         ("contact-written", Outcome::Written(written)),
         ("contact-erased", Outcome::Erased(ContactErased { profiles: vec![CONTACT], notes: 1, items: 2 })),
