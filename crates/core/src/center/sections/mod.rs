@@ -67,7 +67,7 @@ pub struct Center {
     #[key(named(), name = "webhook")]
     pub webhooks: BTreeMap<String, integrations::Webhook>,
     /// The SMTP server through which flow steps send transcripts.
-    #[key(nested::<integrations::Mail>().last_file_wins())]
+    #[key(nested::<integrations::Mail>())]
     pub mail: Option<integrations::Mail>,
     /// A custom masking rule, which a service must list in `masks` or `bot_masks`. A table with the name of a
     /// built-in rule, such as `[mask.iban]`, accepts only `live`.

@@ -16,20 +16,12 @@ use crate::types::AgentId;
 
 /// One table, such as `[gms]` or `[service.NAME.timers]`.
 pub const fn nested<T>() -> Nested<T> {
-    Nested { last_file_wins: false, section: PhantomData }
+    Nested { section: PhantomData }
 }
 
 /// The format that [`nested`] returns.
 pub struct Nested<T> {
-    last_file_wins: bool,
     section: PhantomData<T>,
-}
-
-impl<T> Nested<T> {
-    /// Accepts a top-level table that several files define.
-    pub const fn last_file_wins(self) -> Self {
-        Self { last_file_wins: true, ..self }
-    }
 }
 
 impl<T: Section> Format for Nested<T> {
@@ -39,8 +31,9 @@ impl<T: Section> Format for Nested<T> {
         let section = Table::read(input, "a table", T::from_table)?;
         if input.scope.is_empty() {
             let location = input.location();
-            if input.findings.references.define(input.key, "", location).is_some() && !self.last_file_wins {
-                input.error("is already defined in another file");
+            if let Some(first) = input.findings.references.define(input.key, "", location) {
+                let message = format!("is already defined in {} line {}", first.file, first.line);
+                input.error(message);
             }
         }
         Some(section)
