@@ -17,6 +17,7 @@ use crate::edge::ApiState;
 use crate::edge::files::relay;
 use crate::edge::http::buffer::Reader;
 use crate::edge::http::forward::without_own;
+use crate::edge::http::json_limits::JsonLimits;
 use crate::json::errors::{Code, Problem};
 use crate::limits::REPEAT_AFTER;
 use crate::metrics;
@@ -67,6 +68,7 @@ pub(super) async fn handle(
 
 async fn serve(channels: &Channels, account: Arc<Account>, request: Request) -> Result<Response, Problem> {
     let request = read(channels, request, account.provider.body_limit).await?;
+    JsonLimits::DEFAULT.check(&request.body)?;
     let context = channels.context(&account);
     let Ok(batch) = account.adapter.parse_webhook(&context, &request) else {
         channels.note_bad_signature(&account.name);

@@ -5,6 +5,7 @@ use axum::http::{HeaderMap, header};
 use serde::de::DeserializeOwned;
 
 use super::buffer;
+use super::json_limits::JsonLimits;
 use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 use crate::text::encoding;
@@ -26,6 +27,11 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
 pub async fn read_json<T: DeserializeOwned>(request: Request, limit: usize) -> Result<T, Problem> {
     let json = is_json(request.headers());
     let bytes = buffer::read(request.into_body(), limit).await?;
+    decode(&bytes, json, JsonLimits::DEFAULT)
+}
+
+/// Parses a body that has been read. `json` is the result of [`is_json`].
+pub fn decode<T: DeserializeOwned>(bytes: &[u8], json: bool, limits: JsonLimits) -> Result<T, Problem> {
     if bytes.is_empty() {
         return parse(b"{}");
     }
@@ -35,11 +41,13 @@ pub async fn read_json<T: DeserializeOwned>(request: Request, limit: usize) -> R
     // Programs that read a file send it as it was saved.
     if bytes.starts_with(b"\xef\xbb\xbf") || bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff")
     {
-        let text = encoding::text(&bytes)
+        let text = encoding::text(bytes)
             .map_err(|why| Problem { detail: why.to_string().into(), ..Code::MalformedUtf8.into() })?;
+        limits.check(text.as_bytes())?;
         return parse(text.as_bytes());
     }
-    parse(&bytes)
+    limits.check(bytes)?;
+    parse(bytes)
 }
 
 /// Reads JSON, or says what is wrong where.
@@ -89,7 +97,8 @@ fn named(message: &str) -> Option<String> {
     rest.split_once('`').map(|(field, _)| field.to_owned())
 }
 
-fn is_json(headers: &HeaderMap) -> bool {
+/// Whether the content type is JSON or absent.
+pub fn is_json(headers: &HeaderMap) -> bool {
     let Some(kind) = headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()) else {
         return true;
     };

@@ -8,6 +8,7 @@ pub mod buffer;
 pub mod download;
 pub mod forward;
 pub mod ids;
+pub mod json_limits;
 pub mod layers;
 pub mod meter;
 pub mod params;

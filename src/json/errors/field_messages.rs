@@ -33,8 +33,10 @@ fn label(field: &str) -> &'static str {
 
 /// The field exceeds its limit.
 pub(super) fn too_large(field: &str, limit: u64) -> String {
-    let limit = thousands(limit);
+    let (size, limit) = (exact_size(limit), thousands(limit));
     match field {
+        "body" | "data key" => format!("{} is too large: the limit is {size}.", label(field)),
+        "entries" => format!("A request can have at most {limit} entries."),
         "parties" => format!("This conversation already has {limit} participants."),
         "tags" => format!("A conversation or contact can have at most {limit} tags."),
         "ranges" => format!("A redaction can have at most {limit} ranges."),
@@ -49,7 +51,7 @@ pub(super) fn too_large(field: &str, limit: u64) -> String {
                 label(field)
             )
         }
-        "contact" | "data" | "data key" | "body" | "content" | "answer" => {
+        "contact" | "data" | "content" | "answer" => {
             format!("{} is too large: the limit is {limit} bytes or entries.", label(field))
         }
         _ => format!("{} is too long: the limit is {limit} characters.", label(field)),
@@ -88,9 +90,23 @@ fn format_size(bytes: u64) -> String {
     fits.map_or_else(|| format!("{bytes} bytes"), |(name, unit)| format!("{} {name}", bytes / unit))
 }
 
+/// Formats `3145728` as `3 MiB`, without rounding.
+fn exact_size(bytes: u64) -> String {
+    let units = [("GiB", 1_u64 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)];
+    let fits = units.iter().find(|(_, unit)| bytes >= *unit && bytes.is_multiple_of(*unit));
+    fits.map_or_else(
+        || format!("{} bytes", thousands(bytes)),
+        |(name, unit)| format!("{} {name}", bytes / unit),
+    )
+}
+
 /// Formats `32768` as `32,768`.
 fn thousands(number: u64) -> String {
-    if number < 10_000 { number.to_string() } else { format!("{},{:03}", number / 1_000, number % 1_000) }
+    let mut text = number.to_string();
+    if number >= 10_000 {
+        (1..text.len() - 2).rev().step_by(3).for_each(|at| text.insert(at, ','));
+    }
+    text
 }
 
 #[cfg(test)]
@@ -105,6 +121,7 @@ mod tests {
              Please send it in parts."
         );
         assert_eq!(too_large("nick", 128), "The name is too long: the limit is 128 characters.");
+        assert_eq!([9_999, 262_144, 3_145_729].map(thousands), ["9999", "262,144", "3,145,729"]);
         assert_eq!(malformed("note", "is empty"), "The note is empty.");
     }
 }

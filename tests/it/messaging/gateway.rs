@@ -166,6 +166,7 @@ async fn bad_requests_are_rejected_and_store_nothing() {
     ] {
         let answer = request.send().await;
         assert_eq!((answer.status, answer.code().as_str()), expected);
+        assert_eq!(answer.text.contains("the limit is 3 MiB."), answer.status == 413, "{}", answer.text);
     }
     phone.text("in-real").await;
     assert_eq!(inbound_texts(&harness, 1).await, [["in-real"]]);

@@ -85,7 +85,8 @@ async fn import_record_file(
     let (copy, id, file) = named(&records, &path).await?;
     let files = shared.files.as_ref().ok_or(Code::NoFileStore)?;
     if file.bytes > files.backend.max_file_size() {
-        return Err(Problem::too_large("file", files.backend.max_file_size()));
+        let problem = Problem::too_large("body", files.backend.max_file_size());
+        return Err(Problem { field: Some("file".into()), ..problem });
     }
     if files.has(copy).await? {
         return Ok(StatusCode::NO_CONTENT);
