@@ -77,6 +77,9 @@ impl Encoding {
         if let Some((_, what)) = SIGNATURES.iter().find(|(signature, _)| start.starts_with(signature)) {
             return Err(SheetError::NotCsv(what));
         }
+        if start.starts_with(b"BEGIN:VCARD") {
+            return Err(SheetError::VCard);
+        }
         if let Some(known) = Self::marked(&start).or(chosen) {
             return Ok(known);
         }

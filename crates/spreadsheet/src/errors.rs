@@ -33,6 +33,23 @@ pub enum SheetError {
     UnknownColumn(String),
     #[error("unknown field `{field}`; expected one of {expected}")]
     UnknownField { field: String, expected: String },
+    #[error("the file is a vCard; export the address book as CSV")]
+    VCard,
+    #[error("the workbook has formulas without results; open it in a spreadsheet program and save it")]
+    MissingResults,
+    #[error(
+        "the file is damaged, or is a ZIP archive or a workbook of another format (.ods, .numbers, .xlsb); \
+         save it as .xlsx or \"CSV UTF-8\""
+    )]
+    UnreadableWorkbook,
+    #[error("the workbook is larger than {} MiB when unpacked; save the sheet as \"CSV UTF-8\"", .0 >> 20)]
+    UnpackedTooLarge(u64),
+    #[error("the workbook has more than {limit} {what}; save the sheet as \"CSV UTF-8\"")]
+    WorkbookTooComplex { what: &'static str, limit: usize },
+    #[error("the sheet has more than {} MiB of text and empty cells; split it, or delete columns", .0 >> 20)]
+    SheetTooLarge(usize),
+    #[error("the workbook has no sheet `{name}`; expected one of {expected}")]
+    UnknownSheet { name: String, expected: String },
     #[error("cannot read the file: {0}")]
     Io(#[from] std::io::Error),
 }

@@ -1,5 +1,8 @@
 //! The fields of each kind of import, and the headers that name them.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::addresses;
 use crate::cell::{header_key, tidy};
 
 /// Characters of the part after the dot in a field such as `attribute.city`.
@@ -18,6 +21,10 @@ pub enum Kind {
 pub(crate) enum Format {
     /// Identifies the row.
     Key,
+    /// Identifies a contact. The server's reader of identifiers validates it.
+    Identifier,
+    /// Like `Identifier`, but a cell can have several.
+    Addresses,
     /// The name of a person.
     Person,
     Line,
@@ -31,19 +38,32 @@ pub(crate) enum Format {
     Boolean,
 }
 
+impl Format {
+    pub(crate) const fn is_key(self) -> bool {
+        matches!(self, Self::Key | Self::Identifier | Self::Addresses)
+    }
+}
+
 /// A field's name, its format, and its headers as [`header_key`] writes them, the most specific first. A name
 /// that ends in a dot stands for a family of fields.
 struct Field(&'static str, Format, &'static str);
 
 const UNITS: Field = Field("units", Format::List, "units unit einheiten einheit bereiche bereich");
+const FIRST_NAME: Field = Field("first_name", Format::Person, "firstname givenname vorname forename prenom");
+const LAST_NAME: Field =
+    Field("last_name", Format::Person, "lastname surname familyname nachname familienname");
 
 const AGENTS: &[Field] = &[
     Field(
         "name",
         Format::Key,
-        "username signinname loginname login anmeldename benutzername user benutzer agentname name",
+        "username signinname loginname login anmeldename benutzername user benutzer agentname name \
+         userprincipalname email emailaddress emailadresse mail primaryemail workemail agentemail useremail",
     ),
     Field("nick", Format::Person, "nick nickname displayname anzeigename spitzname fullname name"),
+    FIRST_NAME,
+    LAST_NAME,
+    Field("teams", Format::Text, "teams team groups group gruppen gruppe departments department abteilung"),
     UNITS,
     Field("roles", Format::Roles, "roles role rollen rolle"),
     Field("queues", Format::List, "queues queue warteschlangen warteschlange"),
@@ -58,17 +78,25 @@ const AGENTS: &[Field] = &[
 const CONTACTS: &[Field] = &[
     Field(
         "customer",
-        Format::Key,
+        Format::Identifier,
         "customernumber customerno customerid kundennummer kundennr kdnr customer",
     ),
-    Field("email", Format::Key, "email emailaddress emailadresse mailadresse mail"),
-    Field("phone", Format::Key, "phone phonenumber telephone telefon telefonnummer rufnummer tel"),
-    Field("mobile", Format::Key, "mobile mobilephone mobilenumber mobil mobilnummer mobiltelefon handy"),
-    Field("name", Format::Person, "fullname customername kundenname name"),
-    Field("first_name", Format::Person, "firstname givenname vorname"),
-    Field("last_name", Format::Person, "lastname surname familyname nachname familienname"),
+    Field("email", Format::Addresses, "email emailaddress emailadresse mailadresse mail"),
+    Field("phone", Format::Addresses, "phone phonenumber telephone telefon telefonnummer rufnummer tel"),
+    Field(
+        "mobile",
+        Format::Addresses,
+        "mobile mobilephone mobilenumber mobil mobilnummer mobiltelefon handy",
+    ),
+    Field("name", Format::Person, "fullname customername kundenname name nom"),
+    FIRST_NAME,
+    Field("middle_name", Format::Person, "middlename additionalname weiterevornamen zweitervorname"),
+    LAST_NAME,
+    Field("display_name", Format::Person, "displayname anzeigename contactname requestername fileas"),
     Field("unit", Format::Line, "unit einheit"),
     Field("attribute.", Format::Text, "attribute attribut"),
+    Field("email.", Format::Addresses, ""),
+    Field("phone.", Format::Addresses, ""),
 ];
 
 const RESPONSES: &[Field] = &[
@@ -94,11 +122,14 @@ impl Field {
         if is_language {
             suffix = suffix.trim_matches(['(', ')', ' ']).replace('_', "-");
         }
-        let is_named = self.2.split(' ').any(|alias| alias == header_key(family));
+        let is_named = self.2.split_whitespace().any(|alias| alias == header_key(family));
         (is_named && self.allows(&suffix)).then(|| format!("{}{suffix}", self.0))
     }
 
     fn allows(&self, suffix: &str) -> bool {
+        if self.1 == Format::Addresses {
+            return suffix.len() <= 4 && crate::cell::is_digits(suffix);
+        }
         let is_subtag = |part: &str| {
             !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
         };
@@ -126,7 +157,13 @@ impl Kind {
 
     /// The fields that identify a row; it needs at least one.
     pub fn keys(self) -> impl Iterator<Item = &'static str> {
-        self.fields().iter().filter(|field| field.1 == Format::Key).map(|field| field.0)
+        self.fields().iter().filter(|field| field.1.is_key() && !field.is_family()).map(|field| field.0)
+    }
+
+    /// Whether a field identifies a row, as one of [`Self::keys`] or as a further address.
+    #[must_use]
+    pub fn is_key(self, field: &str) -> bool {
+        self.format(field).is_some_and(Format::is_key)
     }
 
     /// The format of a field, if this kind has it.
@@ -140,7 +177,7 @@ impl Kind {
 
     /// The field that each header names.
     pub(crate) fn map(self, titles: &[String]) -> Vec<Option<String>> {
-        let keys: Vec<String> = titles.iter().map(|title| header_key(title)).collect();
+        let keys: Vec<String> = titles.iter().map(|title| header_key(without_remark(title))).collect();
         let mut mapped: Vec<Option<String>> = vec![None; titles.len()];
         for field in self.fields() {
             let is_free =
@@ -154,18 +191,44 @@ impl Kind {
                 };
             }
         }
-        // Beside "Vorname", "Name" is the last name.
-        let has = |name: &str| mapped.iter().any(|to| to.as_deref() == Some(name));
-        if has("first_name") && !has("last_name") {
-            let names = mapped.iter_mut().zip(&keys).filter(|(_, key)| *key == "name");
-            names.for_each(|(to, _)| *to = Some("last_name".to_owned()));
+        if self == Self::Contacts {
+            complete_contacts(&keys, &mut mapped);
         }
         mapped
     }
 
     /// How well these cells fit as the header: the number of known columns, if one is a key.
     pub(crate) fn score(self, titles: &[String]) -> usize {
+        // Labels such as "Mobile" also occur in rows of data.
+        if titles.iter().any(|title| addresses::is_address(title)) {
+            return 0;
+        }
         let mapped: Vec<String> = self.map(titles).into_iter().flatten().collect();
-        if self.keys().any(|key| mapped.iter().any(|field| field == key)) { mapped.len() } else { 0 }
+        if mapped.iter().any(|field| self.is_key(field)) { mapped.len() } else { 0 }
+    }
+}
+
+/// `Email Address [Required]` without its last word.
+pub(crate) fn without_remark(title: &str) -> &str {
+    let is_remark = |rest: &str| matches!(header_key(rest).as_str(), "required" | "optional" | "readonly");
+    title.rsplit_once(['[', '(']).filter(|(_, rest)| is_remark(rest)).map_or(title, |(name, _)| name)
+}
+
+fn complete_contacts(keys: &[String], mapped: &mut [Option<String>]) {
+    // Beside "Vorname", "Name" is the last name.
+    let has = |name: &str| mapped.iter().any(|to| to.as_deref() == Some(name));
+    if has("first_name") && !has("last_name") {
+        let names = mapped.iter_mut().zip(keys).filter(|(_, key)| matches!(key.as_str(), "name" | "nom"));
+        names.for_each(|(to, _)| *to = Some("last_name".to_owned()));
+    }
+    // Further and repeated address columns are numbered from left to right.
+    let (mut counts, mut seen) = (BTreeMap::new(), BTreeSet::new());
+    for (key, to) in keys.iter().zip(mapped) {
+        let Some(family) = addresses::family(key) else { continue };
+        let count = counts.entry(family).or_insert(0);
+        *count += 1;
+        if to.clone().is_none_or(|field| !seen.insert(field)) {
+            *to = Some(format!("{family}{count}"));
+        }
     }
 }

@@ -9,7 +9,7 @@ use crate::records::Records;
 use crate::{Encoding, Record, SheetError};
 
 /// The header is among this many rows.
-const HEADER_ROWS: usize = 20;
+pub(crate) const HEADER_ROWS: usize = 20;
 /// Bytes of text in which the header is searched.
 const HEADER_BYTES: u64 = 256 << 10;
 /// In order of preference.

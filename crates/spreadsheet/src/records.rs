@@ -8,7 +8,7 @@ use crate::SheetError;
 /// The most bytes of one record. A record of a database export can hold a whole transcript.
 const RECORD_BYTES_MAX: usize = 32 << 20;
 /// The last column that may have a value.
-const COLUMNS_MAX: usize = 1_000;
+pub(crate) const COLUMNS_MAX: usize = 1_000;
 
 /// One row of a table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

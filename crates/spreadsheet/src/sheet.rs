@@ -6,7 +6,10 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::cell::{self, clean, shorten};
-use crate::{Cause, Encoding, Kind, Reader, Record, Row, RowProblem, SheetError};
+use crate::fields::without_remark;
+use crate::{
+    Cause, Encoding, Kind, Reader, Record, Row, RowProblem, SheetError, Worksheet, addresses, is_workbook,
+};
 
 /// The largest file.
 pub const BYTES_MAX: usize = 10 << 20;
@@ -41,6 +44,15 @@ pub struct SheetColumn {
     pub sample: String,
 }
 
+impl SheetColumn {
+    /// Whether its header names a person's own email address.
+    #[must_use]
+    pub fn is_email(&self) -> bool {
+        let key = cell::header_key(without_remark(&self.header));
+        addresses::family(key.trim_start_matches("agent")) == Some("email.")
+    }
+}
+
 /// A file that has been read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sheet {
@@ -55,13 +67,39 @@ pub struct Sheet {
     /// Why the columns must be mapped differently. There are no rows until they are.
     pub mapping_error: Option<String>,
     pub rows: Vec<Row>,
+    /// The sheet that was read, if the file is a workbook.
+    pub name: Option<String>,
+    /// All visible sheets of a workbook.
+    pub names: Vec<String>,
+    pub warning: Option<String>,
 }
 
-/// Reads a CSV file.
+/// Reads a CSV file, or the sheet of a workbook whose header fits best.
 pub fn read(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetError> {
+    read_sheet(file, kind, options, None)
+}
+
+/// Like [`read`], but reads the `chosen` sheet if the file is a workbook.
+pub fn read_sheet(
+    file: &[u8],
+    kind: Kind,
+    options: &Options,
+    chosen: Option<&str>,
+) -> Result<Sheet, SheetError> {
     if file.len() > BYTES_MAX {
         return Err(SheetError::TooLarge(BYTES_MAX));
     }
+    if !is_workbook(file) {
+        return read_csv(file, kind, options);
+    }
+    let Worksheet { name, names, mut csv, lacks_results } =
+        Worksheet::read(file, chosen, |titles| kind.score(titles))?;
+    let warning = lacks_results.then(|| SheetError::MissingResults.to_string());
+    csv.insert_str(0, "\u{feff}sep=,\n");
+    Ok(Sheet { name: Some(name), names, warning, ..read_csv(csv.as_bytes(), kind, options)? })
+}
+
+fn read_csv(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetError> {
     let encoding = Encoding::detect(file, options.encoding)?;
     let reader = Reader::new(file, encoding, |titles| kind.score(titles))?;
     let header = reader.header().clone();
@@ -74,6 +112,9 @@ pub fn read(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetEr
         columns: columns(kind, &header.cells, options)?,
         mapping_error: None,
         rows: Vec::new(),
+        name: None,
+        names: Vec::new(),
+        warning: None,
     };
     sheet.mapping_error = mapping_error(kind, &sheet.columns, header.row);
     let mut values = 0;
@@ -101,7 +142,8 @@ fn columns(kind: Kind, titles: &[String], options: &Options) -> Result<Vec<Sheet
     let column = |(index, (title, field)): (usize, (&String, Option<String>))| SheetColumn {
         letter: letter(index),
         header: shorten(title),
-        field,
+        // A chosen column takes its field from a detected one.
+        field: field.filter(|field| !options.columns.values().any(|chosen| chosen == field)),
         sample: String::new(),
     };
     let mut columns: Vec<SheetColumn> = titles.iter().zip(kind.map(titles)).enumerate().map(column).collect();
@@ -135,7 +177,7 @@ fn mapping_error(kind: Kind, columns: &[SheetColumn], header_row: u32) -> Option
         }
     }
     let keys: Vec<&str> = kind.keys().collect();
-    (!keys.iter().any(|key| letters.contains_key(key))).then(|| {
+    (!letters.keys().any(|field| kind.is_key(field))).then(|| {
         let keys = keys.join("` or `");
         format!(
             "the header (row {header_row}) has no column `{keys}`; add a header row, or map a column to it"
@@ -187,7 +229,7 @@ impl Sheet {
         let mut filled = record.cells.iter().filter(|cell| !cell.is_empty());
         let first = filled.next()?;
         let words = first.split(' ').filter(|word| word.contains(char::is_alphabetic)).count();
-        let is_prose = words > 1 || first.contains(": ");
+        let is_prose = (words > 1 || first.contains(": ")) && addresses(first).nth(1).is_none();
         let is_rule = !first.contains(char::is_alphanumeric);
         let is_note = (is_prose || is_rule) && self.columns.len() > 1 && filled.clone().next().is_none();
         // A response can be about a total, and then has a text.

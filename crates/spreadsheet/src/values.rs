@@ -6,14 +6,20 @@ use icu_normalizer::ComposingNormalizer;
 
 use crate::cell::{self, header_key, tidy};
 use crate::fields::Format;
-use crate::{Cause, Kind, RowProblem};
+use crate::{ADDRESS_SEPARATOR, Cause, Kind, RowProblem};
 
 const YES: [&str; 12] = ["true", "yes", "y", "x", "1", "wahr", "ja", "j", "vrai", "oui", "verdadero", "si"];
 const NO: [&str; 9] = ["false", "no", "n", "0", "falsch", "nein", "faux", "non", "falso"];
-/// What database exports and people write for a missing identifier.
-const MISSING: [&str; 7] = ["null", "\\n", "n/a", "na", "nan", "none", "-"];
+/// Bytes of a value, except the text of a response. No field stores as much.
+const VALUE_BYTES: usize = 64 << 10;
+/// Roles as other help desks name them, in lower case.
+const ROLE_NAMES: [(&str, &[&str]); 3] = [
+    ("admin", &["administrator", "account administrator", "account admin", "account owner", "owner"]),
+    ("supervisor", &["team lead", "team leader", "teamleiter", "teamleiterin", "manager"]),
+    ("agent", &["support agent", "chat agent", "operator", "staff", "user", "mitarbeiter", "agentin"]),
+];
 /// Errors that one row lists.
-const PROBLEMS_MAX: usize = 8;
+const PROBLEMS_MAX: usize = 16;
 
 /// One row of data.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,10 +36,18 @@ impl Row {
     #[must_use]
     pub fn new(kind: Kind, number: u32, values: impl IntoIterator<Item = (String, String)>) -> Self {
         let mut row = Self { number, values: BTreeMap::new(), problems: Vec::new() };
-        for (field, value) in values {
-            let (value, format) = (tidy(&value), kind.format(&field));
-            let is_missing = MISSING.iter().any(|word| value.eq_ignore_ascii_case(word));
-            if value.is_empty() || (is_missing && kind == Kind::Contacts && format == Some(Format::Key)) {
+        for (field, mut value) in values {
+            let format = kind.format(&field);
+            if value.len() > VALUE_BYTES && (kind, format) != (Kind::Responses, Some(Format::Text)) {
+                let message = format!("is larger than {} KiB", VALUE_BYTES >> 10);
+                row.reject(RowProblem::invalid(Some(&field), &value, message));
+                // What remains is still too large, in case the client sends the row back.
+                value.truncate(value.ceil_char_boundary(VALUE_BYTES + 1));
+                row.values.insert(field, value);
+                continue;
+            }
+            let value = tidy(&value);
+            if value.is_empty() {
                 continue;
             }
             let Some(format) = format else {
@@ -46,14 +60,29 @@ impl Row {
             });
             row.values.extend((!normal.is_empty()).then_some((field, normal)));
         }
-        if !kind.keys().any(|key| row.values.contains_key(key)) {
+        row.require_key(kind);
+        row
+    }
+
+    /// Adds a problem if no value identifies the row.
+    pub fn require_key(&mut self, kind: Kind) {
+        if !self.values.keys().any(|field| kind.is_key(field)) {
             let keys = kind.keys().collect::<Vec<_>>();
             let mut problem =
                 RowProblem::new(keys.first().copied().filter(|_| keys.len() == 1), Cause::Required, "");
             problem.message = format!("a value for {} is required", keys.join(" or "));
-            row.reject(problem);
+            self.reject(problem);
         }
-        row
+    }
+
+    /// The values that have no problem so far, for further checks. `None` if the row as a whole has one.
+    #[must_use]
+    pub fn usable(&self) -> Option<Self> {
+        let mut values = self.values.clone();
+        for problem in &self.problems {
+            values.remove(problem.field.as_ref()?);
+        }
+        Some(Self { number: self.number, values, problems: Vec::new() })
     }
 
     /// Adds a problem.
@@ -99,14 +128,17 @@ fn normalize(format: Format, value: &str) -> Result<String, Cause> {
     match format {
         Format::Key if cell::is_scientific(value) => Err(Cause::ScientificNotation),
         Format::Key if cell::without_zero_fraction(value).is_some() => Err(Cause::DecimalNumber),
-        Format::Key if value.contains('\n') => Err(Cause::LineBreak),
+        Format::Key | Format::Identifier if value.contains('\n') => Err(Cause::LineBreak),
         Format::Person if value.contains('?') => Err(Cause::LostCharacters),
-        Format::Key | Format::Person | Format::Line => {
+        Format::Addresses => {
+            Ok(value.replace('\n', ADDRESS_SEPARATOR).split_whitespace().collect::<Vec<_>>().join(" "))
+        }
+        Format::Key | Format::Identifier | Format::Person | Format::Line => {
             Ok(value.split_whitespace().collect::<Vec<_>>().join(" "))
         }
         Format::Text => Ok(value.to_owned()),
         Format::List => Ok(join(entries(value))),
-        Format::Roles => Ok(join(entries(value).map(role))),
+        Format::Roles => Ok(roles(value)),
         Format::Skills => skills(value),
         Format::Number => number(value).map(|number| number.to_string()),
         Format::Boolean => boolean(value).map(|is_set| is_set.to_string()),
@@ -125,11 +157,15 @@ fn join(entries: impl Iterator<Item = String>) -> String {
     entries.filter(|entry| seen.insert(entry.clone())).collect::<Vec<_>>().join(", ")
 }
 
-fn role(word: String) -> String {
-    match word.as_str() {
-        "administrator" => "admin".to_owned(),
-        _ => word,
-    }
+/// A role's name can have several words, and spaces can also separate roles.
+fn roles(list: &str) -> String {
+    let role = |name: String| {
+        let known = ROLE_NAMES.iter().find(|(_, names)| names.contains(&name.as_str()));
+        known.map_or(name, |(role, _)| (*role).to_owned())
+    };
+    let phrases =
+        list.split([',', ';', '|', '\n']).map(|phrase| entries(phrase).collect::<Vec<_>>().join(" "));
+    join(entries(&phrases.map(role).collect::<Vec<_>>().join(" ")).map(role))
 }
 
 /// `german:3, billing = 2`. Every skill needs a level.

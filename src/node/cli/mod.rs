@@ -96,6 +96,8 @@ pub enum Command {
     /// Export, import and compare archives of conversations and contacts.
     #[command(subcommand)]
     Records(admin::records::Records),
+    /// Add and update agents, contacts or standard responses from a CSV or .xlsx file.
+    Import(admin::import::Import),
     /// Test masking rules against sample text.
     #[command(subcommand)]
     Mask(mask::Mask),
@@ -321,6 +323,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Statistics(command) => statistics::run(&command),
         Command::Erasure(command) => admin::erasure::run(&command),
         Command::Records(command) => admin::records::run(&command),
+        Command::Import(options) => admin::import::run(&options),
         Command::Mask(command) => mask::run(&command),
         Command::Cluster(command) => cluster::run(&command),
         Command::Schema(command) => schema::run(command),

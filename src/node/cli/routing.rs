@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::{ArgGroup, Args, Subcommand};
+use holdfast_spreadsheet::{Worksheet, is_workbook};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 
 use super::super::exit::Exit;
@@ -55,7 +56,7 @@ pub struct Replay {
     /// Contact center files to simulate [default with --from: the active configuration]
     #[arg(long, value_name = "FILE")]
     center: Vec<PathBuf>,
-    /// Read arrivals, handle times and patience from a CSV file
+    /// Read arrivals, handle times and patience from a CSV or .xlsx file
     #[arg(long, value_name = "FILE")]
     csv: Option<PathBuf>,
     /// With --csv: the number of agents, who serve all queues [default: the agents of --center]
@@ -192,7 +193,9 @@ fn read_text(file: &Path) -> anyhow::Result<String> {
     let mut bytes = Vec::new();
     std::fs::File::open(file)?.take(CSV_BYTES_MAX + 1).read_to_end(&mut bytes)?;
     anyhow::ensure!(bytes.len() as u64 <= CSV_BYTES_MAX, "is larger than 256 MiB");
-    anyhow::ensure!(!bytes.starts_with(b"PK\x03\x04"), "is a workbook or an archive; save the sheet as CSV");
+    if is_workbook(&bytes) {
+        return Ok(Worksheet::read(&bytes, None, spreadsheet::header_score)?.into_complete_csv()?);
+    }
     Ok(encoding::text(&bytes)?)
 }
 

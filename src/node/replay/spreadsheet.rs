@@ -46,9 +46,7 @@ struct Columns {
 /// The customers in the file's order. With `center`, each must resolve to one of its queues; without, rows
 /// that name no queue are in `default`.
 pub fn read(text: &str, center: Option<&Center>) -> Result<Vec<Wait>, Invalid> {
-    let is_header =
-        |cells: &[String]| cells.len() > 1 && cells.iter().any(|cell| fold(cell).contains("arrives"));
-    let waits = match Reader::new(text.as_bytes(), Encoding::UTF_8, |cells| usize::from(is_header(cells))) {
+    let waits = match Reader::new(text.as_bytes(), Encoding::UTF_8, header_score) {
         Ok(reader) => rows(reader, center)?,
         Err(SheetError::Empty) => Vec::new(),
         Err(error) => return Err(error.into()),
@@ -64,6 +62,11 @@ pub fn read(text: &str, center: Option<&Center>) -> Result<Vec<Wait>, Invalid> {
         Some(_) => return Ok(waits),
     };
     Err(Invalid { line: 1, problem: problem.to_owned() })
+}
+
+/// 1 if these cells are the header, else 0.
+pub fn header_score(cells: &[String]) -> usize {
+    usize::from(cells.len() > 1 && cells.iter().any(|cell| fold(cell).contains("arrives")))
 }
 
 fn rows(reader: Reader<&[u8]>, center: Option<&Center>) -> Result<Vec<Wait>, Invalid> {

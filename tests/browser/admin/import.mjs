@@ -1,4 +1,4 @@
-// Imports agents from a file as German Excel saves it, contacts in two batches, and each template.
+// Imports agents from a file as German Excel saves it, contacts in two batches, a workbook, and each template.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -64,6 +64,18 @@ async function contacts(ann, cluster) {
   assert.deepEqual(found.contacts[0].attributes, { City: "Ulm" });
 }
 
+async function workbook(ann) {
+  await ann.press("Import another file");
+  await choose(ann, await readFile(new URL("../../../crates/spreadsheet/tests/workbooks/xlsxwriter.xlsx", import.meta.url)));
+  await sees(ann, "ben@example.com, roth@example.org");
+  assert.equal(await ann.page.getByLabel("Encoding").count(), 0);
+  await look(ann.page, "admin-import-workbook");
+  await ann.page.getByLabel("Sheet").selectOption("Empty");
+  await sees(ann, "the file is empty");
+  await ann.page.getByLabel("Sheet").selectOption("Our team");
+  await sees(ann, "kim.lee@example.com");
+}
+
 /** Every column of every template is recognized, also with German headers. */
 async function germanTemplates(ann, cluster) {
   await ann.page.addInitScript(() => Object.defineProperty(navigator, "languages", { value: ["de"] }));
@@ -84,6 +96,7 @@ test("spreadsheet import", async ({ startCluster, person }) => {
   await ann.go("Import");
   await agents(ann, cluster);
   await contacts(ann, cluster);
+  await workbook(ann);
   await germanTemplates(ann, cluster);
   assert.deepEqual(ann.errors, []);
 });

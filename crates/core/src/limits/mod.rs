@@ -157,6 +157,8 @@ pub const AGENT_NAME_MAX: usize = 64;
 pub const AGENT_QUEUES_MAX: usize = 256;
 /// Interactions at once of one agent.
 pub const AGENT_CAPACITY_MAX: u32 = 1_000;
+/// The largest `resume_allowance` of an agent.
+pub const RESUME_ALLOWANCE_MAX: u32 = 100;
 /// Milliseconds that an offer may last.
 pub const OFFER_TIMEOUT_MAX: u64 = 3_600_000;
 

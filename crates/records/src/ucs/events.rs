@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_core::contact::is_placeholder;
 use holdfast_core::limits;
 use holdfast_core::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, Event, EventKind, GoneWhy, LeaveReason, Notice, Party,
@@ -13,7 +14,7 @@ use holdfast_core::session::event::{
 use holdfast_core::text::normalize::{line, lines};
 use holdfast_core::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time, Via};
 
-use super::userdata::{Userdata, drop_secrets, take_contact};
+use super::userdata::{Userdata, drop_secrets, identifier_kind, take_contact};
 use super::xml::{Body, Entry, Items, Transcript};
 use super::{Dropped, Settings, Summary, session_id};
 use crate::Conversation;
@@ -49,7 +50,12 @@ pub(super) fn conversation(
         if entries.first().is_some_and(is_customer) { Actor::Party(PartyId(1)) } else { Actor::System };
     let customer = entries.iter_mut().find(|entry| is_customer(entry));
     let mut items = customer.map(|entry| std::mem::take(&mut entry.data)).unwrap_or_default();
-    items.extend(columns);
+    for (key, value) in columns {
+        // A placeholder does not replace what the transcript knows.
+        if !(items.contains_key(&key) && identifier_kind(&key).is_some() && is_placeholder(&value)) {
+            items.insert(key, value);
+        }
+    }
     let mut builder = Builder {
         settings,
         summary,

@@ -16,6 +16,9 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fmt;
 use std::path::{Path, PathBuf};
 
+use holdfast_core::contact::{Doubt, IdentifierKind, SharedNumbers};
+use holdfast_core::session::event::EventKind;
+use holdfast_core::text::normalize::fold;
 use holdfast_core::types::{AgentId, SessionId};
 use holdfast_spreadsheet::{Encoding, SheetError};
 use sha2::{Digest as _, Sha256};
@@ -25,7 +28,7 @@ use self::source::{Found, Source};
 use crate::archive::{ArchiveError, ArchiveWriter, Origin, Render};
 use crate::{Conversation, Invalid};
 
-/// The most unmapped agents that a summary names.
+/// The most unmapped agents, and shared customer numbers, that a summary names.
 const UNMAPPED_MAX: usize = 100;
 
 /// How transcripts are converted.
@@ -59,6 +62,7 @@ pub enum Dropped {
     Sender,
     UnknownElement,
     OtherFile,
+    Placeholder,
 }
 
 impl fmt::Display for Dropped {
@@ -72,6 +76,7 @@ impl fmt::Display for Dropped {
             Self::ExcessData => "userdata keys beyond the limits of a conversation",
             Self::EventAttributes => "event attributes",
             Self::DamagedIdentifier => "identifiers in scientific notation",
+            Self::Placeholder => "identifiers that are placeholders, such as n/a or 0",
             Self::ExcessText => "ends of oversized names and notices",
             Self::Characters => {
                 "characters that are invalid in the source (they appear as U+FFFD; see --encoding)"
@@ -91,6 +96,10 @@ pub struct Summary {
     pub dropped: BTreeMap<Dropped, u64>,
     /// The first of the `personId` values that have no sign-in name.
     pub unmapped_agents: BTreeSet<String>,
+    /// Identifiers that a spreadsheet seems to have changed.
+    pub doubts: BTreeMap<(IdentifierKind, Doubt), u64>,
+    /// The first of the customer numbers that occur with many email addresses.
+    pub shared_numbers: BTreeSet<String>,
 }
 
 impl Summary {
@@ -98,8 +107,19 @@ impl Summary {
         *self.dropped.entry(what).or_default() += 1;
     }
 
+    fn check_number(&mut self, conversation: &Conversation, shared: &mut SharedNumbers) {
+        if let Some(EventKind::Created(init)) = conversation.events.first().map(|event| &event.what)
+            && let Some((number, email)) = init.contact.get("customer").zip(init.contact.get("email"))
+            && shared.add(&fold(number), &fold(email))
+            && self.shared_numbers.len() < UNMAPPED_MAX
+        {
+            self.shared_numbers.insert(holdfast_spreadsheet::shorten(number));
+        }
+    }
+
     fn add(&mut self, other: Self) {
         other.dropped.into_iter().for_each(|(what, count)| *self.dropped.entry(what).or_default() += count);
+        other.doubts.into_iter().for_each(|(what, count)| *self.doubts.entry(what).or_default() += count);
         let room = UNMAPPED_MAX.saturating_sub(self.unmapped_agents.len());
         let new: Vec<String> =
             other.unmapped_agents.difference(&self.unmapped_agents).take(room).cloned().collect();
@@ -197,6 +217,7 @@ pub fn convert(
         writer = writer.rendering(render);
     }
     let (mut summary, mut seen) = (Summary::default(), HashSet::new());
+    let mut shared = SharedNumbers::default();
     for (place, found) in std::iter::once(first).chain(&mut transcripts) {
         let error = match found.and_then(|found| convert_found(found, settings)) {
             Ok((conversation, _)) if seen.contains(&conversation.id) => Some(TranscriptError::Duplicate),
@@ -204,6 +225,7 @@ pub fn convert(
                 Ok(()) => {
                     seen.insert(conversation.id);
                     summary.add(details);
+                    summary.check_number(&conversation, &mut shared);
                     None
                 }
                 Err(ArchiveError::Invalid(why)) => Some(why.into()),

@@ -2,13 +2,16 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::io::{self, Read as _, Seek as _};
+use std::io::{self, Read, Seek as _};
 use std::path::{Path, PathBuf};
 
 use holdfast_core::center::AGENT_NAME;
 use holdfast_core::text::normalize::fold;
 use holdfast_core::types::AgentId;
-use holdfast_spreadsheet::{Encoding, ROWS_MAX, Reader, Record, SheetError, clean, header_key, shorten};
+use holdfast_spreadsheet::{
+    BYTES_MAX, Encoding, ROWS_MAX, Reader, Record, SheetError, Worksheet, clean, header_key, is_workbook,
+    shorten,
+};
 
 use super::userdata::{CUSTOMER_NUMBER, EMAIL, FIRST_NAME, LAST_NAME, PHONE};
 use super::{ConvertError, TranscriptError, xml};
@@ -25,6 +28,8 @@ const CONTACT_HEADERS: [(&[&str], &str); 5] = [
     (&["lastname"], LAST_NAME),
     (&["customernumber"], CUSTOMER_NUMBER),
 ];
+
+type Rows = Reader<Box<dyn Read>>;
 
 /// A transcript, and the contact columns of its row.
 pub(super) struct Found {
@@ -44,7 +49,7 @@ pub(super) enum Source {
 
 pub(super) struct Table {
     name: String,
-    rows: Reader<File>,
+    rows: Rows,
     transcript: usize,
 }
 
@@ -60,21 +65,15 @@ fn column(titles: &[String], headers: &[&str]) -> Option<usize> {
     headers.iter().find_map(|header| titles.iter().position(|title| header_key(title) == *header))
 }
 
-/// Opens a CSV file, and finds the columns that it must have. Each is given with its headers and its name.
+/// Opens a CSV file or a workbook, and finds the columns that it must have, each given as headers and a name.
 fn open_table<const N: usize>(
     path: &Path,
     chosen: Option<Encoding>,
     required: [(&[&str], &str); N],
-) -> Result<(Reader<File>, [usize; N]), ConvertError> {
-    let open = || -> Result<_, SheetError> {
-        let mut file = File::open(path)?;
-        let encoding = Encoding::detect(&mut file, chosen)?;
-        file.rewind()?;
-        let score =
-            |titles: &[String]| required.iter().filter_map(|(headers, _)| column(titles, headers)).count();
-        Reader::new(file, encoding, score)
-    };
-    let rows = open().map_err(|error| input_error(path, error))?;
+) -> Result<(Rows, [usize; N]), ConvertError> {
+    let score =
+        |titles: &[String]| required.iter().filter_map(|(headers, _)| column(titles, headers)).count();
+    let rows = open_rows(path, chosen, score).map_err(|error| input_error(path, error))?;
     let mut columns = [0; N];
     for (index, (headers, name)) in columns.iter_mut().zip(required) {
         let missing = || input_error(path, format!("the file needs a header row with a column `{name}`"));
@@ -83,7 +82,26 @@ fn open_table<const N: usize>(
     Ok((rows, columns))
 }
 
-/// Reads a CSV file with the columns `personId` and `name`. A row without a name maps nothing.
+fn open_rows(
+    path: &Path,
+    chosen: Option<Encoding>,
+    score: impl Fn(&[String]) -> usize,
+) -> Result<Rows, SheetError> {
+    let (mut file, mut start) = (File::open(path)?, Vec::new());
+    (&file).take(BYTES_MAX as u64 + 1).read_to_end(&mut start)?;
+    if !is_workbook(&start) {
+        let encoding = Encoding::detect(start.as_slice().chain(&file), chosen)?;
+        file.rewind()?;
+        return Rows::new(Box::new(file), encoding, score);
+    }
+    if start.len() > BYTES_MAX {
+        return Err(SheetError::TooLarge(BYTES_MAX));
+    }
+    let csv = Worksheet::read(&start, None, &score)?.into_complete_csv()?;
+    Rows::new(Box::new(io::Cursor::new(csv)), Encoding::UTF_8, score)
+}
+
+/// Reads a table with the columns `personId` and `name`. A row without a name maps nothing.
 pub fn read_agents(path: &Path) -> Result<BTreeMap<String, AgentId>, ConvertError> {
     let (rows, columns) = open_table(path, None, [(PERSON_HEADERS, "personId"), (NAME_HEADERS, "name")])?;
     let mut agents = BTreeMap::new();

@@ -1,6 +1,6 @@
 //! Contact attributes and userdata, within the limits of a conversation.
 
-use holdfast_core::contact::NAME_ATTRIBUTE;
+use holdfast_core::contact::{IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading};
 use holdfast_core::limits;
 use holdfast_core::text::normalize::{line, lines};
 
@@ -33,10 +33,14 @@ pub(super) fn drop_secrets(items: &mut Items, settings: &Settings, summary: &mut
 pub(super) fn take_contact(items: &mut Items, summary: &mut Summary) -> Items {
     let mut take = |key: &str| {
         let value = line(&items.remove(key)?).into_owned();
-        let damaged = holdfast_spreadsheet::is_scientific(&value).then_some(Dropped::DamagedIdentifier);
-        let dropped = damaged.or((value.len() > ATTRIBUTE_BYTES).then_some(Dropped::ExcessData));
-        dropped.into_iter().for_each(|what| summary.count(what));
-        dropped.is_none().then_some(value)
+        if value.len() > ATTRIBUTE_BYTES {
+            summary.count(Dropped::ExcessData);
+            return None;
+        }
+        match identifier_kind(key).filter(|_| !value.is_empty()) {
+            Some(kind) => identifier(kind, value, summary),
+            None => Some(value),
+        }
     };
     let name = [take(FIRST_NAME), take(LAST_NAME)].into_iter().flatten().collect::<Vec<_>>().join(" ");
     let attributes = [
@@ -47,6 +51,31 @@ pub(super) fn take_contact(items: &mut Items, summary: &mut Summary) -> Items {
     ];
     let present = attributes.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?)));
     present.filter(|(_, value)| !value.is_empty()).collect()
+}
+
+/// The kind of identifier that a userdata key holds.
+pub(super) fn identifier_kind(key: &str) -> Option<IdentifierKind> {
+    match key {
+        CUSTOMER_NUMBER => Some(IdentifierKind::Customer),
+        EMAIL => Some(IdentifierKind::Email),
+        PHONE => Some(IdentifierKind::Phone),
+        _ => None,
+    }
+}
+
+/// A value stays as it is written unless it needs repair: the node reads it again, and knows the phone region.
+fn identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Option<String> {
+    let dropped = match Reading::of(kind, &value, None) {
+        Ok(Reading { identifier, doubt: Some(doubt) }) => {
+            *summary.doubts.entry((kind, doubt)).or_default() += 1;
+            return Some(if kind == IdentifierKind::Phone { value } else { identifier.value });
+        }
+        Err(InvalidIdentifier::Placeholder) => Dropped::Placeholder,
+        Err(InvalidIdentifier::Rounded) => Dropped::DamagedIdentifier,
+        Ok(_) | Err(_) => return Some(value),
+    };
+    summary.count(dropped);
+    None
 }
 
 /// The userdata of a conversation so far.

@@ -83,7 +83,8 @@ fn rows_are_numbered_as_in_a_spreadsheet() {
 
 #[test]
 fn an_unreadable_file_is_rejected_with_its_cause() {
-    assert!(error(b"PK\x03\x04\x14\0").contains(".xlsx, .ods"));
+    assert!(error(b"PK\x03\x04\x14\0").contains("save it as .xlsx"));
+    assert!(error("BEGIN:VCARD\r\n").contains("export the address book as CSV"));
     assert!(error(b"\xd0\xcf\x11\xe0\xa1\xb1").contains("save it as \"CSV UTF-8\""));
     assert!(error(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").contains("binary data"));
     assert!(error(" \n\n").contains("empty"));

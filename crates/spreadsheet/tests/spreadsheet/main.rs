@@ -1,8 +1,10 @@
 //! Tests of `holdfast-spreadsheet`, through its public interface.
 
+mod address_books;
 mod layout;
 mod properties;
 mod values;
+mod workbooks;
 
 use holdfast_spreadsheet::{Cause, Kind, Options, Sheet, read};
 

@@ -36,7 +36,7 @@ fn numbers_booleans_and_lists_are_normalized() {
 
 #[test]
 fn text_markers_are_removed() {
-    let file = "customer,phone,name\n\"=\"\"007\"\"\",'+49 30 1234,'t Hart\n=\"008\",NULL,Bo\n'009,n/a,Cy\n";
+    let file = "customer,phone,name\n\"=\"\"007\"\"\",'+49 30 1234,'t Hart\n=\"008\",,Bo\n'009,,Cy\n";
     assert_eq!(
         rows(&sheet(Kind::Contacts, file)),
         ["customer=007|name='t Hart|phone=+49 30 1234", "customer=008|name=Bo", "customer=009|name=Cy"]
@@ -46,9 +46,9 @@ fn text_markers_are_removed() {
 #[test]
 fn damaged_values_are_row_errors() {
     for (kind, file, cause) in [
-        (Kind::Contacts, "phone;name\n4,91512E+11;A", Cause::ScientificNotation),
-        (Kind::Contacts, "customer,name\n1E+15,A", Cause::ScientificNotation),
-        (Kind::Contacts, "customer,name\n4711.0,A", Cause::DecimalNumber),
+        (Kind::Agents, "name;nick\n4,91512E+11;A", Cause::ScientificNotation),
+        (Kind::Agents, "name,nick\n1E+15,A", Cause::ScientificNotation),
+        (Kind::Agents, "name,nick\n4711.0,A", Cause::DecimalNumber),
         (Kind::Contacts, "customer,name\n1,#NV", Cause::FormulaError),
         (Kind::Contacts, "phone,name\n#NAME?,A", Cause::FormulaError),
         (Kind::Contacts, "customer,name\n1,?ukasz", Cause::LostCharacters),
@@ -62,14 +62,14 @@ fn damaged_values_are_row_errors() {
     ] {
         assert_eq!(causes(kind, file), [cause], "{file}");
     }
-    assert_eq!(causes(Kind::Contacts, "customer,name\n4E5,SÃO JOÃO\n12E+3,Château"), []);
+    assert_eq!(causes(Kind::Agents, "name,nick\n4E5,SÃO JOÃO\n12E+3,Château"), []);
 }
 
 #[test]
 fn a_problem_names_its_column_and_value() {
-    let mut sheet = sheet(Kind::Contacts, "name;;phone\nAnn;;4,91512E+11");
+    let mut sheet = sheet(Kind::Contacts, "name;;phone\nAnn;;#REF!");
     let problem = &mut sheet.rows[0].problems[0];
     problem.locate(&sheet.columns);
     assert_eq!((problem.column.as_deref(), problem.field.as_deref()), (Some("C"), Some("phone")));
-    assert!(problem.message.starts_with("`4,91512E+11` is in scientific notation"), "{}", problem.message);
+    assert!(problem.message.starts_with("`#REF!` is a spreadsheet error"), "{}", problem.message);
 }

@@ -17,6 +17,12 @@ pub(super) fn problem(error: DirectoryError) -> Problem {
     }
 }
 
+impl From<ContactError> for Problem {
+    fn from(error: ContactError) -> Self {
+        rejection(error)
+    }
+}
+
 fn rejection(error: ContactError) -> Problem {
     match error {
         ContactError::NoContact => Code::NoContact.into(),

@@ -1,17 +1,22 @@
-//! Normalizes, masks and validates what staff and integrations write to a contact. The directory checks
-//! sizes and forms.
+//! Normalizes, masks and validates what staff and integrations write to a contact. Masking is slow, so
+//! oversized input is rejected first. The directory checks the exact sizes and the forms.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::bodies::{AddItem, EditContact, IdentifierInput, IdentifierKind};
 use super::errors::too_large;
 use crate::center::{Center, Service, meant};
-use crate::contact::{self, Edit, Identifier, InvalidIdentifier, NewItem, Policy, Reading, limits};
+use crate::contact::{
+    self, ContactError, Edit, Identifier, InvalidIdentifier, NewItem, Policy, Reading, limits,
+};
 use crate::json::errors::{Code, Problem};
 use crate::json::time;
 use crate::masking::Masks;
 use crate::text::normalize::{fold, hint, line, lines};
 use crate::types::ContactId;
+
+/// How many times its limit an input may be and still be masked, which can shorten it.
+const MASKED_UP_TO: usize = 2;
 
 /// The rules for input in some units.
 pub struct Sanitizer<'a> {
@@ -39,25 +44,25 @@ impl<'a> Sanitizer<'a> {
         self.masks.iter().fold(text.to_owned(), |text, masks| masks.hide_value(key, &text).text.into_owned())
     }
 
-    /// A text that may have several lines.
-    pub(super) fn text(&self, text: &str) -> String {
-        self.mask("", lines(text).trim())
+    /// The text of a note.
+    pub(super) fn text(&self, text: &str) -> Result<String, ContactError> {
+        let text = lines(text);
+        maskable("text", text.trim().len(), limits::NOTE_BYTES)?;
+        Ok(self.mask("", text.trim()))
     }
 
-    /// The attributes with their values cleaned and masked.
-    pub fn attributes(&self, attributes: Option<BTreeMap<String, String>>) -> BTreeMap<String, String> {
-        let sanitize =
-            |(key, value): (String, String)| (self.mask("", &line(&key)), self.mask(&key, &lines(&value)));
-        attributes.into_iter().flatten().map(sanitize).collect()
-    }
-
-    /// One typed identifier.
-    pub fn identifier(
+    /// The attributes of the request's `field`, with their values cleaned and masked.
+    pub fn attributes(
         &self,
-        kind: contact::IdentifierKind,
-        typed: &str,
-    ) -> Result<Identifier, InvalidIdentifier> {
-        Policy::new(self.center, None).parse(kind, &self.mask(kind.name(), typed))
+        field: &'static str,
+        attributes: Option<BTreeMap<String, String>>,
+    ) -> Result<BTreeMap<String, String>, ContactError> {
+        let attributes = attributes.unwrap_or_default();
+        maskable(field, attributes.len(), limits::ATTRIBUTES)?;
+        let cleaned: Vec<_> = attributes.iter().map(|(key, value)| (line(key), lines(value))).collect();
+        let bytes = cleaned.iter().map(|(key, value)| key.len() + value.len()).sum();
+        maskable(field, bytes, limits::ATTRIBUTE_BYTES)?;
+        Ok(cleaned.iter().map(|(key, value)| (self.mask("", key), self.mask(key, value))).collect())
     }
 
     /// One identifier from a file.
@@ -86,6 +91,9 @@ impl<'a> Sanitizer<'a> {
         typed: &[IdentifierInput],
     ) -> Result<Vec<Identifier>, Problem> {
         bounded(field, typed.len(), limits::IDENTIFIERS)?;
+        if typed.iter().any(|input| input.value.len() > limits::IDENTIFIER_BYTES) {
+            return Err(invalid_identifier(field, InvalidIdentifier::Length));
+        }
         let mask = |input: &IdentifierInput| {
             let kind = contact::IdentifierKind::from(input.kind);
             (kind, self.mask(kind.name(), &input.value))
@@ -103,9 +111,10 @@ impl<'a> Sanitizer<'a> {
         let (add_tags, remove_tags) =
             (body.add_tags.unwrap_or_default(), body.remove_tags.unwrap_or_default());
         bounded("add_tags", add_tags.len(), limits::TAGS)?;
+        bounded("remove_tags", remove_tags.len(), limits::TAGS)?;
         Ok(Edit {
             through: None,
-            set: self.attributes(body.set),
+            set: self.attributes("set", body.set)?,
             remove: body.remove.unwrap_or_default(),
             add_identifiers: self
                 .identifiers("add_identifiers", &body.add_identifiers.unwrap_or_default())?,
@@ -140,13 +149,18 @@ impl<'a> Sanitizer<'a> {
     pub(super) fn item(&self, body: &AddItem, unit: &str) -> Result<NewItem, Problem> {
         let invalid = || Problem::malformed("at", "`at` must be a time such as 2026-11-24T13:00:00Z.");
         let at = body.at.as_deref().map(|text| time::parse(text).ok_or_else(invalid));
+        let (kind, title) = (line(&body.kind), line(&body.title));
+        let (text, url) =
+            (lines(body.text.as_deref().unwrap_or_default()), body.url.as_deref().map(str::trim));
+        let texts = [kind.trim(), title.trim(), text.trim(), url.unwrap_or_default()];
+        maskable("text", texts.iter().map(|text| text.len()).sum(), limits::ITEM_BYTES)?;
         Ok(NewItem {
             unit: unit.to_owned(),
-            kind: self.mask("", line(&body.kind).trim()),
+            kind: self.mask("", kind.trim()),
             at: at.transpose()?,
-            title: self.mask("", line(&body.title).trim()),
-            text: body.text.as_deref().map(|text| self.text(text)).filter(|text| !text.is_empty()),
-            url: body.url.as_deref().map(|url| self.mask("", url.trim())),
+            title: self.mask("", title.trim()),
+            text: Some(self.mask("", text.trim())).filter(|text| !text.is_empty()),
+            url: url.map(|url| self.mask("", url)),
         })
     }
 }
@@ -155,6 +169,14 @@ impl<'a> Sanitizer<'a> {
 pub(super) fn contact_id(field: &'static str, text: &str) -> Result<ContactId, Problem> {
     let invalid = || Problem::field(Code::Malformed, field, format!("`{field}` must be a contact ID."));
     ContactId::parse(text.trim()).ok_or_else(invalid)
+}
+
+const fn maskable(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
+    if size > MASKED_UP_TO * limit {
+        Err(ContactError::TooLarge { field, limit: limit as u64 })
+    } else {
+        Ok(())
+    }
 }
 
 fn bounded(field: &'static str, count: usize, limit: usize) -> Result<(), Problem> {

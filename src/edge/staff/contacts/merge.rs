@@ -32,7 +32,7 @@ async fn merge_contacts(
     let (id, from) = (key.id(&user.shared, body.id.as_deref())?, contact_id("from", &body.from)?);
     let outcome = async {
         let [target, source] = user.editable_pair([contact, from], &params).await?;
-        let values = Sanitizer::new(&user.center, &target.units).attributes(body.values);
+        let values = Sanitizer::new(&user.center, &target.units).attributes("values", body.values)?;
         user.change(id, Change::Merge { contact: target.id, from: source.id, values }).await
     };
     Ok(Json(user.audited("contact_merge", format!("{from} into {contact}"), outcome.await)?.into()))

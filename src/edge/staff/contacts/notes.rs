@@ -55,7 +55,7 @@ async fn add_contact_note(
     let id = key.id(&user.shared, body.id.as_deref())?;
     let outcome = async {
         let target = user.editable(contact, &params).await?;
-        let text = Sanitizer::new(&user.center, &target.units).text(&body.text);
+        let text = Sanitizer::new(&user.center, &target.units).text(&body.text)?;
         let unit = target.units.first().ok_or(Code::Internal)?.clone();
         user.change(id, Change::AddNote { contact: target.id, unit, text }).await
     };

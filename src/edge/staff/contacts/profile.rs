@@ -94,7 +94,7 @@ async fn create_contact(
     let (id, unit) = (key.id(&user.shared, body.id.as_deref())?, user.unit(body.unit.as_deref())?);
     let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));
     let (identifiers, attributes) =
-        (input.required_identifiers(&body.identifiers)?, input.attributes(body.attributes));
+        (input.required_identifiers(&body.identifiers)?, input.attributes("attributes", body.attributes)?);
     let written = user.change(id, Change::FindOrCreate { identifiers, attributes, unit }).await?;
     user.audited("contact_create", written.contact, Ok(Json(written.into())))
 }

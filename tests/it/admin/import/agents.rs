@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{apply, audit_entries, preview, start, statuses, upload, valid_rows};
+use super::{apply, assert_warns, audit_entries, preview, start, statuses, upload, valid_rows};
 use crate::support::Node;
 use crate::support::agent::PASSWORD;
 use crate::support::http::ask;
@@ -99,4 +99,30 @@ async fn lost_passwords_are_reset(node: &Node, lost: &Value) {
     let applied = apply(node, "agents", (&shown, "reset"), &body).await.good();
     assert!(signs_in(node, "joerg", &applied["passwords"][0]["password"]).await);
     assert!(!signs_in(node, "joerg", lost).await);
+}
+
+#[tokio::test]
+async fn a_staff_list_with_names_and_email_addresses_needs_no_mapping() {
+    let node = start("").await;
+    let file = "Name,Email,Role,Team\nKim Lee,Kim@example.com,Agent,Support\nBen,b@example.com,Team Lead,Tier 2\n\
+        Jo,jo@example.com,Administrator,Sales | Support\n";
+    let shown = preview(&node, "agents", file).await;
+    assert_eq!(statuses(&shown), ["2 new", "3 new", "4 new"]);
+    assert_warns(&shown, &["row 3: the team `Tier 2` is ignored"]);
+    let applied = apply(&node, "agents", (&shown, "k"), &valid_rows(&shown)).await.good();
+    assert!(signs_in(&node, "kim@example.com", &applied["passwords"][0]["password"]).await);
+    let stored = json!(configuration(&node).await.parse::<toml::Table>().unwrap()["agent"]);
+    assert_eq!(stored["kim@example.com"]["nick"], "Kim Lee");
+    assert_eq!(stored["b@example.com"]["roles"], json!(["supervisor"]));
+    assert_eq!(stored["jo@example.com"]["queues"], json!(["sales", "support"]));
+    assert_eq!(preview(&node, "agents", file).await["counts"]["unchanged"], 3);
+
+    for (file, expected) in [
+        ("name,email,capacity\nann,ann@example.com,7\n", json!(["changed", "ann", null])),
+        ("name,nick,email\nlu,Lu,lu@example.com\n", json!(["new", "lu", "Lu"])),
+        ("Name;Vorname;E-Mail\nWu;Lu;lu@example.com\n", json!(["new", "lu@example.com", "Lu Wu"])),
+    ] {
+        let row = &preview(&node, "agents", file).await["rows"][0];
+        assert_eq!(json!([row["status"], row["values"]["name"], row["values"]["nick"]]), expected);
+    }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{admin, apply, audit_entries, preview, start, statuses, valid_rows};
+use super::{admin, apply, assert_warns, audit_entries, preview, start, statuses, valid_rows};
 use crate::support::Node;
 
 async fn find(node: &Node, query: &str) -> Vec<Value> {
@@ -72,4 +72,47 @@ async fn contacts_are_added_and_updated_but_never_merged() {
         entries.contains("4 new, 0 existing, 0 rejected") && !entries.contains("example.com"),
         "{entries}"
     );
+}
+
+#[tokio::test]
+async fn every_address_of_an_address_book_finds_its_contact() {
+    let node = start("[contacts]\nphone_region = 'DE'").await;
+    let file = "First Name,Last Name,E-mail 1 - Label,E-mail 1 - Value,Phone 1 - Label,Phone 1 - Value,Phone 2 - Value\n\
+        Ida,Lang,* Home,ida@example.com ::: lang@example.org,Mobile,0171 3920021 ::: ask Jo,030 23125000\n\
+        Jo,Kurz,,,Mobile,0171 3920022 ::: 0171 3920023,030 23125000\nNils,Ohne,,,Work,ask Ida,\n";
+    let (shown, _) = import(&node, "a", file).await;
+    assert_eq!(statuses(&shown), ["2 new", "3 new", "4 invalid F invalid"]);
+    assert_warns(&shown, &["row 2: a value of `phone.1` is ignored", "rows 2, 3: a phone number that other"]);
+    for (query, name) in [
+        ("email=lang@example.org", "Ida Lang"),
+        ("phone=%2B491713920021", "Ida Lang"),
+        ("phone=%2B491713920023", "Jo Kurz"),
+    ] {
+        assert_eq!(find(&node, query).await[0]["attributes"]["name"], name, "{query}");
+    }
+    assert_eq!(statuses(&preview(&node, "contacts", file).await)[..2], ["2 unchanged", "3 unchanged"]);
+    let more = preview(&node, "contacts", "Primary Email\nida@example.com ::: new@example.com\n").await;
+    assert_eq!(more["rows"][0]["changed"], json!(["email.1"]));
+}
+
+#[tokio::test]
+async fn placeholders_and_reformatted_numbers_are_reported() {
+    let node = start("[contacts]\nphone_region = 'DE'").await;
+    let file = "customer;email;mobile\n(null);a@example.com;\n(null);b@example.com;\n20,577;;\n20578.0;;\n\
+        ;;491713920010\n0;;\n88;c@example.com;\n88;d@example.com;\n88;e@example.com;\n";
+    let (shown, applied) = import(&node, "a", file).await;
+    assert_eq!((&applied["imported"], statuses(&shown)[5].as_str()), (&json!(5), "7 invalid required"));
+    assert_warns(
+        &shown,
+        &[
+            "rows 2, 3, 7: `customer` is ignored",
+            "row 4: `customer` has thousands separators",
+            "row 5: `customer` has decimal places",
+            "row 6: `mobile` has no plus sign",
+            "`88` has many email addresses",
+        ],
+    );
+    for query in ["customer=20577", "customer=20578", "phone=%2B491713920010"] {
+        assert_eq!(find(&node, query).await.len(), 1, "{query}");
+    }
 }

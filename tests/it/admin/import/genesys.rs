@@ -9,7 +9,7 @@ use super::{admin, start};
 use crate::support::Node;
 use crate::support::wait::until;
 
-const COMPACT: &str = include_str!("../../../../crates/records/tests/records/ucs/compact.xml");
+pub(super) const COMPACT: &str = include_str!("../../../../crates/records/tests/records/ucs/compact.xml");
 const MODERN: &str = include_str!("../../../../crates/records/tests/records/ucs/modern.xml");
 
 /// The exit code, and the output with the errors.
@@ -87,4 +87,24 @@ async fn converted_transcripts_appear_in_history_search_contacts_and_reports() {
         page["records"][0]["session"].as_str().map(str::to_owned)
     });
     assert_eq!(found.await, compact);
+}
+
+#[tokio::test]
+async fn the_converter_drops_placeholders_and_warns_of_doubtful_numbers() {
+    let node = start("").await;
+    let mut export = "CustomerNumber,EmailAddress,PhoneNumber,structured_text\n".to_owned();
+    for (index, number) in ["n/a", "n/a", "20577", "20,577", "20577.0"].into_iter().enumerate() {
+        let xml = COMPACT.replace("COMPACT001", &index.to_string()).replace('"', "\"\"");
+        export += &format!("\"{number}\",p{index}@example.com,+49171392003{index},\"{xml}\"\n");
+    }
+    fs::write(node.scratch().join("export.csv"), export).unwrap();
+    let (_, output) = records(&node, "convert ucs export.csv --out archive --service support").await;
+    for expected in ["n/a or 0: 2", "thousands separators", "decimal places", "`20577` has many email"] {
+        assert!(output.contains(expected), "{expected}: {output}");
+    }
+    assert_eq!(records(&node, "import archive").await.0, Some(0));
+    let first = get(&node, "/v1/contacts?email=p0@example.com").await.to_string();
+    assert!(first.contains("p0@") && !first.contains("p1@"), "{first}");
+    let numbered = get(&node, "/v1/contacts?customer=20577").await;
+    assert_eq!(numbered["contacts"].as_array().unwrap().len(), 1);
 }

@@ -1,8 +1,10 @@
 //! Spreadsheet import, and the conversion of Genesys transcripts.
 
 mod agents;
+mod command;
 mod contacts;
 mod genesys;
+mod limits;
 
 use serde_json::{Value, json};
 
@@ -26,6 +28,12 @@ fn statuses(preview: &Value) -> Vec<String> {
         format!("{} {}", row["row"], words.into_iter().flatten().collect::<Vec<_>>().join(" "))
     };
     preview["rows"].as_array().expect("rows").iter().map(describe).collect()
+}
+
+#[track_caller]
+fn assert_warns(preview: &Value, expected: &[&str]) {
+    let warnings = preview["warnings"].to_string();
+    expected.iter().for_each(|text| assert!(warnings.contains(text), "{text}: {warnings}"));
 }
 
 /// The body that imports the valid rows of a preview.
@@ -93,5 +101,23 @@ async fn bad_requests_are_rejected_with_their_cause(node: &Node) {
             answer.status,
             answer.text
         );
+    }
+}
+
+#[tokio::test]
+async fn every_mistake_of_a_row_is_reported() {
+    let node = start("").await;
+    for (kind, file) in [
+        ("agents", "name,queues,capacity,resume_allowance,nick\nk m,suport,many,999,K?m\n"),
+        ("contacts", "email,phone,unit,name\nnobody here,4.9E+11,mars,#REF!\n"),
+        ("responses", "name,shortcut,units,text\n#REF!,two words,mars,{{ nick\n"),
+    ] {
+        let shown = preview(&node, kind, file).await;
+        let all = |list: &Value, key: &str| {
+            let mut letters: Vec<_> = list.as_array().unwrap().iter().map(|it| it[key].to_string()).collect();
+            letters.sort();
+            letters
+        };
+        assert_eq!(all(&shown["rows"][0]["problems"], "column"), all(&shown["columns"], "letter"), "{shown}");
     }
 }

@@ -38,18 +38,21 @@ interface Props {
 export function Format({ job, preview }: Props) {
   const choices = job.choices.value;
   const modes = PASSWORDS.filter((mode) => mode !== "single_sign_on" || preview.single_sign_on);
+  const isCsv = preview.sheet === undefined;
   const separator = preview.separator === "\t" ? t("format.tab") : `"${preview.separator}"`;
   return (
     <section aria-labelledby="import-format">
       <h2 id="import-format">{t("format")}</h2>
-      <p class="soft">{t("format.found", { row: preview.header_row, separator })}</p>
+      <p class="soft">{t(isCsv ? "format.found" : "format.header", { row: preview.header_row, separator })}</p>
       <div class="admin-toolbar">
-        <Field
-          label={t("encoding")}
-          choices={ENCODINGS.map(([value, label]) => ({ value, label }))}
-          value={job.isReading.value ? (choices.encoding ?? preview.encoding) : preview.encoding}
-          onChange={(event) => job.choose({ encoding: event.currentTarget.value })}
-        />
+        {isCsv && (
+          <Field
+            label={t("encoding")}
+            choices={ENCODINGS.map(([value, label]) => ({ value, label }))}
+            value={job.isReading.value ? (choices.encoding ?? preview.encoding) : preview.encoding}
+            onChange={(event) => job.choose({ encoding: event.currentTarget.value })}
+          />
+        )}
         {job.kind !== "responses" && preview.units.length > 1 && (
           <Field
             label={t("unit")}
@@ -67,7 +70,7 @@ export function Format({ job, preview }: Props) {
           />
         )}
       </div>
-      {preview.samples.length > 0 && (
+      {isCsv && preview.samples.length > 0 && (
         <Notice kind={preview.encoding_guessed ? "warning" : "info"}>
           {preview.encoding_guessed && <p>{t("encoding.guessed")}</p>}
           <p>
@@ -80,10 +83,14 @@ export function Format({ job, preview }: Props) {
 }
 
 /** The fields that a column can fill. Its header completes those that take a suffix. */
-function fieldsFor({ header, field }: ImportColumn, fields: string[]): string[] {
+function fieldsFor({ header, field }: ImportColumn, { fields, columns }: ImportPreview): string[] {
   const name = [...header.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim();
   const suffix = (family: string) => {
     if (family === "attribute.") return name;
+    if (family === "email." || family === "phone.") {
+      const taken = columns.map((other) => (other.field?.startsWith(family) ? Number(other.field.slice(family.length)) : 1));
+      return field?.startsWith(family) ? "" : String(Math.max(...taken) + 1);
+    }
     const word = name.toLowerCase();
     return (family === "text." ? /^[a-z]{2,3}(-[a-z0-9]+)*$/ : /^[a-z0-9-]+$/).test(word) ? word : "";
   };
@@ -93,7 +100,10 @@ function fieldsFor({ header, field }: ImportColumn, fields: string[]): string[] 
 
 export function Columns({ job, preview }: Props) {
   const { columns } = job.choices.value;
-  const ignored = preview.columns.filter(({ field }) => !field).length;
+  // Address books export dozens of empty columns.
+  const hasValues = preview.columns.some(({ sample }) => sample);
+  const shown = preview.columns.filter(({ sample }) => sample || !hasValues || preview.errors.length > 0);
+  const ignored = shown.filter(({ field }) => !field).length;
   return (
     <section aria-labelledby="import-columns">
       <h2 id="import-columns">{t("columns")}</h2>
@@ -108,7 +118,7 @@ export function Columns({ job, preview }: Props) {
           </tr>
         </thead>
         <tbody>
-          {preview.columns.map((column) => (
+          {shown.map((column) => (
             <tr key={column.letter}>
               <th scope="row">{column.letter}</th>
               <td>{isolate(column.header)}</td>
@@ -121,7 +131,7 @@ export function Columns({ job, preview }: Props) {
                   onChange={(event) => job.choose({ columns: { ...columns, [column.letter]: event.currentTarget.value } })}
                 >
                   <option value="">{t("column.ignore")}</option>
-                  {fieldsFor(column, preview.fields).map((field) => (
+                  {fieldsFor(column, preview).map((field) => (
                     <option key={field} value={field}>
                       {fieldLabel(field)}
                     </option>

@@ -1,4 +1,4 @@
-/** The Import page: choose a CSV file, check the preview, and import it. */
+/** The Import page: choose a file, check the preview, and import it. */
 
 import { effect, signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
@@ -75,6 +75,14 @@ function Choose({ job }: { job: Job }) {
           onClick={(event) => (event.currentTarget.value = "")}
           onChange={({ currentTarget: { files } }) => files?.[0] && job.open(files[0])}
         />
+        {job.sheets.value.length > 1 && (
+          <Field
+            label={t("sheet")}
+            choices={job.sheets.value.map((name) => ({ value: name, label: name }))}
+            value={job.choices.value.sheet ?? job.preview.value?.sheet ?? ""}
+            onChange={(event) => job.choose({ sheet: event.currentTarget.value, columns: {} })}
+          />
+        )}
         <Button
           icon={DownloadIcon}
           onClick={() => saveCsv(`${job.kind}.csv`, [Object.keys(template).map(fieldLabel), Object.values(template)])}
@@ -118,7 +126,7 @@ function Preview({ job, preview }: { job: Job; preview: ImportPreview }) {
         key={filter}
         label={t(`kind.${job.kind}`)}
         rows={filter ? preview.rows.filter(({ status }) => status === filter) : preview.rows}
-        order={preview.columns.flatMap(({ field }) => field ?? [])}
+        order={preview.columns.flatMap(({ field, sample }) => (field && sample ? field : []))}
       />
     </section>
   );

@@ -50,7 +50,7 @@ export function Rows({ rows, order, label }: { rows: ImportRow[]; order: string[
                 </td>
                 {fields.map((field) => (
                   <td key={field}>
-                    <bdi>{values[field]}</bdi>
+                    <bdi>{/^(email|phone|mobile)/.test(field) ? values[field]?.replaceAll(" ::: ", ", ") : values[field]}</bdi>
                   </td>
                 ))}
               </tr>

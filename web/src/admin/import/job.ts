@@ -16,6 +16,7 @@ const TIMEOUT_MS = 300_000;
 
 export interface Choices {
   encoding?: string;
+  sheet?: string;
   unit?: string;
   passwords: ImportPasswords;
   /** Fields by column letter; an empty one ignores the column. */
@@ -26,6 +27,8 @@ export class Job {
   readonly kind: Kind;
   readonly choices = signal<Choices>({ passwords: "temporary", columns: {} });
   readonly preview = signal<ImportPreview | null>(null);
+  /** The sheets of a workbook. They outlast the preview, so that an unreadable sheet can be left again. */
+  readonly sheets = signal<string[]>([]);
   readonly isReading = signal(false);
   readonly skipsInvalid = signal(false);
   readonly error = signal("");
@@ -55,11 +58,12 @@ export class Job {
   async open(file: File): Promise<void> {
     this.generation += 1;
     this.preview.value = null;
+    this.sheets.value = [];
     this.isReading.value = false;
     this.choices.value = { passwords: this.choices.peek().passwords, columns: {} };
     const isTooLarge = file.size > FILE_BYTES;
     const bytes = isTooLarge ? null : await file.arrayBuffer().catch(() => null);
-    this.file = bytes && new Blob([bytes], { type: "text/csv" });
+    this.file = bytes && new Blob([bytes], { type: "application/octet-stream" });
     if (this.file) return this.read();
     this.error.value = t(isTooLarge ? "file.tooLarge" : "file.unreadable");
   }
@@ -86,6 +90,7 @@ export class Job {
     });
     if (generation !== this.generation) return;
     this.preview.value = preview as ImportPreview | null;
+    if (preview) this.sheets.value = this.preview.value?.sheets ?? [];
     this.isReading.value = false;
     this.skipsInvalid.value = false;
     this.key = uid();

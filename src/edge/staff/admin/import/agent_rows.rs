@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 use super::json::ImportPasswords;
 use super::plan::{Planned, References, reject_duplicate_names};
 use crate::center::{AGENT_NAME, Agent, Center, SKILL_LEVEL_MAX, StaffRole};
-use crate::limits::{AGENT_CAPACITY_MAX, TITLE_MAX};
+use crate::limits::{AGENT_CAPACITY_MAX, RESUME_ALLOWANCE_MAX, TITLE_MAX};
 use crate::text::normalize::fold;
 use crate::types::AgentId;
 
@@ -108,12 +108,24 @@ impl Keys {
             let message = format!("unknown role `{}`; expected {}", problem.value, ROLES.join(", "));
             row.reject(RowProblem { message, ..problem });
         }
+        if self.roles.contains("bot") && self.roles.len() > 1 {
+            row.reject(RowProblem::invalid(
+                Some("roles"),
+                "bot",
+                "cannot combine `bot` with other roles".to_owned(),
+            ));
+        }
         match &self.nick {
-            None => row.reject(RowProblem::new(Some("nick"), Cause::Required, "")),
+            None if row.get("nick").is_none() => {
+                row.reject(RowProblem::new(Some("nick"), Cause::Required, ""))
+            }
             Some(nick) if nick.chars().count() > TITLE_MAX => {
                 planned.reject(Some("nick"), format!("must have at most {TITLE_MAX} characters"));
             }
-            Some(_) => {}
+            Some(_) | None => {}
+        }
+        if self.resume_allowance.is_some_and(|allowance| allowance > RESUME_ALLOWANCE_MAX) {
+            planned.reject(Some("resume_allowance"), format!("must be at most {RESUME_ALLOWANCE_MAX}"));
         }
         if self.capacity.is_some_and(|capacity| capacity > AGENT_CAPACITY_MAX) {
             planned.reject(Some("capacity"), format!("must be at most {AGENT_CAPACITY_MAX}"));
@@ -129,18 +141,6 @@ impl ImportPasswords {
     }
 }
 
-/// Adds the unit and the role that a new agent's row leaves out, so that a preview shows them.
-pub(super) fn fill_defaults(center: &Center, rows: &mut [Planned], unit: &str) {
-    for Planned { row, .. } in rows {
-        if row.get("name").is_some_and(|name| !center.agents.contains_key(&AgentId(fold(name)))) {
-            row.values.entry("units".to_owned()).or_insert_with(|| unit.to_owned());
-            if row.get("role.bot") != Some("true") {
-                row.values.entry("roles".to_owned()).or_insert_with(|| "agent".to_owned());
-            }
-        }
-    }
-}
-
 /// Plans the rows, and returns an edit for each that changes something, with the row's index. `hash` gives the
 /// hash of an agent's temporary password.
 pub(super) fn edits(
@@ -151,17 +151,21 @@ pub(super) fn edits(
 ) -> Vec<(usize, Edit)> {
     reject_duplicate_names(rows);
     let (mut references, mut edits) = (References::default(), Vec::new());
-    for (index, planned) in rows.iter_mut().enumerate().filter(|(_, planned)| planned.row.is_valid()) {
+    for (index, planned) in rows.iter_mut().enumerate() {
+        let Some(usable) = planned.row.usable() else { continue };
         let name = fold(planned.row.get("name").unwrap_or_default());
-        if !AGENT_NAME.allows(&name) {
+        if AGENT_NAME.allows(&name) {
+            planned.row.values.insert("name".to_owned(), name.clone());
+        } else if usable.get("name").is_some() {
             planned.reject(Some("name"), AGENT_NAME.explain(&holdfast_spreadsheet::shorten(&name)));
-            continue;
         }
-        planned.row.values.insert("name".to_owned(), name.clone());
         let existing = center.agents.get(&AgentId(name.clone()));
         let old = existing.map(Keys::of).unwrap_or_default();
-        let new = old.clone().with(&planned.row);
+        let new = old.clone().with(&usable);
         new.check(planned, center, &mut references);
+        if !planned.row.is_valid() {
+            continue;
+        }
         let differing = new.values().into_iter().zip(old.values()).filter(|(new, old)| new != old);
         let mut set: Map<String, Value> =
             differing.map(|((key, value), _)| (key.to_owned(), value)).collect();

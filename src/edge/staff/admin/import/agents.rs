@@ -9,7 +9,8 @@ use std::sync::Arc;
 use holdfast_editor::{Edit, Finding, Proposal};
 use holdfast_spreadsheet::Row;
 
-use super::agent_rows::{edits, fill_defaults};
+use super::agent_layout::fill_defaults;
+use super::agent_rows::edits;
 use super::json::{ImportPassword, ImportPasswords, ImportResult};
 use super::plan::{Plan, Planned};
 use super::{Import, outdated};
@@ -75,9 +76,9 @@ pub(super) async fn preview(
     let (center, unit) = (newest(import).await, unit.to_owned());
     let placeholder = temporary(import.shared.runtime.random()).hash;
     let work = move || {
-        fill_defaults(&center, &mut rows, &unit);
+        let warnings = fill_defaults(&center, &mut rows, &unit);
         let edits = edits(&center, &mut rows, passwords, |_| placeholder.clone());
-        (plan_of(&center, rows, passwords), edits.into_iter().unzip())
+        (Plan { warnings, ..plan_of(&center, rows, passwords) }, edits.into_iter().unzip())
     };
     let (mut plan, (indexes, edits)): (Plan, (Vec<usize>, Vec<Edit>)) = import.compute(work).await?;
     if import.shared.console.mode() == ConsoleMode::ReadOnly {

@@ -4,16 +4,17 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
-use holdfast_spreadsheet::{Cause, Row, RowProblem};
+use holdfast_spreadsheet::{Cause, Row, RowProblem, addresses};
 
-use super::Import;
 use super::json::ImportResult;
-use super::plan::{Plan, Planned, References, reject_pair};
+use super::plan::{Plan, Planned, References, Warnings, reject_pair};
+use super::{Import, identifiers};
 use crate::center::Center;
 use crate::contact::{
     Change, ChangeRequest, Contact, ContactError, ContactRow, Identifier, IdentifierKind, NAME_ATTRIBUTE,
     limits,
 };
+use crate::edge::http::json_limits::JsonLimits;
 use crate::edge::staff::admin::{audit, unavailable};
 use crate::edge::staff::contacts::input::Sanitizer;
 use crate::json::errors::{Code, Problem};
@@ -23,15 +24,11 @@ use crate::types::{ContactId, MessageId};
 
 /// The most rows of one request.
 pub(super) const BATCH_ROWS: usize = 500;
+/// What those rows can hold, with the other fields of a preview.
+pub(super) const BATCH_JSON: JsonLimits =
+    JsonLimits { containers: 20 * BATCH_ROWS, values: 200 * BATCH_ROWS };
 /// Rows that are looked up or written at once. It leaves most of the directory to conversations.
 const IN_FLIGHT: usize = 32;
-
-const IDENTIFIERS: [(&str, IdentifierKind); 4] = [
-    ("customer", IdentifierKind::Customer),
-    ("email", IdentifierKind::Email),
-    ("phone", IdentifierKind::Phone),
-    ("mobile", IdentifierKind::Phone),
-];
 
 /// The rows, and for each valid one its index and contact.
 type Checked = (Plan, Vec<(usize, ContactRow)>);
@@ -40,49 +37,41 @@ type Checked = (Plan, Vec<(usize, ContactRow)>);
 fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked {
     let units: Vec<String> = center.units.keys().cloned().collect();
     let (mut sanitizers, mut references, mut contacts) = (BTreeMap::new(), References::default(), Vec::new());
-    for (index, planned) in rows.iter_mut().enumerate().filter(|(_, planned)| planned.row.is_valid()) {
-        let unit = planned.row.get("unit").map_or_else(|| default_unit.to_owned(), fold);
+    let (mut warnings, order) = (Warnings::default(), &center.contact_rules().identify);
+    for (index, planned) in rows.iter_mut().enumerate() {
+        let Some(usable) = planned.row.usable() else { continue };
+        let unit = usable.get("unit").map_or_else(|| default_unit.to_owned(), fold);
         references.check(&mut planned.row, ("unit", "unit"), &unit, &center.units);
-        let Ok(position) = units.binary_search(&unit) else { continue };
-        let sanitizer =
-            sanitizers.entry(position).or_insert_with(|| Sanitizer::new(center, &units[position..=position]));
-        let contact = describe(center, sanitizer, planned, unit);
-        if let Err(error) = contact.create(ContactId([0; 16])) {
-            reject(planned, &error);
+        let own = units.binary_search(&unit).map_or(&units[..0], |position| &units[position..=position]);
+        let sanitizer = sanitizers.entry(own).or_insert_with(|| Sanitizer::new(center, own));
+        let mut identifiers = identifiers::read(sanitizer, &usable, &mut planned.row, &mut warnings);
+        identifiers.sort_by_key(|identifier| {
+            order.iter().position(|kind| IdentifierKind::from(*kind) == identifier.kind)
+        });
+        let contact = sanitizer.attributes("attributes", Some(attributes(&usable))).and_then(|attributes| {
+            let contact = ContactRow { identifiers, attributes, unit };
+            contact.create(ContactId([0; 16])).map(|_| contact)
+        });
+        match contact {
+            Ok(contact) => contacts.extend(planned.row.is_valid().then_some((index, contact))),
+            Err(error) => reject(planned, &error),
         }
-        contacts.extend(planned.row.is_valid().then_some((index, contact)));
     }
+    identifiers::warn_of_shared_numbers(&rows, &contacts, &mut warnings);
+    identifiers::drop_shared_phones(&mut rows, &mut contacts, &mut warnings);
     reject_same_person(&mut rows, &contacts);
     contacts.retain(|(index, _)| rows[*index].row.is_valid());
-    (Plan { version: center.version, rows, ..Plan::default() }, contacts)
+    (Plan { version: center.version, rows, warnings: warnings.finish(), errors: Vec::new() }, contacts)
 }
 
-/// Normalizes and masks a row's values.
-fn describe(center: &Center, sanitizer: &Sanitizer<'_>, planned: &mut Planned, unit: String) -> ContactRow {
-    let mut identifiers = Vec::new();
-    for (field, kind) in IDENTIFIERS {
-        match planned.row.get(field).map(|typed| sanitizer.identifier(kind, typed)) {
-            Some(Ok(identifier)) => {
-                planned.row.values.insert(field.to_owned(), identifier.value.clone());
-                identifiers.push(identifier);
-            }
-            Some(Err(why)) => planned.reject(Some(field), why.to_string()),
-            None => {}
-        }
-    }
-    identifiers.dedup();
-    let order = &center.contact_rules().identify;
-    identifiers.sort_by_key(|identifier| {
-        order.iter().position(|kind| IdentifierKind::from(*kind) == identifier.kind)
-    });
-    let row = &planned.row;
-    let mut attributes: BTreeMap<String, String> =
-        row.family("attribute.").map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
+/// A display name counts last, because address books also put "Lind, Ada" or an email address there.
+fn attributes(row: &Row) -> BTreeMap<String, String> {
     let parts: Vec<&str> =
-        ["first_name", "last_name"].into_iter().filter_map(|field| row.get(field)).collect();
-    let name = row.get("name").map_or_else(|| parts.join(" "), str::to_owned);
-    attributes.extend((!name.is_empty()).then(|| (NAME_ATTRIBUTE.to_owned(), name)));
-    ContactRow { identifiers, attributes: sanitizer.attributes(Some(attributes)), unit }
+        ["first_name", "middle_name", "last_name"].into_iter().filter_map(|field| row.get(field)).collect();
+    let joined = (!parts.is_empty()).then(|| parts.join(" "));
+    let name = row.get("name").or(joined.as_deref()).or(row.get("display_name"));
+    let all = row.family("attribute.").chain(name.map(|name| (NAME_ATTRIBUTE, name)));
+    all.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
 /// Two rows that share an identifier are the same person, unless a stronger one tells them apart.
@@ -117,7 +106,7 @@ fn reject(planned: &mut Planned, error: &ContactError) {
             );
         }
         ContactError::TooLarge { .. } => {
-            planned.reject(None, format!("a contact can have at most {} identifiers", limits::IDENTIFIERS));
+            planned.reject(None, identifiers::too_many());
         }
         other => planned.reject(None, other.to_string()),
     }
@@ -144,12 +133,16 @@ fn compare(
         let held = contact.attributes();
         let is_changed = |(field, value): &(&String, &String)| match field.as_str() {
             "unit" => !contact.is_visible_in(std::slice::from_ref(value)),
-            "name" | "first_name" | "last_name" => {
+            "name" | "first_name" | "middle_name" | "last_name" | "display_name" => {
                 held.get(NAME_ATTRIBUTE) != row.attributes.get(NAME_ATTRIBUTE)
             }
             field => match field.strip_prefix("attribute.") {
                 Some(key) => held.get(key) != row.attributes.get(key).or(Some(value)),
-                None => row.identifiers.iter().any(|one| one.value == **value && !contact.holds(one)),
+                None => row
+                    .identifiers
+                    .iter()
+                    .filter(|one| !contact.holds(one))
+                    .any(|one| one.value == **value || addresses(value).any(|entry| entry == one.value)),
             },
         };
         planned.changed =

@@ -62,6 +62,13 @@ pub(super) struct ImportPreview {
     /// Up to five values with characters outside ASCII.
     pub samples: Vec<String>,
     pub separator: String,
+    /// The sheet that was read; absent unless the file is a workbook.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub sheet: Option<String>,
+    /// The visible sheets of a workbook.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub sheets: Vec<String>,
     pub header_row: u32,
     pub columns: Vec<SheetColumn>,
     /// The fields that a column can fill. One that ends in a dot takes a suffix, as in `text.de`.

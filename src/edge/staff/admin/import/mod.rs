@@ -1,9 +1,11 @@
-//! Spreadsheet import. A preview reads a CSV file and stores nothing; the client then posts the rows that it
+//! Spreadsheet import. A preview reads a file and stores nothing; the client then posts the rows that it
 //! wants. Both steps plan the rows with the same function, so the second trusts nothing from the first.
 
+mod agent_layout;
 mod agent_rows;
 mod agents;
 mod contacts;
+mod identifiers;
 mod json;
 mod plan;
 mod responses;
@@ -20,11 +22,12 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 
 use self::json::{ImportPasswords, ImportPreview, ImportRequest, ImportResult};
 use self::plan::{Plan, Planned};
-use super::{IdempotencyKey, LargeBody, RawBody, require_level};
+use super::{IdempotencyKey, RawBody, require_level};
 use crate::center::{Center, meant};
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
-use crate::edge::http::Params;
+use crate::edge::http::json_limits::JsonLimits;
+use crate::edge::http::{Params, body};
 use crate::edge::resource::{Binary, Routes, handlers};
 use crate::edge::staff::contacts::profile::if_match;
 use crate::json::errors::{Code, Problem};
@@ -101,6 +104,7 @@ fn file_problem(error: &SheetError) -> Problem {
     let detail = format!("Cannot import the file: {error}.");
     match error {
         SheetError::UnknownEncoding(_) => Problem::field(Code::MalformedQuery, "encoding", detail),
+        SheetError::UnknownSheet { .. } => Problem::field(Code::MalformedQuery, "sheet", detail),
         SheetError::UnknownColumn(_) | SheetError::UnknownField { .. } => {
             Problem::field(Code::MalformedQuery, "column.KEY", detail)
         }
@@ -110,13 +114,15 @@ fn file_problem(error: &SheetError) -> Problem {
 
 /// Preview a spreadsheet import
 ///
-/// The body is a CSV file of at most 10 MiB and 50,000 rows; `kind` is `agents`, `contacts` or `responses`.
+/// The body is a CSV or `.xlsx` file of at most 10 MiB and 50,000 rows; `kind` is `agents`, `contacts` or
+/// `responses`. `sheet` names the sheet of a workbook, and defaults to the one whose header fits best.
 /// Nothing is stored. `encoding` replaces the detected encoding, unless the file has a byte order mark.
 /// `column.C=nick` maps column C to a field, and `column.C=` ignores it. `unit` defaults to the caller's first.
 #[utoipa::path(post, path = "/v1/admin/import/{kind}/preview", tag = "admin",
     request_body(content = inline(Binary), content_type = "text/csv"),
     params(("kind" = String, Path), ("encoding" = Option<String>, Query), ("column.KEY" = Option<String>, Query),
-        ("unit" = Option<String>, Query), ("passwords" = Option<ImportPasswords>, Query)),
+        ("unit" = Option<String>, Query), ("passwords" = Option<ImportPasswords>, Query),
+        ("sheet" = Option<String>, Query)),
     responses((status = 200, body = ImportPreview), (status = 409, description = "level_too_low"),
         (status = 422, description = "malformed_field")))]
 async fn preview_import(
@@ -134,7 +140,17 @@ async fn preview_import(
         .map(|(letter, field)| (letter.to_owned(), field.form.trim().to_owned()))
         .collect();
     import.admit().await?;
-    let read = move || holdfast_spreadsheet::read(&file, kind, &Options { encoding, columns });
+    let (options, known) = (Options { encoding, columns }, center.clone());
+    let chosen = params.words("sheet").map(str::to_owned);
+    let read = move || {
+        let read =
+            |options: &Options| holdfast_spreadsheet::read_sheet(&file, kind, options, chosen.as_deref());
+        let sheet = read(&options)?;
+        match (kind == Kind::Agents).then(|| agent_layout::by_email(&known, &sheet, options)).flatten() {
+            Some(options) => read(&options),
+            None => Ok(sheet),
+        }
+    };
     let mut sheet = import.compute(read).await?.map_err(|why| file_problem(&why))?;
     let rows = sheet.rows.drain(..).map(Planned::new).collect();
     let plan = match kind {
@@ -152,6 +168,8 @@ fn describe(kind: Kind, sheet: Sheet, plan: Plan, center: &Center, unit: String)
         encoding_guessed: sheet.is_encoding_guessed,
         samples: sheet.samples,
         separator: sheet.separator.to_string(),
+        sheet: sheet.name,
+        sheets: sheet.names,
         header_row: sheet.header_row,
         fields: kind.field_names().collect(),
         unit,
@@ -159,7 +177,7 @@ fn describe(kind: Kind, sheet: Sheet, plan: Plan, center: &Center, unit: String)
         single_sign_on: !center.sign_in.is_empty(),
         counts: plan.counts(),
         errors: sheet.mapping_error.into_iter().chain(plan.errors).collect(),
-        warnings: plan.warnings,
+        warnings: sheet.warning.into_iter().chain(plan.warnings).collect(),
         rows: plan.rows.into_iter().map(|planned| planned.into_json(&sheet.columns)).collect(),
         columns: sheet.columns,
     }
@@ -179,17 +197,11 @@ async fn apply_import(
     mut import: Import,
     IdempotencyKey(key): IdempotencyKey,
     headers: HeaderMap,
-    LargeBody(request): LargeBody<ImportRequest, ROWS_BYTES>,
+    RawBody(bytes): RawBody<ROWS_BYTES>,
 ) -> Result<Json<ImportResult>, Problem> {
-    let (kind, ImportRequest { rows, passwords }) = (import.kind, request);
-    let limit = if kind == Kind::Contacts { contacts::BATCH_ROWS } else { ROWS_MAX };
-    if rows.len() > limit {
-        let detail = format!("`rows` must have at most {limit} rows; send several requests.");
-        return Err(Problem { detail: detail.into(), ..Problem::too_large("rows", limit as u64) });
-    }
+    let (kind, is_json) = (import.kind, body::is_json(&headers));
     import.admit().await?;
-    let normalize = move || rows.into_iter().map(|row| Row::new(kind, row.row, row.values)).collect();
-    let rows: Vec<Row> = import.compute(normalize).await?;
+    let (rows, passwords) = import.compute(move || read_rows(kind, &bytes, is_json)).await??;
     let result = match kind {
         Kind::Agents => {
             let base = if_match(&headers).ok_or(Code::IfMatchRequired)?;
@@ -199,6 +211,21 @@ async fn apply_import(
         Kind::Responses => responses::apply(&import, rows, &headers).await,
     };
     result.map(Json)
+}
+
+fn read_rows(kind: Kind, bytes: &[u8], is_json: bool) -> Result<(Vec<Row>, ImportPasswords), Problem> {
+    let limit = if kind == Kind::Contacts { contacts::BATCH_ROWS } else { ROWS_MAX };
+    let too_many = || {
+        let detail = format!("`rows` must have at most {limit} rows of a preview; send several requests.");
+        Problem { detail: detail.into(), ..Problem::too_large("rows", limit as u64) }
+    };
+    let limits = if kind == Kind::Contacts { contacts::BATCH_JSON } else { JsonLimits::DEFAULT };
+    let ImportRequest { rows, passwords } = body::decode(bytes, is_json, limits)
+        .map_err(|problem| if problem.code == Code::TooLarge { too_many() } else { problem })?;
+    if rows.len() > limit {
+        return Err(too_many());
+    }
+    Ok((rows.into_iter().map(|row| Row::new(kind, row.row, row.values)).collect(), passwords))
 }
 
 fn outdated() -> Problem {

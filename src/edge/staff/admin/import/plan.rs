@@ -1,6 +1,6 @@
 //! What the three kinds of import share: rows with their effect, and the checks of keys and references.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use holdfast_spreadsheet::{Cause, Row, RowProblem, SheetColumn};
 
@@ -10,6 +10,10 @@ use crate::text::normalize::nearest;
 
 /// Rows with unknown names that get a suggestion. Each compares the name with all defined ones.
 const HINTS_MAX: usize = 200;
+
+/// Different warnings of one preview, and the rows that each names.
+const WARNINGS_MAX: usize = 50;
+const WARNED_ROWS: usize = 10;
 
 /// A row, and what it would do.
 pub(super) struct Planned {
@@ -91,6 +95,36 @@ impl Plan {
     pub(super) fn summary(&self) -> String {
         let ImportCounts { new, changed, unchanged, .. } = self.counts();
         format!("{new} new, {changed} changed, {unchanged} unchanged")
+    }
+}
+
+/// Warnings, each with the rows that it concerns.
+#[derive(Default)]
+pub(super) struct Warnings {
+    rows: BTreeMap<String, BTreeSet<u32>>,
+    omitted: usize,
+}
+
+impl Warnings {
+    pub(super) fn add(&mut self, row: u32, message: String) {
+        if self.rows.len() < WARNINGS_MAX || self.rows.contains_key(&message) {
+            self.rows.entry(message).or_default().insert(row);
+        } else {
+            self.omitted += 1;
+        }
+    }
+
+    pub(super) fn finish(self) -> Vec<String> {
+        let describe = |(message, rows): (String, BTreeSet<u32>)| {
+            let first = rows.iter().take(WARNED_ROWS).map(u32::to_string).collect::<Vec<_>>().join(", ");
+            match rows.len() {
+                1 => format!("row {first}: {message}"),
+                2..=WARNED_ROWS => format!("rows {first}: {message}"),
+                count => format!("rows {first} and {} more: {message}", count - WARNED_ROWS),
+            }
+        };
+        let omitted = (self.omitted > 0).then(|| format!("further warnings: {}", self.omitted));
+        self.rows.into_iter().map(describe).chain(omitted).collect()
     }
 }
 

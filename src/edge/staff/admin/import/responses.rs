@@ -28,13 +28,14 @@ fn plan(
     reject_duplicate_names(&mut rows);
     let folded: BTreeMap<String, &String> = existing.keys().map(|name| (fold(name), name)).collect();
     let (mut references, mut edits, mut bytes) = (References::default(), Vec::new(), 0);
-    for planned in rows.iter_mut().filter(|planned| planned.row.is_valid()) {
+    for planned in &mut rows {
+        let Some(usable) = planned.row.usable() else { continue };
         let typed = planned.row.get("name").unwrap_or_default().to_owned();
         let known = folded.get(&fold(&typed)).filter(|_| !existing.contains_key(&typed));
         let name = known.map_or(typed, |name| (*name).clone());
         planned.is_new = !existing.contains_key(&name);
         let old = existing.get(&name).map(Wording::from).unwrap_or_default();
-        let new = merge(planned, &old);
+        let new = merge(planned, &usable, &old);
         for unit in new.units.iter().filter(|unit| !old.units.contains(unit)) {
             references.check(&mut planned.row, ("units", "unit"), unit, &center.units);
         }
@@ -72,8 +73,8 @@ fn text_field(language: &str) -> String {
 }
 
 /// The response with the row's values. Records what they change.
-fn merge(planned: &mut Planned, old: &Wording) -> Wording {
-    let (row, mut new) = (&planned.row, old.clone());
+fn merge(planned: &mut Planned, row: &Row, old: &Wording) -> Wording {
+    let mut new = old.clone();
     let texts = row.get("text").map(|text| ("", text)).into_iter().chain(row.family("text."));
     new.text.extend(texts.map(|(language, text)| (language.to_owned(), lines(text).into_owned())));
     new.shortcut = row.get("shortcut").map(str::to_owned).or(new.shortcut);
@@ -99,7 +100,7 @@ fn check(planned: &mut Planned, name: &str, old: &Wording, new: &Wording) {
     if new.shortcut.as_ref().is_some_and(|shortcut| shortcut.contains(char::is_whitespace)) {
         planned.reject(Some("shortcut"), "must be one word".to_owned());
     }
-    if new.text.is_empty() {
+    if new.text.is_empty() && !planned.row.values.keys().any(|field| field.starts_with("text")) {
         planned.row.reject(RowProblem::new(Some("text"), Cause::Required, ""));
     }
     for (language, text) in new.text.iter().filter(|(language, text)| old.text.get(*language) != Some(text)) {

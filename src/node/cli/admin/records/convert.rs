@@ -38,7 +38,7 @@ pub struct Ucs {
     /// The service that the conversations will belong to
     #[arg(long, value_name = "NAME", value_parser = text)]
     service: String,
-    /// A CSV file with the columns personId and name, which gives agents their sign-in names
+    /// A CSV or .xlsx file with the columns personId and name, which gives agents their sign-in names
     #[arg(long, value_name = "CSV")]
     agents: Option<PathBuf>,
     /// Also drop userdata whose key contains this text; keys that contain "token" are always dropped
@@ -58,12 +58,21 @@ pub(super) fn run(Convert::Ucs(options): &Convert) -> anyhow::Result<Exit> {
         ConvertError::Archive(error @ ArchiveError::Io { .. }) => anyhow::Error::from(error),
         error => Wrong(error.to_string()).into(),
     })?;
-    let Summary { converted, failed, dropped, unmapped_agents } = summary;
+    let Summary { converted, failed, dropped, unmapped_agents, doubts, shared_numbers } = summary;
     println!(
         "Transcripts: {converted} converted, {failed} failed. The archive is in {}.",
         options.out.display()
     );
     dropped.iter().for_each(|(what, count)| println!("Dropped {what}: {count}"));
+    for ((kind, doubt), count) in doubts {
+        println!("Warning: `{}` {doubt}. Transcripts: {count}", kind.name());
+    }
+    for number in shared_numbers {
+        println!(
+            "Warning: the customer number `{number}` has many email addresses, which would become one contact. \
+             If it identifies nobody, add it to `contacts.ignore` before importing."
+        );
+    }
     if !unmapped_agents.is_empty() {
         let people = unmapped_agents.into_iter().collect::<Vec<_>>().join(", ");
         println!(

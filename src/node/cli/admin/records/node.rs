@@ -5,7 +5,6 @@ use std::io::{self, Read as _, Write as _};
 use std::path::Path;
 use std::pin::Pin;
 use std::task::{Context, Poll};
-use std::time::Duration;
 
 use anyhow::Context as _;
 use aws_lc_rs::digest;
@@ -17,19 +16,17 @@ use holdfast_records::archive::Filter;
 use holdfast_records::client::{self, TransferError};
 use holdfast_records::entry::Section;
 use http_body::Frame;
-use reqwest::{Method, RequestBuilder, StatusCode, header};
+use reqwest::{Method, RequestBuilder, header};
 
 use crate::node::cli::Remote;
+use crate::node::cli::admin::retry::{code, is_temporary, with_retries};
 use crate::node::cli::remote::{ErrorResponse, Node};
 use crate::node::exit::Exit;
-use crate::runtime::Real;
 use crate::types::SessionId;
 use crate::types::file::FileId;
 
 const RECORDS: &str = "/v1/admin/records";
 
-/// The pauses before retries, in milliseconds. Together they outlast a restart of the node.
-const PAUSES: [u64; 9] = [200, 500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 15_000];
 /// The bytes of a file that are read at once.
 const CHUNK_BYTES: u64 = 256 << 10;
 
@@ -149,34 +146,6 @@ impl client::Node for Run {
 
 fn failed(error: anyhow::Error) -> TransferError {
     TransferError::Node(format!("{error:#}"))
-}
-
-fn code(error: &anyhow::Error) -> &str {
-    error.downcast_ref::<ErrorResponse>().map_or("", |response| &response.code)
-}
-
-fn is_temporary(error: &anyhow::Error) -> bool {
-    match (error.downcast_ref::<ErrorResponse>(), code(error)) {
-        (None, _) => error.is::<reqwest::Error>(),
-        (_, "store_full" | "no_file_store") => false,
-        (_, "backfill_running") => true,
-        (Some(response), _) => {
-            response.status.as_u16() > 501 || response.status == StatusCode::TOO_MANY_REQUESTS
-        }
-    }
-}
-
-async fn with_retries<T, F: Future<Output = anyhow::Result<T>>>(
-    is_retried: impl Fn(&anyhow::Error) -> bool,
-    request: impl Fn() -> F,
-) -> anyhow::Result<T> {
-    for pause in PAUSES {
-        match request().await {
-            Err(error) if is_retried(&error) => Real::start().sleep(Duration::from_millis(pause)).await,
-            result => return result,
-        }
-    }
-    request().await
 }
 
 /// Streams a file as a request's body.

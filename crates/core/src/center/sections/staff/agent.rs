@@ -38,7 +38,7 @@ pub struct Agent {
     #[key(skill_levels())]
     pub skills: SkillLevels,
     /// Conversations that the agent may resume from their own workbin beyond their capacity.
-    #[key(Integer(0..=100), default = 1)]
+    #[key(Integer(0..=limits::RESUME_ALLOWANCE_MAX), default = 1)]
     pub resume_allowance: u32,
     /// The output of `holdfast hash-password`. Required unless a `[sign_in.NAME]` provider is configured.
     ///

@@ -1,0 +1,159 @@
+//! The identifiers of imported contacts: one row's cells, and what several rows have in common.
+
+use std::collections::{BTreeMap, HashMap};
+
+use holdfast_spreadsheet::{ADDRESS_SEPARATOR, Cause, Kind, Row, RowProblem, addresses, shorten};
+
+use super::plan::{Planned, Warnings};
+use crate::contact::{
+    ContactRow, Identifier, IdentifierKind, InvalidIdentifier, Reading, SharedNumbers, limits,
+};
+use crate::edge::staff::contacts::input::Sanitizer;
+
+/// Fields, and families of further addresses.
+const FIELDS: [(&str, IdentifierKind); 6] = [
+    ("customer", IdentifierKind::Customer),
+    ("email", IdentifierKind::Email),
+    ("email.", IdentifierKind::Email),
+    ("phone", IdentifierKind::Phone),
+    ("mobile", IdentifierKind::Phone),
+    ("phone.", IdentifierKind::Phone),
+];
+
+/// Reads the identifiers in `usable`, and replaces the row's cells with their normal forms. An invalid further
+/// address is only a warning, because address books keep extensions and remarks in those columns.
+pub(super) fn read(
+    sanitizer: &Sanitizer<'_>,
+    usable: &Row,
+    row: &mut Row,
+    warnings: &mut Warnings,
+) -> Vec<Identifier> {
+    let entries = entries(usable);
+    if entries.len() > 2 * limits::IDENTIFIERS {
+        row.reject(RowProblem::invalid(None, "", too_many()));
+        return Vec::new();
+    }
+    let (mut identifiers, mut skipped) = (Vec::new(), Vec::new());
+    let mut cells: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for (field, kind, typed) in entries {
+        let cell = cells.entry(field).or_default();
+        match sanitizer.read(kind, typed) {
+            Ok(Reading { identifier, doubt }) => {
+                doubt.into_iter().for_each(|doubt| warnings.add(row.number, format!("`{field}` {doubt}")));
+                cell.push(identifier.value.clone());
+                identifiers.extend(Some(identifier).filter(|new| !identifiers.contains(new)));
+            }
+            Err(InvalidIdentifier::Placeholder) => {
+                warnings.add(
+                    row.number,
+                    format!("`{field}` is ignored, because it is a placeholder such as n/a"),
+                );
+            }
+            Err(why) if field.contains('.') => skipped.push((field, typed, why)),
+            Err(why) => row.reject(problem(field, typed, why)),
+        }
+    }
+    for (field, typed, why) in skipped {
+        if identifiers.is_empty() {
+            row.reject(problem(field, typed, why));
+        } else {
+            warnings.add(row.number, format!("a value of `{field}` is ignored: it {why}"));
+        }
+    }
+    if row.is_valid() {
+        row.values.retain(|field, _| !Kind::Contacts.is_key(field));
+        let filled = cells.into_iter().filter(|(_, cell)| !cell.is_empty());
+        row.values.extend(filled.map(|(field, cell)| (field.to_owned(), cell.join(ADDRESS_SEPARATOR))));
+        row.require_key(Kind::Contacts);
+    }
+    identifiers
+}
+
+pub(super) fn too_many() -> String {
+    format!("a contact can have at most {} identifiers", limits::IDENTIFIERS)
+}
+
+/// Each typed value with its field.
+fn entries(row: &Row) -> Vec<(&str, IdentifierKind, &str)> {
+    let mut entries = Vec::new();
+    for (name, kind) in FIELDS {
+        let is_named = |field: &str| field.trim_end_matches(|c: char| c.is_ascii_digit()) == name;
+        for (field, cell) in row.values.iter().filter(|(field, _)| is_named(field)) {
+            if kind == IdentifierKind::Customer {
+                entries.push((field.as_str(), kind, cell.as_str()));
+            } else {
+                entries.extend(addresses(cell).map(|typed| (field.as_str(), kind, typed)));
+            }
+        }
+    }
+    entries
+}
+
+fn problem(field: &str, typed: &str, why: InvalidIdentifier) -> RowProblem {
+    if why == InvalidIdentifier::Rounded {
+        RowProblem::new(Some(field), Cause::ScientificNotation, typed)
+    } else {
+        RowProblem::invalid(Some(field), typed, why.to_string())
+    }
+}
+
+fn values(contact: &ContactRow, kind: IdentifierKind) -> impl Iterator<Item = &str> {
+    contact.identifiers.iter().filter(move |one| one.kind == kind).map(|one| one.value.as_str())
+}
+
+/// Warns of customer numbers that stand for many people, such as that of all guest orders.
+pub(super) fn warn_of_shared_numbers(
+    rows: &[Planned],
+    contacts: &[(usize, ContactRow)],
+    warnings: &mut Warnings,
+) {
+    let mut shared = SharedNumbers::default();
+    for (index, contact) in contacts {
+        let mut pairs = values(contact, IdentifierKind::Customer).zip(values(contact, IdentifierKind::Email));
+        if let Some((number, _)) = pairs.find(|(number, email)| shared.add(number, email)) {
+            let message = format!(
+                "the customer number `{}` has many email addresses; if it identifies nobody, clear those cells",
+                shorten(number)
+            );
+            warnings.add(rows[*index].row.number, message);
+        }
+    }
+}
+
+/// Drops a further phone number, such as a switchboard, that would make colleagues one person because one of
+/// them has nothing but phone numbers. A row keeps its last identifier.
+pub(super) fn drop_shared_phones(
+    rows: &mut [Planned],
+    contacts: &mut [(usize, ContactRow)],
+    warnings: &mut Warnings,
+) {
+    let mut holders: HashMap<String, (usize, bool)> = HashMap::new();
+    for (_, contact) in &*contacts {
+        for phone in values(contact, IdentifierKind::Phone) {
+            let (count, is_ambiguous) = holders.entry(phone.to_owned()).or_default();
+            *count += 1;
+            *is_ambiguous |= contact.identifiers.iter().all(|one| one.kind == IdentifierKind::Phone);
+        }
+    }
+    for (index, ContactRow { identifiers, .. }) in contacts {
+        let row = &mut rows[*index].row;
+        let main =
+            [row.get("phone"), row.get("mobile")].map(Option::unwrap_or_default).join(ADDRESS_SEPARATOR);
+        let is_dropped = |phone: &str| {
+            matches!(holders.get(phone), Some((2.., true))) && !addresses(&main).any(|own| own == phone)
+        };
+        let is_kept = |one: &Identifier| one.kind != IdentifierKind::Phone || !is_dropped(&one.value);
+        if identifiers.iter().all(is_kept) || !identifiers.iter().any(is_kept) {
+            continue;
+        }
+        identifiers.retain(is_kept);
+        for (_, cell) in row.values.iter_mut().filter(|(field, _)| field.starts_with("phone.")) {
+            *cell = addresses(cell)
+                .filter(|phone| !is_dropped(phone))
+                .collect::<Vec<_>>()
+                .join(ADDRESS_SEPARATOR);
+        }
+        row.values.retain(|_, cell| !cell.is_empty());
+        warnings.add(row.number, "a phone number that other rows share is ignored".to_owned());
+    }
+}
