@@ -5,11 +5,13 @@ import re
 import socket
 import unittest
 
+import admin
 import asynchronous
 import collaboration
 import contacts
 import delivery
 import notifications
+import reports
 import sending
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from moderation import blocking_and_retraction
@@ -17,9 +19,6 @@ from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
 from routing import capacity, routing
 from tags import tags_and_deadlines
-
-import admin
-import reports
 
 CONFIGURATION = """
 [service.form]
