@@ -11,8 +11,10 @@ use futures_util::stream::{self, Stream};
 
 use crate::edge::ApiState;
 use crate::edge::auth::access::expiry;
+use crate::edge::http::unread::{self, Charge};
 use crate::edge::http::{Params, wants_stream};
 use crate::edge::live::follow::{Follower, News};
+use crate::edge::live::paging;
 use crate::json::errors::{Code, Problem};
 use crate::json::event::EventJson;
 use crate::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
@@ -47,7 +49,7 @@ pub async fn events(
     }
     let limit = params.number("limit")?.unwrap_or(PAGE_EVENTS).clamp(1, PAGE_EVENTS);
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
-    let page = poll(&shared, &reader, params.from()?, limit, wait).await?;
+    let page = paging::fit(poll(&shared, &reader, params.from()?, limit, wait).await?);
     let resume = shared.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
     Ok(Json(PageJson::new(&page, reader.staff, resume)).into_response())
 }
@@ -76,6 +78,10 @@ async fn poll(
     wait: u64,
 ) -> Result<EventPage, Problem> {
     let mut page = shared.router.page(reader.who.clone(), reader.session, from, limit).await?;
+    // The widget continues from its last event instead of `next`, so it would never get past an empty page.
+    while page.events.is_empty() && page.more && limit == PAGE_EVENTS {
+        page = shared.router.page(reader.who.clone(), reader.session, page.next, limit).await?;
+    }
     if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
         return Ok(page);
     }
@@ -127,6 +133,9 @@ fn sse(shared: Arc<ApiState>, reader: Reader, from: Seq, max_duration: Option<Du
 
 type Frame = Result<SseEvent, std::convert::Infallible>;
 
+/// A frame that waits for the earlier ones of its burst.
+type Queued = (SseEvent, Charge);
+
 /// The state of a stream: its events, its random drain turn (`None` once `resume` is sent), and its deadline.
 type Source = (Arc<ApiState>, Follower, Option<u128>, Wait<()>);
 
@@ -160,22 +169,23 @@ fn frames(source: Source, until: Option<Time>, staff: bool) -> impl Stream<Item 
             Err(error) => Some((vec![refused(&error.into())], None)),
         }
     })
-    .flat_map(|burst: Vec<SseEvent>| stream::iter(burst.into_iter().map(Ok)))
+    .flat_map(|burst: Vec<Queued>| stream::iter(burst.into_iter().map(|(frame, _)| Ok(frame))))
 }
 
-fn frame(event: &Event, staff: bool) -> SseEvent {
-    sse_event(&StreamPayload::Event(EventJson::new(event, staff))).id(event.seq.0.to_string())
+fn frame(event: &Event, staff: bool) -> Queued {
+    let (frame, charge) = sse_event(&StreamPayload::Event(EventJson::new(event, staff)));
+    (frame.id(event.seq.0.to_string()), charge)
 }
 
-fn ended(resume: bool) -> SseEvent {
+fn ended(resume: bool) -> Queued {
     sse_event(&StreamPayload::Ended(StreamEnd { resume }))
 }
 
-fn refused(problem: &Problem) -> SseEvent {
+fn refused(problem: &Problem) -> Queued {
     sse_event(&StreamPayload::Refused(problem.into()))
 }
 
-fn sse_event(payload: &StreamPayload<'_>) -> SseEvent {
+fn sse_event(payload: &StreamPayload<'_>) -> Queued {
     // JSON has no raw line breaks, so the data is always one line.
     let data = serde_json::to_string(payload).unwrap_or_default();
     let name = match payload {
@@ -188,5 +198,5 @@ fn sse_event(payload: &StreamPayload<'_>) -> SseEvent {
         StreamPayload::Ended(_) => Some("ended"),
         StreamPayload::Refused(_) => Some("refused"),
     };
-    SseEvent::default().event(name.unwrap_or_default()).data(&data)
+    (SseEvent::default().event(name.unwrap_or_default()).data(&data), unread::charge(data.len()))
 }

@@ -8,6 +8,7 @@ use super::events::{self, Cast};
 use super::position;
 use crate::edge::ApiState;
 use crate::edge::auth::token::Claim;
+use crate::edge::live::paging;
 use crate::json::errors::{Code, Problem};
 use crate::json::gms;
 use crate::limits::PAGE_EVENTS;
@@ -77,7 +78,7 @@ impl Chat {
         }
     }
 
-    /// Everything from a number on.
+    /// One page from a position on. The chat counts as ended only on the last page.
     pub async fn read(&self, shared: &Arc<ApiState>, from: u64) -> Result<Answer, Problem> {
         let (page, from) = match self.page(shared, position::seen(from)).await {
             // The conversation was restored to an earlier state: whoever knows more gets all of it again, under the same numbers.
@@ -96,7 +97,15 @@ impl Chat {
         loop {
             let from = Seq(last.0.saturating_sub(back));
             let mut answer = self.read(shared, position::after(from)).await?;
-            if let Some(newest) = answer.messages.pop() {
+            let mut newest = answer.messages.pop();
+            let mut reached = from;
+            while (reached.next()..last).contains(&position::seen(answer.next_position)) {
+                reached = position::seen(answer.next_position);
+                answer = self.read(shared, answer.next_position).await?;
+                newest = answer.messages.pop().or(newest);
+                answer.messages.clear();
+            }
+            if let Some(newest) = newest {
                 return Ok(Answer { messages: vec![newest], ..answer });
             }
             if from == Seq(0) {
@@ -136,6 +145,6 @@ impl Chat {
                 })
                 .collect();
         }
-        Ok(page)
+        Ok(paging::fit(page))
     }
 }

@@ -13,6 +13,7 @@ pub mod layers;
 pub mod meter;
 pub mod params;
 mod problem;
+pub mod unread;
 
 #[cfg(test)]
 mod tests;

@@ -12,6 +12,7 @@ use futures_util::StreamExt as _;
 
 use super::agent_side::AgentSide;
 use super::follows::{Follows, all_joined};
+use super::inbox::Inbox;
 use super::jobs::{self, Done, Jobs};
 use super::render::Out;
 use super::seldom::Seldom;
@@ -26,10 +27,8 @@ use crate::edge::staff::admin::audit::{EVENTS_READ, Event, Outcome};
 use crate::edge::staff::sign_in::issue_token;
 use crate::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use crate::limits::{
-    CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, MAILBOX_PLACES, PING_EVERY,
-    SILENT_AFTER,
+    CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, PING_EVERY, SILENT_AFTER,
 };
-use crate::runtime::mpsc;
 use crate::session::input::ActRequest;
 use crate::shard::api::{Delivery, Mailbox, Principal, StaffRouter, Wait};
 use crate::types::{AgentId, MessageId, Seq, SessionId, Time};
@@ -160,7 +159,7 @@ impl RareTurns<'_> {
 /// The socket is boxed, for a future holds its arguments twice.
 pub async fn serve(mut socket: Box<WebSocket>, shared: Arc<ApiState>, peer: Peer, first: Seq) {
     let _counted = Counted::open(if peer.only.is_some() { "public" } else { "staff" });
-    let (mailbox, mut inbox) = Mailbox::open(MAILBOX_PLACES);
+    let (mailbox, mut inbox) = Inbox::open();
     let mut connection = Connection {
         shared: Arc::clone(&shared),
         peer,
@@ -209,7 +208,7 @@ impl Connection {
         }
     }
 
-    async fn run(&mut self, socket: &mut WebSocket, inbox: &mut mpsc::Receiver<Delivery>) -> End {
+    async fn run(&mut self, socket: &mut WebSocket, inbox: &mut Inbox) -> End {
         let (runtime, shared) = (Arc::clone(&self.shared.runtime), Arc::clone(&self.shared));
         let leaving = std::pin::pin!(shared.streams.sockets.draining());
         let stopping = std::pin::pin!(shared.streams.ended());
@@ -254,7 +253,7 @@ impl Connection {
     }
 
     /// Handles one turn; `silent` is the milliseconds since the client was last heard.
-    fn take(&mut self, turn: Turn, inbox: &mut mpsc::Receiver<Delivery>, silent: u64) -> Result<(), End> {
+    fn take(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), End> {
         // The select is fair, so another branch may have won against a lapse.
         let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&self.shared).err());
         match lapse.map_or(turn, Turn::Lapsed) {
@@ -291,7 +290,7 @@ impl Connection {
         if done { Err(End::Resume) } else { Ok(()) }
     }
 
-    fn drain(&mut self, first: Delivery, inbox: &mut mpsc::Receiver<Delivery>) -> Result<(), End> {
+    fn drain(&mut self, first: Delivery, inbox: &mut Inbox) -> Result<(), End> {
         let mut next = Some(first);
         let mut count = 0;
         while let Some(delivery) = next.take() {

@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
+use super::inbox::Inbox;
+use super::paging;
 use crate::edge::ApiState;
-use crate::limits::{FLUSH_EVERY, MAILBOX_PLACES, PAGE_EVENTS};
-use crate::runtime::mpsc;
+use crate::limits::{FLUSH_EVERY, PAGE_EVENTS};
 use crate::session::event::Event;
 use crate::session::refusal::Refusal;
 use crate::shard::api::{Delivery, Mailbox, Principal, RequestError};
@@ -44,7 +45,7 @@ pub struct Follower {
     attached: bool,
     pending: Option<Delivery>,
     mailbox: Mailbox,
-    inbox: mpsc::Receiver<Delivery>,
+    inbox: Inbox,
     /// It is waited for when the node stops.
     _open: TaskTrackerToken,
 }
@@ -53,7 +54,7 @@ impl Follower {
     /// A reader that has seen everything up to `last`.
     #[must_use]
     pub fn new(shared: Arc<ApiState>, who: Principal, session: SessionId, last: Seq) -> Self {
-        let (mailbox, inbox) = Mailbox::open(MAILBOX_PLACES);
+        let (mailbox, inbox) = Inbox::open();
         let _open = shared.streams.requests.join();
         Self { shared, who, session, last, attached: false, pending: None, mailbox, inbox, _open }
     }
@@ -111,6 +112,7 @@ impl Follower {
             Err(error) => return Err(error),
         };
         let page = router.page(self.who.clone(), self.session, self.last, PAGE_EVENTS).await?;
+        let page = paging::fit(page);
         self.last = self.last.max(page.next);
         if !page.events.is_empty() {
             return Ok(Some(News::Events(page.events)));
@@ -123,7 +125,12 @@ impl Follower {
             Delivery::Event { event, .. } => {
                 let mut events = Vec::new();
                 self.keep(event, &mut events);
+                let mut bytes = 0;
                 while events.len() < FLUSH_EVERY && self.pending.is_none() {
+                    bytes += events.last().map_or(0, |event| paging::event_bytes(event));
+                    if bytes >= paging::SMALL_PAGE_BYTES {
+                        break;
+                    }
                     match self.inbox.try_recv() {
                         Ok(Delivery::Event { event, .. }) => self.keep(event, &mut events),
                         // Only events are taken together; anything else keeps its place for the next call.

@@ -10,11 +10,13 @@ use futures_util::stream::FuturesUnordered;
 
 use super::agent_side::About;
 use super::connection::AtWork;
+use super::paging;
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
 use crate::edge::ApiState;
+use crate::edge::http::unread::Account;
 use crate::limits::PAGE_EVENTS;
-use crate::runtime::watch;
+use crate::runtime::{oneshot, watch};
 use crate::session::event::Demand;
 use crate::session::input::ActRequest;
 use crate::shard::api::overview::Seen;
@@ -74,10 +76,20 @@ pub fn attach(
     }));
 }
 
-/// Fetches a page.
+/// Fetches a page, once the previous one is written.
 pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId, from: Seq) {
-    let wait = shared.router.page(who, session, from, PAGE_EVENTS);
-    jobs.push(Box::pin(async move { Done::Page(session, wait.await) }));
+    let shared = Arc::clone(shared);
+    jobs.push(Box::pin(async move {
+        let wait = shared.router.page(who, session, from, PAGE_EVENTS);
+        let (account, (sender, fetched)) = (Account::current(), oneshot::channel());
+        // Jobs are not polled while a write blocks, so another task charges the page when it arrives.
+        shared.runtime.spawn(Box::pin(async move {
+            let page = wait.await.map(paging::fit);
+            let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));
+            drop(sender.send((page, charge)));
+        }));
+        Done::Page(session, fetched.await.map_or(Err(RequestError::Closing), |(page, _)| page))
+    }));
 }
 
 /// Waits a while before a session catches up.

@@ -9,6 +9,7 @@ use futures_util::{FutureExt as _, SinkExt as _, StreamExt as _};
 
 use crate::edge::ApiState;
 use crate::edge::auth::bearer::PROTOCOL;
+use crate::edge::http::unread::Account;
 use crate::limits::{
     CLOSE_WITHIN, SOCKET_GATHER_BYTES, SOCKET_READ_BYTES, SOCKET_WRITE_BYTES, WIRE_BYTES, WRITE_WITHIN,
 };
@@ -57,14 +58,19 @@ pub fn accept<F: Future<Output = ()> + Send + 'static>(
         .max_write_buffer_size(SOCKET_WRITE_BYTES)
         .max_message_size(WIRE_BYTES)
         .max_frame_size(WIRE_BYTES)
-        .on_upgrade(move |socket| serve(socket, shared).map(move |()| drop(open)))
+        .on_upgrade(move |socket| Account::default().scope(serve(socket, shared)).map(move |()| drop(open)))
 }
 
 /// Writes all frames and flushes once. A client that does not take them in time is too slow.
 pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &ApiState) -> Result<(), End> {
+    let account = Account::current();
+    if account.is_evicted() {
+        return Err(End::Resume);
+    }
     if frames.is_empty() {
         return Ok(());
     }
+    let bytes = frames.iter().map(|frame| if let Message::Text(text) = frame { text.len() } else { 0 }).sum();
     let all = async {
         for frame in frames.drain(..) {
             socket.feed(frame).await?;
@@ -76,7 +82,10 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
     if let Some(done) = all.as_mut().now_or_never() {
         return done.map_err(|_| End::Gone);
     }
+    let _charge = account.charge(bytes);
     tokio::select! {
+        // A close frame would only wait behind the unread ones. Boxed to keep idle sockets small.
+        () = Box::pin(account.evicted()) => Err(End::Gone),
         done = all => done.map_err(|_| End::Gone),
         () = shared.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => Err(End::Resume),
     }

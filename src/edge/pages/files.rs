@@ -91,6 +91,7 @@ impl File {
         } else {
             Body::from(if is_packed { self.pack() } else { self.plain.clone() }).into_response()
         };
+        response.extensions_mut().insert(crate::edge::http::unread::SharedBody);
         let headers = response.headers_mut();
         if is_packed && !is_known {
             headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));

@@ -18,6 +18,8 @@ use super::ApiState;
 use super::api::stream::Reader;
 use super::http::Params;
 use super::http::layers::StreamError;
+use super::http::unread::{self, Charge};
+use super::live::paging;
 use crate::json::enums::SessionState;
 use crate::json::errors::Problem;
 use crate::json::event::EventJson;
@@ -47,35 +49,46 @@ pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
 /// ones; a later failure breaks the body off, which every client notices.
 pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
     let first = shared.router.page(reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
+    let first = paging::fit(first);
+    let (first_charge, edits) = (unread::charge(paging::page_bytes(&first)), unread::charge(0));
     let kind = match format {
         Format::Json => "application/json",
         Format::Xml => "application/xml; charset=utf-8",
     };
     let writer = Writer::new(format, reader.session, reader.staff, &first);
-    let amendments = amendments(&shared, &reader, &first).await?;
-    let pages = Pages { shared, reader, writer, amendments, next: Step::Page(first) };
+    let amendments = amendments(&shared, &reader, &first, &edits).await?;
+    let pages =
+        Pages { shared, reader, writer, amendments, _edits: edits, next: Step::Page(first, first_charge) };
     Ok(([(header::CONTENT_TYPE, kind)], Body::from_stream(stream::try_unfold(pages, step))).into_response())
 }
 
 /// Reads a channel's conversation once for its edits and unsends. Web chats have none.
-async fn amendments(shared: &ApiState, reader: &Reader, first: &EventPage) -> Result<Amendments, Problem> {
+async fn amendments(
+    shared: &ApiState,
+    reader: &Reader,
+    first: &EventPage,
+    charge: &Charge,
+) -> Result<Amendments, Problem> {
     let mut amendments = Amendments::default();
     let created = first.events.first().map(|event| &event.what);
     if !matches!(created, Some(EventKind::Created(init)) if init.channel.is_some()) {
         return Ok(amendments);
     }
     first.events.iter().for_each(|event| amendments.collect(event));
+    charge.add(amendments.bytes());
     let mut next = first.more.then_some(first.next);
     while let Some(from) = next {
         let page = shared.router.page(reader.who.clone(), reader.session, from, PAGE_EVENTS).await?;
+        charge.release(amendments.bytes());
         page.events.iter().for_each(|event| amendments.collect(event));
+        charge.add(amendments.bytes());
         next = page.more.then_some(page.next);
     }
     Ok(amendments)
 }
 
 enum Step {
-    Page(EventPage),
+    Page(EventPage, Charge),
     Fetch(Seq),
     Over,
 }
@@ -85,19 +98,20 @@ struct Pages {
     reader: Reader,
     writer: Writer,
     amendments: Amendments,
+    _edits: Charge,
     next: Step,
 }
 
 async fn step(mut pages: Pages) -> Result<Option<(Bytes, Pages)>, StreamError> {
     let page = match std::mem::replace(&mut pages.next, Step::Over) {
         Step::Over => return Ok(None),
-        Step::Page(page) => page,
+        Step::Page(page, _charge) => page,
         Step::Fetch(from) => {
             let Reader { who, session, .. } = pages.reader.clone();
-            pages.shared.router.page(who, session, from, PAGE_EVENTS).await?
+            paging::fit(pages.shared.router.page(who, session, from, PAGE_EVENTS).await?)
         }
     };
-    let mut out = Vec::with_capacity(page.events.len() * 256 + 256);
+    let mut out = Vec::with_capacity(paging::page_bytes(&page) + page.events.len() * 256 + 256);
     for event in page.events.iter().filter_map(|event| pages.amendments.apply(event)) {
         pages.writer.event(&mut out, &event);
     }

@@ -25,7 +25,8 @@ use tower::ServiceExt as _;
 use tracing::Instrument as _;
 
 use super::pace::Pace;
-use super::{App, Closing, body};
+use super::{App, Closing, body, response};
+use crate::edge::http::unread::{self, Account};
 use crate::limits;
 use crate::metrics;
 use crate::runtime::Runtime;
@@ -102,6 +103,9 @@ impl Connection {
     /// Serves it to its end.
     pub async fn run(self, app: App, runtime: Arc<dyn Runtime>) {
         let (name, peer, closing, few) = (self.name, self.peer, self.closing.clone(), self.few);
+        if matches!(app, App::Http(_)) {
+            response::limit_unsent(&self.stream);
+        }
         let Some(io) = self.open(&runtime).await else {
             metrics::listeners().tls_failures.with_label_values(&[name]).inc();
             return;
@@ -110,7 +114,11 @@ impl Connection {
             App::Http(router) => {
                 let requests =
                     Arc::new(Requests { name, peer, router, runtime, pace: Arc::clone(&io.pace), closing });
-                http(io, requests, few).await;
+                let account = Account::default();
+                tokio::select! {
+                    () = account.clone().scope(http(io, requests, few)) => {}
+                    () = account.evicted() => {}
+                }
             }
             App::Raw(answer) => {
                 tokio::select! {
@@ -191,7 +199,7 @@ impl Requests {
                 response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
             }
         }
-        answered
+        answered.map(response::metered)
     }
 
     /// The id that the client gave, if it is one, or a fresh one.
@@ -257,13 +265,19 @@ impl AsyncRead for Io {
     }
 }
 
+fn note_progress(written: usize) -> usize {
+    unread::note_progress();
+    written
+}
+
 impl AsyncWrite for Io {
     fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &[u8]) -> Poll<io::Result<usize>> {
         self.pace.wrote();
-        match &mut self.get_mut().stream {
+        let written = match &mut self.get_mut().stream {
             Stream::Plain(stream) => Pin::new(stream).poll_write(cx, buf),
             Stream::Tls(stream) => Pin::new(stream).poll_write(cx, buf),
-        }
+        };
+        written.map_ok(note_progress)
     }
 
     fn poll_flush(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
@@ -286,10 +300,11 @@ impl AsyncWrite for Io {
         bufs: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
         self.pace.wrote();
-        match &mut self.get_mut().stream {
+        let written = match &mut self.get_mut().stream {
             Stream::Plain(stream) => Pin::new(stream).poll_write_vectored(cx, bufs),
             Stream::Tls(stream) => Pin::new(stream).poll_write_vectored(cx, bufs),
-        }
+        };
+        written.map_ok(note_progress)
     }
 
     fn is_write_vectored(&self) -> bool {

@@ -5,6 +5,7 @@ mod body;
 mod connection;
 mod files;
 mod pace;
+mod response;
 #[cfg(test)]
 mod tests;
 mod tls;

@@ -8,10 +8,10 @@ use crate::support::socket::Next;
 use crate::support::{Customer, Socket};
 
 /// More than a connection's buffers and its mailbox of 1,024 places hold.
-const MESSAGES: usize = 2_450;
+const MESSAGES: usize = 1_400;
 /// So many of them are large and fill the buffers. The rest are small, because the mailbox must overflow before
 /// the blocked write times out.
-const LARGE: usize = 1_350;
+const LARGE: usize = 300;
 /// Sends that the fast side has in flight.
 const AT_ONCE: usize = 48;
 

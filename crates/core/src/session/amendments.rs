@@ -33,6 +33,12 @@ impl Amendments {
         }
     }
 
+    /// The bytes of edited text that it holds.
+    #[must_use]
+    pub const fn bytes(&self) -> usize {
+        self.bytes
+    }
+
     /// Whether an agent retracted this message. A staff transcript still shows it.
     #[must_use]
     pub fn is_retracted(&self, seq: Seq) -> bool {

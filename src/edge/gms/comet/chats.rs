@@ -17,6 +17,7 @@ use crate::edge::gms::operations::{self, Operation};
 use crate::edge::gms::position;
 use crate::edge::http::Key;
 use crate::edge::live::follow::{Follower, News};
+use crate::edge::live::paging::{self, SMALL_PAGE_BYTES};
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Event, EventKind, LeaveReason};
 use crate::types::Seq;
@@ -157,7 +158,7 @@ fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, (from, at_once): (u64
         tokio::select! {
             biased;
             () = stop.cancelled() => return,
-            () = tell(&shared, &line, &chat, (from, at_once)) => {}
+            () = line.client.account.clone().scope(tell(&shared, &line, &chat, (from, at_once))) => {}
             () = line.client.falls_silent(&shared) => shared.comet.forget(&line.client),
             // Another node knows nobody: the client begins anew there.
             () = shared.streams.requests.turn(&*shared.runtime, shared.runtime.random()) => {
@@ -170,12 +171,16 @@ fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, (from, at_once): (u64
 
 /// Tells of a conversation to its end.
 async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut at_once): (u64, bool)) {
+    let mut rest = None;
     loop {
-        // A long transcript is read only as fast as the client takes it.
-        while line.client.is_backlogged() {
-            shared.runtime.sleep(AGAIN).await;
-        }
-        let page = match chat.page(shared, position::seen(from)).await {
+        let read = if let Some(page) = rest.take() {
+            Ok(page)
+        } else {
+            // A long transcript is read only as fast as the client takes it.
+            line.client.caught_up().await;
+            chat.page(shared, position::seen(from)).await
+        };
+        let mut page = match read {
             Ok(page) => page,
             Err(error) => {
                 let problem = Problem::from(error);
@@ -186,6 +191,8 @@ async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut a
                 continue;
             }
         };
+        // A socket keeps a buffer as large as its largest frame.
+        rest = paging::split_off(&mut page, SMALL_PAGE_BYTES);
         let (messages, next) = events::shown(&page, chat.party, from, shared.runtime.now());
         let chat_ended = !page.more && chat.is_over(&page);
         if at_once || chat_ended || !messages.is_empty() {
@@ -197,6 +204,7 @@ async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut a
             return;
         }
         if !page.more {
+            drop(page.events);
             let told = Told { cast: Cast(page.voices), from, has_ended: false };
             let follower = Follower::new(Arc::clone(shared), chat.who(), chat.session, page.next);
             return told.on(shared, line, chat, follower).await;

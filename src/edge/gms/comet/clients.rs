@@ -2,16 +2,18 @@
 //! known here is told so, begins anew, and its conversations go on from where it stands.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use parking_lot::Mutex;
+use tokio::sync::SemaphorePermit;
 use tokio_util::sync::CancellationToken;
 
 use super::bridge;
 use super::relay::Relay;
 use crate::edge::ApiState;
+use crate::edge::http::buffer;
+use crate::edge::http::unread::{Account, Charge};
 use crate::runtime::{Runtime, watch};
 use crate::types::SessionId;
 
@@ -22,11 +24,7 @@ const WAITING: usize = 512;
 /// Bytes that may wait for one client; beyond that its session ends, and it resumes with a new one.
 const CLIENT_BYTES: usize = 8 << 20;
 /// Bytes waiting for one client above which no further page of a transcript is read.
-const BACKLOG_BYTES: usize = 1 << 20;
-/// Bytes held for all clients together, above which each may have only [`CROWDED_BYTES`].
-const TOTAL_BYTES: usize = 128 << 20;
-/// Enough for a few ordinary messages.
-const CROWDED_BYTES: usize = 8 * 1024;
+const BACKLOG_BYTES: usize = 16 * 1024;
 /// Clients of one node.
 const CLIENTS: usize = 100_000;
 /// Conversations of one client.
@@ -39,32 +37,15 @@ pub(super) fn prefix_of(node: &str) -> String {
     format!("{MARK}{:016x}", xxhash_rust::xxh3::xxh3_64(node.as_bytes()))
 }
 
-/// Text that counts against [`TOTAL_BYTES`] for as long as it is held.
-struct Held(String);
-
-static HELD_BYTES: AtomicUsize = AtomicUsize::new(0);
-
-impl Held {
-    /// `None` if there is no room for it beside `backlog` bytes of the same client.
-    fn new(text: String, backlog: usize) -> Option<Self> {
-        let is_crowded = HELD_BYTES.load(Ordering::Relaxed) > TOTAL_BYTES;
-        let limit = if is_crowded { CROWDED_BYTES } else { CLIENT_BYTES };
-        (backlog + text.len() <= limit).then(|| {
-            HELD_BYTES.fetch_add(text.len(), Ordering::Relaxed);
-            Self(text)
-        })
-    }
+/// Text with its share of a budget.
+struct Held<Share> {
+    text: String,
+    _share: Share,
 }
 
-impl Drop for Held {
-    fn drop(&mut self) {
-        HELD_BYTES.fetch_sub(self.0.len(), Ordering::Relaxed);
-    }
-}
-
-impl std::fmt::Debug for Held {
+impl<Share> std::fmt::Debug for Held<Share> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{} bytes", self.0.len())
+        write!(f, "{} bytes", self.text.len())
     }
 }
 
@@ -98,7 +79,7 @@ impl Clients {
         let now = runtime.monotonic();
         self.sweep(now);
         let credentials = match credentials {
-            Some(text) => Some(Held::new(text, 0)?),
+            Some(text) => Some(Held { _share: buffer::reserve(text.len()).ok()?, text }),
             None => None,
         };
         let mut all = self.all.lock();
@@ -108,7 +89,8 @@ impl Clients {
         let prefix = prefix_of(self.relay().map_or("", Relay::me));
         let id = format!("{prefix}{:032x}{:032x}", runtime.random(), runtime.random());
         let waiting = Waiting { seen: now, acknowledges, ..Waiting::default() };
-        let client = Arc::new(Client {
+        let client = Arc::new_cyclic(|client| Client {
+            account: Client::account(client.clone()),
             id: id.clone(),
             waiting: Mutex::new(waiting),
             news: watch::channel(0).0,
@@ -156,14 +138,16 @@ pub struct Client {
     waiting: Mutex<Waiting>,
     /// Counts whatever a poll may wait for.
     news: watch::Sender<u64>,
-    credentials: Option<Held>,
+    credentials: Option<Held<SemaphorePermit<'static>>>,
+    /// Holds the messages that wait for a poll.
+    pub(super) account: Account,
     pub(super) upstream: bridge::Sessions,
 }
 
 #[derive(Debug, Default)]
 struct Waiting {
     /// Messages as JSON, with the number of the answer that brought them; 0 for those that were in none.
-    messages: VecDeque<(u64, Held)>,
+    messages: VecDeque<(u64, Held<Charge>)>,
     batch: u64,
     /// Whether the client says what it has received.
     acknowledges: bool,
@@ -181,19 +165,33 @@ struct Waiting {
 
 impl Waiting {
     fn bytes(&self) -> usize {
-        self.messages.iter().map(|(_, message)| message.0.len()).sum()
+        self.messages.iter().map(|(_, message)| message.text.len()).sum()
     }
 }
 
 impl Client {
+    /// An eviction ends the session, and the client resumes from its last position.
+    fn account(client: Weak<Self>) -> Account {
+        Account::with_callback(move || {
+            if let Some(client) = client.upgrade() {
+                client.end();
+                client.waiting.lock().messages.clear();
+            }
+        })
+    }
+
     /// Queues a message. If there is no room the session ends, and nothing later is queued, so there is no
     /// gap.
-    pub fn say(&self, message: String) {
+    pub fn say(&self, mut message: String) {
+        message.shrink_to_fit();
+        // Charged before the lock is taken, because this may evict the client itself.
+        let message = Held { _share: self.account.charge(message.len()), text: message };
         let mut waiting = self.waiting.lock();
         let is_open = !waiting.has_ended && waiting.messages.len() < WAITING;
-        match Held::new(message, waiting.bytes()).filter(|_| is_open) {
-            Some(message) => waiting.messages.push_back((0, message)),
-            None => waiting.has_ended = true,
+        if is_open && waiting.bytes() + message.text.len() <= CLIENT_BYTES {
+            waiting.messages.push_back((0, message));
+        } else {
+            waiting.has_ended = true;
         }
         drop(waiting);
         self.touch();
@@ -204,9 +202,15 @@ impl Client {
         self.waiting.lock().bytes() > BACKLOG_BYTES
     }
 
+    /// Completes when the client is no longer backlogged.
+    pub async fn caught_up(&self) {
+        let mut news = self.news();
+        while self.is_backlogged() && news.changed().await.is_ok() {}
+    }
+
     /// What [`bridge::credentials`] saved of its handshake.
     pub(super) fn credentials(&self) -> Option<&str> {
-        self.credentials.as_ref().map(|held| held.0.as_str())
+        self.credentials.as_ref().map(|held| held.text.as_str())
     }
 
     /// Completes when the session ends.
@@ -247,6 +251,7 @@ impl Client {
         let mut waiting = self.waiting.lock();
         waiting.messages.retain(|(sent, _)| *sent == 0 || *sent > batch);
         waiting.messages.iter_mut().for_each(|(sent, _)| *sent = 0);
+        self.touch();
     }
 
     /// Takes what waits, and the number of this answer. Who acknowledges is given again what it has not acknowledged.
@@ -254,12 +259,14 @@ impl Client {
         let mut waiting = self.waiting.lock();
         waiting.batch += 1;
         let batch = waiting.batch;
+        self.account.note_progress();
         if !waiting.acknowledges {
-            return (waiting.messages.drain(..).map(|(_, message)| message.0.clone()).collect(), batch);
+            self.touch();
+            return (waiting.messages.drain(..).map(|(_, message)| message.text).collect(), batch);
         }
         let messages = waiting.messages.iter_mut().map(|(sent, message)| {
             *sent = batch;
-            message.0.clone()
+            message.text.clone()
         });
         (messages.collect(), batch)
     }

@@ -11,6 +11,7 @@ use futures_util::StreamExt as _;
 use super::clients::Client;
 use super::protocol::{self, Caller, Poll, Reply};
 use crate::edge::ApiState;
+use crate::edge::live::paging::SMALL_PAGE_BYTES;
 use crate::edge::live::socket::{self, End};
 use crate::json::errors::{Code, Problem};
 use crate::limits::{POLL_SECONDS, SILENT_AFTER};
@@ -79,6 +80,20 @@ fn list(messages: &[String]) -> Message {
     Message::text(format!("[{}]", messages.join(",")))
 }
 
+/// Adds the messages in frames of limited size.
+fn push_lists(mut messages: &[String], frames: &mut Vec<Message>) {
+    while !messages.is_empty() {
+        let mut bytes = 0;
+        let fitting = messages.iter().take_while(|message| {
+            bytes += message.len();
+            bytes <= SMALL_PAGE_BYTES
+        });
+        let (frame, rest) = messages.split_at(fitting.count().max(1));
+        frames.push(list(frame));
+        messages = rest;
+    }
+}
+
 impl Socket {
     /// Handles the messages of one frame.
     async fn receive(
@@ -127,14 +142,14 @@ impl Socket {
         let Some((client, _)) = &self.client else { return };
         let has_news = client.has_news();
         if has_news && !client.acknowledges() {
-            frames.push(list(&client.take().0));
+            push_lists(&client.take().0, frames);
         }
         let is_due = |by: u64| by <= shared.runtime.monotonic();
         let answers = client.has_ended() || (has_news && client.acknowledges());
         if let Some((poll, _)) = self.poll.take_if(|(_, by)| answers || is_due(*by)) {
             let (mut messages, batch) = client.take();
             messages.push(poll.answer(batch).to_string());
-            frames.push(list(&messages));
+            push_lists(&messages, frames);
         }
     }
 }

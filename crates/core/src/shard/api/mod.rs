@@ -6,6 +6,7 @@ pub mod access;
 pub mod background;
 pub mod capacity;
 pub mod contacts;
+mod mailbox;
 pub mod messages;
 pub mod messaging;
 pub mod nodes;
@@ -20,7 +21,6 @@ pub mod staffing;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use futures_util::future::join;
 
@@ -30,13 +30,14 @@ use crate::center::version::{Provenance, VersionInfo};
 use crate::center::{Center, FilesSent, Person, StaffRole};
 use crate::codec::{Redacted, Row};
 use crate::contact::{ChangeRequest, ContactRequest, Written};
-use crate::runtime::{mpsc, watch};
+use crate::runtime::watch;
 use crate::session::RecordState;
 use crate::session::event::{Actor, Event};
 use crate::session::input::ActRequest;
 use crate::session::refusal::Refusal;
 use crate::store::contacts::ContactReader;
 use crate::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
+pub use mailbox::{Mailbox, MailboxMeter};
 use request::{Request, Response};
 pub use staffing::AgentSummary;
 
@@ -143,66 +144,6 @@ pub struct Original {
     /// When the client must discard it.
     pub until: Time,
     pub text: Arc<str>,
-}
-
-/// The sending end of one connection's deliveries. Cheap to clone, and passed with each request.
-#[derive(Clone, Debug)]
-pub struct Mailbox {
-    to: mpsc::Sender<Delivery>,
-    overflow: Arc<AtomicBool>,
-    number: u64,
-}
-
-/// The next mailbox number; unique within the process.
-static NUMBERS: AtomicU64 = AtomicU64::new(1);
-
-impl Mailbox {
-    /// Creates a mailbox and the receiver that the connection reads.
-    #[must_use]
-    pub fn open(places: usize) -> (Self, mpsc::Receiver<Delivery>) {
-        let (to, from) = mpsc::channel(places);
-        let number = NUMBERS.fetch_add(1, Ordering::Relaxed);
-        (Self { to, overflow: Arc::new(AtomicBool::new(false)), number }, from)
-    }
-
-    /// The connection's number in this process.
-    #[must_use]
-    pub fn number(&self) -> u64 {
-        self.number
-    }
-
-    /// Queues a delivery. `false` means that the connection is closed or too slow, and gets no more.
-    pub fn put(&self, delivery: Delivery) -> bool {
-        if self.overflow.load(Ordering::Relaxed) {
-            return false;
-        }
-        match self.to.try_send(delivery) {
-            Ok(()) => true,
-            Err(mpsc::error::TrySendError::Full(_)) => {
-                self.overflow.store(true, Ordering::Relaxed);
-                false
-            }
-            Err(mpsc::error::TrySendError::Closed(_)) => false,
-        }
-    }
-
-    /// Whether both belong to the same connection.
-    #[must_use]
-    pub fn is(&self, other: &Self) -> bool {
-        self.to.same_channel(&other.to)
-    }
-
-    /// Whether the connection is gone.
-    #[must_use]
-    pub fn is_closed(&self) -> bool {
-        self.to.is_closed()
-    }
-
-    /// Whether a delivery was dropped, so that the client must resume.
-    #[must_use]
-    pub fn overflowed(&self) -> bool {
-        self.overflow.load(Ordering::Relaxed)
-    }
 }
 
 /// A party that is present or wrote one of a page's events.

@@ -143,7 +143,7 @@ pub async fn find_id(
     Ok(None)
 }
 
-/// Events of a record: above `from`, at most `limit`.
+/// Events of a record: above `from`, at most `limit`, and none after [`limits::PAGE_BYTES`] are reached.
 ///
 /// # Errors
 /// When the store gives no answer or lacks a part.
@@ -154,18 +154,47 @@ pub async fn recorded(
     (from, last): (Seq, Seq),
     limit: usize,
 ) -> Result<Vec<Arc<Event>>, ReadError> {
-    let mut found = Vec::new();
-    for part in 1..=parts {
-        if found.len() >= limit || from >= last {
-            break;
-        }
-        for (seq, body) in record_part(store, id, part).await? {
-            if seq > from && found.len() < limit {
-                found.push(event(seq, &body)?);
+    let (mut found, mut bytes) = (Vec::new(), 0);
+    if from >= last {
+        return Ok(found);
+    }
+    let (mut part, mut events) = find_part(store, id, (parts, last), from.next()).await?;
+    loop {
+        for (seq, body) in events.into_iter().filter(|(seq, _)| *seq > from) {
+            bytes += body.len();
+            found.push(event(seq, &body)?);
+            if seq >= last || found.len() >= limit || bytes >= limits::PAGE_BYTES {
+                return Ok(found);
             }
         }
+        part += 1;
+        events = record_part(store, id, part).await?;
     }
-    Ok(found)
+}
+
+/// The number and events of the part that holds `wanted`. Interpolation usually finds it in one or two reads;
+/// bisection takes over when events differ much in size.
+async fn find_part(
+    store: &dyn Rows,
+    id: &JournalId,
+    (parts, last): (u32, Seq),
+    wanted: Seq,
+) -> Result<(u32, Vec<(Seq, Vec<u8>)>), ReadError> {
+    let (mut parts, mut seqs, mut reads) = (1..parts + 1, 1..last.0 + 1, 0);
+    while !parts.is_empty() && seqs.contains(&wanted.0) {
+        let count = u64::from(parts.end - parts.start);
+        let offset =
+            if reads < 2 { count * (wanted.0 - seqs.start) / (seqs.end - seqs.start) } else { count / 2 };
+        let part = parts.start + offset as u32;
+        let events = record_part(store, id, part).await?;
+        match (events.first(), events.last()) {
+            (Some((first, _)), _) if wanted < *first => (parts.end, seqs.end) = (part, first.0),
+            (_, Some((end, _))) if wanted > *end => (parts.start, seqs.start) = (part + 1, end.0 + 1),
+            _ => return Ok((part, events)),
+        }
+        reads += 1;
+    }
+    Err(ReadError(format!("event {wanted} of a record is missing")))
 }
 
 /// The sender's event with this message id in a record.

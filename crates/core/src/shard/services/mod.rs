@@ -2,6 +2,7 @@
 //! needs besides is its incarnation's looks.
 
 pub mod local;
+pub mod page_reads;
 pub mod recovery;
 
 use std::sync::{Arc, OnceLock};
@@ -63,6 +64,7 @@ pub struct NodeServices {
     pub hasher: Hasher,
     /// Places the entries of monthly lists, from level 3 on.
     pub list_writer: Arc<ListWriter>,
+    pub page_reads: Arc<page_reads::PageReads>,
     /// The jobs that run beside the contact directory.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
     /// The node's files and search index; set soon after it starts.

@@ -194,6 +194,7 @@ pub async fn services(
         outside: Arc::new(NoOutbound),
         hasher: Hasher::new(&secret),
         list_writer: Arc::default(),
+        page_reads: Arc::default(),
         secret,
         maintenance_jobs: Default::default(),
         erasure_ports: Arc::default(),

@@ -23,6 +23,8 @@ use crate::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
 const TURN_EVENTS: u64 = 200;
 /// Events that a transcript email covers.
 const EMAIL_EVENTS: usize = 20_000;
+/// Bytes of text after which a transcript ends. Mail servers accept no more.
+const TRANSCRIPT_BYTES: usize = 32 << 20;
 
 impl Worker {
     /// Sends the request unless it is already in flight.
@@ -265,13 +267,15 @@ async fn read_transcript(
         }
         OutboundRequest::Email(email) => (&mut email.transcript, Seq(0), EMAIL_EVENTS, usize::MAX),
     };
-    let (mut amended, mut events) = (Transcript::default(), 0);
-    while at < to && events < max_events {
+    let (mut amended, mut events, mut bytes) = (Transcript::default(), 0, 0);
+    while at < to && events < max_events && bytes < TRANSCRIPT_BYTES {
         let page = reading::events(rows, id, stored, (at, to), limits::PAGE_EVENTS).await?;
         let Some(last) = page.last() else { break };
         (at, events) = (last.seq, events + page.len());
         for event in &page {
-            amended.add(event, builder.entry(event));
+            let entry = builder.entry(event);
+            bytes += entry.as_ref().map_or(0, |entry| entry.text.len());
+            amended.add(event, entry);
         }
     }
     let mut entries = amended.entries;

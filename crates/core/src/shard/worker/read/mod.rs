@@ -30,7 +30,7 @@ use crate::shard::api::{
 };
 use crate::shard::history::{idempotency, reading};
 use crate::store::rows::ReadError;
-use crate::types::Seq;
+use crate::types::{JournalId, Seq};
 
 impl Worker {
     pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
@@ -216,19 +216,32 @@ impl Worker {
                 return;
             }
             let source = self.published(journal);
-            self.wait(async move {
-                let named = source.name(&mut page, &reader).await;
-                send_page(reply, named.map(|()| page))
-            });
-            return;
+            let named = async move { source.name(&mut page, &reader).await.map(|()| page) };
+            return self.send_stored_page(journal.id.clone(), named, reply);
         }
         let mut voices = visible_page(Vec::new(), &reader, (from, published), phase);
         authors::add(&mut voices, journal, &reader, now);
         let source = self.published(journal);
-        self.wait(async move {
-            let result = source.page(&reader, (from, limit), phase, voices.voices).await;
-            send_page(reply, result)
-        });
+        let page = async move { source.page(&reader, (from, limit), phase, voices.voices).await };
+        self.send_stored_page(journal.id.clone(), page, reply);
+    }
+
+    fn send_stored_page(
+        &mut self,
+        id: JournalId,
+        page: impl Future<Output = Result<EventPage, ReadError>> + Send + 'static,
+        reply: oneshot::Sender<Result<EventPage, RequestError>>,
+    ) {
+        let reads = self.shared.page_reads.clone();
+        self.wait(reads.in_turn(
+            id,
+            Box::pin(async move {
+                if !reply.is_closed() {
+                    let _ = reply.send(page.await.map_err(|_| RequestError::Unknown));
+                }
+                Completion::Nothing
+            }),
+        ));
     }
 
     fn published(&self, journal: &OpenJournal) -> Published {
@@ -300,7 +313,7 @@ impl Worker {
 
     /// Handles one input for an archived session.
     pub(super) fn serve_from_record(&mut self, session: Session, parts: u32, input: ToSession) {
-        let (rows, id) = (self.shared.rows.clone(), crate::types::JournalId::Session(session.id()));
+        let (rows, id) = (self.shared.rows.clone(), JournalId::Session(session.id()));
         match input {
             ToSession::Query(who, query) => {
                 let reader = in_unit_reader(&session, &who);
@@ -323,13 +336,14 @@ impl Worker {
                         };
                         let _ = reply.send(Ok(summary));
                     }
-                    (Query::Page { from, limit, reply }, Ok(reader)) => self.wait(async move {
-                        let source =
-                            Published { rows, id, last: session.seq(), storage: Storage::Record(parts) };
-                        let limit = limit.clamp(1, limits::PAGE_EVENTS);
-                        let page = source.page(&reader, (from, limit), Phase::Stopped, Vec::new()).await;
-                        send_page(reply, page)
-                    }),
+                    (Query::Page { from, limit, reply }, Ok(reader)) => {
+                        let (last, storage) = (session.seq(), Storage::Record(parts));
+                        let source = Published { rows, id: id.clone(), last, storage };
+                        let range = (from, limit.clamp(1, limits::PAGE_EVENTS));
+                        let page =
+                            async move { source.page(&reader, range, Phase::Stopped, Vec::new()).await };
+                        self.send_stored_page(id, page, reply);
+                    }
                 }
             }
             ToSession::Act(
@@ -469,12 +483,4 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
 /// Userdata for staff; customers read their own in the events.
 fn shown_data(session: &Session, reader: &Reader) -> BTreeMap<String, String> {
     if reader.level() == Level::Customer { BTreeMap::new() } else { session.data().clone() }
-}
-
-fn send_page(
-    reply: oneshot::Sender<Result<EventPage, RequestError>>,
-    page: Result<EventPage, ReadError>,
-) -> Completion {
-    let _ = reply.send(page.map_err(|_| RequestError::Unknown));
-    Completion::Nothing
 }

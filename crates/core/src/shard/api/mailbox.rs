@@ -1,0 +1,91 @@
+//! The queue of deliveries to one connection.
+
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Weak};
+
+use super::Delivery;
+use crate::runtime::mpsc;
+
+/// Accounts for the memory of the deliveries that wait in a mailbox.
+pub trait MailboxMeter: Send + Sync {
+    /// Called just before a delivery is queued.
+    fn queued(&self, delivery: &Delivery);
+}
+
+/// The sending end of one connection's deliveries. Cheap to clone, and passed with each request.
+#[derive(Clone, Debug)]
+pub struct Mailbox {
+    to: mpsc::Sender<Delivery>,
+    shared: Arc<Shared>,
+    number: u64,
+}
+
+#[derive(Debug)]
+struct Shared {
+    overflow: AtomicBool,
+    meter: Option<Weak<dyn MailboxMeter>>,
+}
+
+/// The next mailbox number; unique within the process.
+static NUMBERS: AtomicU64 = AtomicU64::new(1);
+
+impl Mailbox {
+    /// Creates a mailbox and the receiver that the connection reads.
+    #[must_use]
+    pub fn open(places: usize) -> (Self, mpsc::Receiver<Delivery>) {
+        Self::metered(places, None)
+    }
+
+    /// Like [`Self::open`], with a meter that sees each delivery.
+    #[must_use]
+    pub fn metered(places: usize, meter: Option<Weak<dyn MailboxMeter>>) -> (Self, mpsc::Receiver<Delivery>) {
+        let (to, from) = mpsc::channel(places);
+        let number = NUMBERS.fetch_add(1, Ordering::Relaxed);
+        (Self { to, shared: Arc::new(Shared { overflow: AtomicBool::new(false), meter }), number }, from)
+    }
+
+    /// The connection's number in this process.
+    #[must_use]
+    pub fn number(&self) -> u64 {
+        self.number
+    }
+
+    /// Queues a delivery. `false` means that the connection is closed or too slow, and gets no more.
+    pub fn put(&self, delivery: Delivery) -> bool {
+        if self.shared.overflow.load(Ordering::Relaxed) {
+            return false;
+        }
+        match self.to.try_reserve() {
+            Ok(place) => {
+                if let Some(meter) = self.shared.meter.as_ref().and_then(Weak::upgrade) {
+                    meter.queued(&delivery);
+                }
+                place.send(delivery);
+                true
+            }
+            Err(mpsc::error::TrySendError::Full(_)) => {
+                self.shared.overflow.store(true, Ordering::Relaxed);
+                false
+            }
+            Err(mpsc::error::TrySendError::Closed(_)) => false,
+        }
+    }
+
+    /// Whether both belong to the same connection.
+    #[must_use]
+    pub fn is(&self, other: &Self) -> bool {
+        self.to.same_channel(&other.to)
+    }
+
+    /// Whether the connection is gone.
+    #[must_use]
+    pub fn is_closed(&self) -> bool {
+        self.to.is_closed()
+    }
+
+    /// Whether a delivery was dropped, so that the client must resume.
+    #[must_use]
+    pub fn overflowed(&self) -> bool {
+        self.shared.overflow.load(Ordering::Relaxed)
+    }
+}

@@ -1,0 +1,212 @@
+//! The process's budget for output that clients have not read yet.
+//!
+//! Each connection has an [`Account`], and whatever waits for its client holds a [`Charge`]. Nothing waits for
+//! the budget or is rejected by it, because stalled clients could then starve the others. Pages get smaller as
+//! it fills, and when it is full the clients that have not read for longest are disconnected.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use bytes::Bytes;
+use parking_lot::Mutex;
+use tokio_util::sync::CancellationToken;
+
+use super::meter;
+
+/// Unread bytes above which clients are disconnected.
+const BUDGET_BYTES: usize = 96 << 20;
+/// Unread bytes above which pages are small.
+const PRESSURE_BYTES: usize = 16 << 20;
+/// An account with no more than this is outside the budget, so ordinary chats never lock the ledger.
+const UNMETERED_BYTES: usize = 8 * 1024;
+
+static LEDGER: Mutex<Ledger> = Mutex::new(Ledger { accounts: BTreeMap::new(), bytes: 0, next_ticket: 0 });
+
+tokio::task_local! {
+    static CURRENT: Account;
+}
+
+/// Marks a response whose body is shared by all clients, and therefore costs no memory.
+#[derive(Clone, Copy, Debug)]
+pub struct SharedBody;
+
+/// Whether so much is unread that new pages should be small.
+pub fn is_under_pressure() -> bool {
+    LEDGER.lock().bytes > PRESSURE_BYTES
+}
+
+/// Counts bytes against the current task's account.
+#[must_use]
+pub fn charge(bytes: usize) -> Charge {
+    Account::current().charge(bytes)
+}
+
+/// Records that the current task's client has taken some bytes.
+pub fn note_progress() {
+    // A task without an account has no position in the ledger.
+    let _ = CURRENT.try_with(Account::note_progress);
+}
+
+struct Ledger {
+    /// The metered accounts and their bytes, by ticket. The first one has waited longest for its client.
+    accounts: BTreeMap<u64, (Account, usize)>,
+    bytes: usize,
+    next_ticket: u64,
+}
+
+impl Ledger {
+    fn remove(&mut self, ticket: u64) -> Option<Account> {
+        let (account, bytes) = self.accounts.remove(&ticket)?;
+        self.bytes -= bytes;
+        Some(account)
+    }
+
+    /// Without a ticket, the account goes to the end.
+    fn insert(&mut self, ticket: Option<u64>, account: Account, bytes: usize) -> u64 {
+        self.next_ticket += 1;
+        let ticket = ticket.unwrap_or(self.next_ticket);
+        self.accounts.insert(ticket, (account, bytes));
+        self.bytes += bytes;
+        ticket
+    }
+
+    /// Removes an account if the budget is exceeded.
+    fn next_victim(&mut self) -> Option<Account> {
+        let oldest = *self.accounts.keys().next().filter(|_| self.bytes > BUDGET_BYTES)?;
+        self.remove(oldest)
+    }
+}
+
+/// The unread output of one client. After an eviction, its owner must drop that output at once.
+#[derive(Clone, Default)]
+pub struct Account(Arc<State>);
+
+#[derive(Default)]
+struct State {
+    balance: Mutex<Balance>,
+    evicted: CancellationToken,
+    on_eviction: Option<Box<dyn Fn() + Send + Sync>>,
+}
+
+#[derive(Default)]
+struct Balance {
+    bytes: usize,
+    /// Its key in the ledger. An evicted account keeps a ticket that the ledger no longer has.
+    ticket: Option<u64>,
+}
+
+impl std::fmt::Debug for Account {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Account")
+    }
+}
+
+impl Account {
+    /// An account whose owner has no task to await [`Self::evicted`]. Any charge may call `on_eviction`.
+    pub fn with_callback(on_eviction: impl Fn() + Send + Sync + 'static) -> Self {
+        Self(Arc::new(State { on_eviction: Some(Box::new(on_eviction)), ..State::default() }))
+    }
+
+    /// The account of the connection that this task serves; a new one in any other task.
+    #[must_use]
+    pub fn current() -> Self {
+        CURRENT.try_with(Self::clone).unwrap_or_default()
+    }
+
+    /// Makes this the current account while `serve` runs.
+    pub fn scope<F: Future>(self, serve: F) -> impl Future<Output = F::Output> {
+        CURRENT.scope(self, serve)
+    }
+
+    /// Counts bytes until the result is dropped.
+    #[must_use]
+    pub fn charge(&self, bytes: usize) -> Charge {
+        let charge = Charge { account: self.clone(), bytes: AtomicUsize::new(0) };
+        charge.add(bytes);
+        charge
+    }
+
+    /// The same bytes, counted until the last of them is written.
+    #[must_use]
+    pub fn hold(&self, data: Bytes) -> Bytes {
+        Bytes::from_owner(Held { _charge: self.charge(data.len()), data })
+    }
+
+    /// Moves the account to the end of the eviction order.
+    pub fn note_progress(&self) {
+        self.update(|bytes| bytes, true);
+    }
+
+    /// Completes when the client must be disconnected.
+    pub async fn evicted(&self) {
+        self.0.evicted.cancelled().await;
+    }
+
+    /// Whether the client must be disconnected.
+    #[must_use]
+    pub fn is_evicted(&self) -> bool {
+        self.0.evicted.is_cancelled()
+    }
+
+    fn update(&self, change: impl FnOnce(usize) -> usize, has_progressed: bool) {
+        let mut balance = self.0.balance.lock();
+        balance.bytes = change(balance.bytes);
+        let is_metered = balance.bytes > UNMETERED_BYTES;
+        if !is_metered && balance.ticket.is_none() {
+            return;
+        }
+        let mut ledger = LEDGER.lock();
+        if balance.ticket.is_some_and(|ticket| ledger.remove(ticket).is_none()) {
+            return;
+        }
+        let kept = balance.ticket.filter(|_| !has_progressed);
+        balance.ticket = is_metered.then(|| ledger.insert(kept, self.clone(), balance.bytes));
+        let victims: Vec<_> = std::iter::from_fn(|| ledger.next_victim()).collect();
+        // A callback drops charges, which takes both locks.
+        drop((ledger, balance));
+        for Self(victim) in victims {
+            meter::shed("unread");
+            victim.evicted.cancel();
+            victim.on_eviction.iter().for_each(|callback| callback());
+        }
+    }
+}
+
+/// Bytes that count against the budget until this is dropped.
+#[derive(Debug)]
+pub struct Charge {
+    account: Account,
+    bytes: AtomicUsize,
+}
+
+impl Charge {
+    /// Counts more bytes.
+    pub fn add(&self, bytes: usize) {
+        self.bytes.fetch_add(bytes, Ordering::Relaxed);
+        self.account.update(|total| total + bytes, false);
+    }
+
+    /// Stops counting bytes that were added before.
+    pub fn release(&self, bytes: usize) {
+        self.bytes.fetch_sub(bytes, Ordering::Relaxed);
+        self.account.update(|total| total - bytes, false);
+    }
+}
+
+impl Drop for Charge {
+    fn drop(&mut self) {
+        self.release(self.bytes.load(Ordering::Relaxed));
+    }
+}
+
+struct Held {
+    data: Bytes,
+    _charge: Charge,
+}
+
+impl AsRef<[u8]> for Held {
+    fn as_ref(&self) -> &[u8] {
+        &self.data
+    }
+}
