@@ -5,16 +5,16 @@ use std::sync::Arc;
 use futures_util::future::join_all;
 use holdfast_core::center::Center;
 use holdfast_core::contact::Item;
-use holdfast_core::session::event::{Event, EventKind};
-use holdfast_core::shard::api::background::{Journal, JournalSource, SourceError};
+use holdfast_core::shard::api::background::{JournalSource, SourceError};
 use holdfast_core::store::changes::{Change, ChangeState, Listed, Subject};
 use holdfast_core::store::contacts::{ContactReader, Hasher};
-use holdfast_core::types::{JournalId, Seq, SessionId, Time};
-use holdfast_search::{Id, IndexError, Writer};
+use holdfast_core::types::{JournalId, SessionId, Time};
+use holdfast_search::{Document, Id, IndexError, Writer};
 use parking_lot::Mutex;
 
-use crate::document::{conversation_document, item_document};
+use crate::document::item_document;
 use crate::handle::blocking;
+use crate::streamed::scan_document;
 use crate::text::phone_terms;
 
 /// Concurrent reads from the store.
@@ -63,7 +63,7 @@ pub struct Batch {
 }
 
 enum Content {
-    Conversation(SessionId, Journal<Event>),
+    Conversation { document: Document, service: String, is_archived: bool },
     Item(Item),
     Gone,
 }
@@ -109,9 +109,11 @@ impl Job {
 
     /// Whether the owner returned less than was announced, as an evicted one can.
     fn is_short(&self, content: &Content, now: Time) -> bool {
-        let (Some(change), Content::Conversation(_, journal)) = (&self.change, content) else { return false };
-        let last = journal.events.last().map_or(Seq(0), |event| event.seq);
-        last < change.seq && !journal.is_archived && now.since(change.at) < SHORT_JOURNAL_WAIT
+        let (Some(change), Content::Conversation { document, is_archived, .. }) = (&self.change, content)
+        else {
+            return false;
+        };
+        document.version < change.seq.0 && !is_archived && now.since(change.at) < SHORT_JOURNAL_WAIT
     }
 }
 
@@ -172,8 +174,10 @@ impl Applier {
         let content = match &job.subject {
             Subject::Journal(_) if job.is(ChangeState::Erased) => None,
             Subject::Journal(_) => {
-                let id = SessionId(job.id);
-                self.source.conversation(id).await?.map(|journal| Content::Conversation(id, journal))
+                let Some(scan) = self.source.scan(SessionId(job.id)).await? else { return Ok(Content::Gone) };
+                let document = scan_document(&*self.source.runtime(), &scan).await?;
+                let service = scan.state.service().to_owned();
+                Some(Content::Conversation { document, service, is_archived: scan.is_archived })
             }
             // An erased item is read too, because its id can be used again.
             Subject::Item(id) => {
@@ -211,12 +215,12 @@ impl Outcome {
 impl Content {
     /// An estimate of its memory.
     fn bytes(&self) -> usize {
-        let event_bytes = |event: &Event| match &event.what {
-            EventKind::Message { text, .. } | EventKind::Note { text } => size_of::<Event>() + text.len(),
-            _ => size_of::<Event>(),
-        };
         match self {
-            Self::Conversation(_, journal) => journal.events.iter().map(event_bytes).sum(),
+            Self::Conversation { document, .. } => {
+                let values = document.keys.iter().map(|(_, value)| value);
+                let texts = document.text.iter().chain(&document.restricted_text).chain(values);
+                texts.map(|text| size_of::<String>() + text.len()).sum()
+            }
             Self::Item(item) => size_of::<Item>() + item.text.as_ref().map_or(0, String::len),
             Self::Gone => 0,
         }
@@ -252,10 +256,9 @@ fn write(writer: &mut Writer, update: Update, oldest: Time, center: &Center) -> 
     let (document, service, is_current) = match update.content {
         Content::Gone => return writer.delete(&update.id),
         Content::Item(item) => (item_document(&item), None, indexed == Some(item.content)),
-        Content::Conversation(id, journal) => {
-            let head = journal.replay(id).head();
-            let is_current = indexed >= Some(head.seq.0);
-            (conversation_document(&head, &journal.events), Some(head.service), is_current)
+        Content::Conversation { document, service, .. } => {
+            let is_current = indexed >= Some(document.version);
+            (document, Some(service), is_current)
         }
     };
     if document.time < oldest.0 {

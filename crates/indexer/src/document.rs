@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_core::contact::Item;
+use holdfast_core::session::amendments::Amendments;
 use holdfast_core::session::event::{DeadlineKind, Event, EventKind};
 use holdfast_core::session::{Head, RecordState};
 use holdfast_core::text::normalize::fold;
@@ -10,7 +11,7 @@ use holdfast_core::types::Audience;
 use holdfast_search::{Document, Filter};
 use serde::{Deserialize, Serialize};
 
-use crate::text::{item_texts, passages};
+use crate::text::{Passages, amendments, item_texts};
 
 /// Raise it with any change to the text or keys of documents. Each node then rebuilds its index.
 pub(crate) const FORMAT: u32 = 1;
@@ -110,6 +111,16 @@ pub fn state_filter(states: &[RecordState]) -> Filter {
 /// The document of a conversation, from all its events and the head that they produce.
 #[must_use]
 pub fn conversation_document(head: &Head, events: &[Event]) -> Document {
+    let mut collected = Collected::new(amendments(events));
+    events.iter().for_each(|event| collected.add(event));
+    collected_document(head, collected)
+}
+
+pub(crate) fn collected_document(head: &Head, collected: Collected) -> Document {
+    let Collected { passages, staff_data, mut missed_deadlines } = collected;
+    if missed_deadlines.is_empty() {
+        missed_deadlines.insert("none");
+    }
     let mut keys = Kind::Conversation.keys(&head.unit);
     keys.push(entry(STATE, state_name(head.state)));
     keys.push(Key::Service.entry(&head.service));
@@ -120,11 +131,11 @@ pub fn conversation_document(head: &Head, events: &[Event]) -> Document {
     keys.extend(head.tags.iter().map(|tag| Key::Tag.entry(tag)));
     keys.extend(head.undelivered.iter().map(|failure| Key::Undelivered.entry(&failure.name)));
     keys.extend(head.contact.iter().map(|(key, value)| Key::Contact(key).entry(value)));
-    keys.extend(staff_data(events).into_iter().map(|(key, value)| Key::Data(key).entry(value)));
-    keys.extend(missed_deadlines(events).into_iter().map(|kind| Key::MissedDeadline.entry(kind)));
+    keys.extend(staff_data.iter().map(|(key, value)| Key::Data(key).entry(value)));
+    keys.extend(missed_deadlines.into_iter().map(|kind| Key::MissedDeadline.entry(kind)));
     let mut document =
         Document { id: head.id.0, time: head.started.0, version: head.seq.0, keys, ..Document::default() };
-    for passage in passages(events) {
+    for passage in passages.finish() {
         let field =
             if passage.is_for_supervisors { &mut document.restricted_text } else { &mut document.text };
         field.push(passage.text);
@@ -156,29 +167,40 @@ const fn state_name(state: RecordState) -> &'static str {
     }
 }
 
-/// The userdata without the changes that only supervisors can see.
-fn staff_data(events: &[Event]) -> BTreeMap<&String, &String> {
-    let mut data = BTreeMap::new();
-    for event in events.iter().filter(|event| matches!(event.audience, Audience::All | Audience::Staff)) {
-        if let EventKind::Created(init) = &event.what {
-            data.extend(&init.data);
-        } else if let EventKind::Data { set, removed } = &event.what {
-            data.extend(set);
-            data.retain(|key, _| !removed.contains(key));
-        }
-    }
-    data
+/// What a document needs of a conversation's events.
+pub(crate) struct Collected {
+    passages: Passages,
+    /// The userdata without the changes that only supervisors can see.
+    staff_data: BTreeMap<String, String>,
+    missed_deadlines: BTreeSet<&'static str>,
 }
 
-fn missed_deadlines(events: &[Event]) -> BTreeSet<&'static str> {
-    let name = |event: &Event| {
-        let EventKind::ReplyDeadlineMissed(missed) = &event.what else { return None };
-        Some(match missed.kind {
-            DeadlineKind::FirstReply => "first",
-            DeadlineKind::NextReply => "next",
-            DeadlineKind::Idle => "idle",
-        })
-    };
-    let kinds: BTreeSet<_> = events.iter().filter_map(name).collect();
-    if kinds.is_empty() { BTreeSet::from(["none"]) } else { kinds }
+impl Collected {
+    pub(crate) fn new(amendments: Amendments) -> Self {
+        Self {
+            passages: Passages::new(amendments),
+            staff_data: BTreeMap::new(),
+            missed_deadlines: BTreeSet::new(),
+        }
+    }
+
+    pub(crate) fn add(&mut self, event: &Event) {
+        self.passages.add(event);
+        let is_for_staff = matches!(event.audience, Audience::All | Audience::Staff);
+        match &event.what {
+            EventKind::Created(init) if is_for_staff => self.staff_data.extend(init.data.clone()),
+            EventKind::Data { set, removed } if is_for_staff => {
+                self.staff_data.extend(set.clone());
+                self.staff_data.retain(|key, _| !removed.contains(key));
+            }
+            EventKind::ReplyDeadlineMissed(missed) => {
+                self.missed_deadlines.insert(match missed.kind {
+                    DeadlineKind::FirstReply => "first",
+                    DeadlineKind::NextReply => "next",
+                    DeadlineKind::Idle => "idle",
+                });
+            }
+            _ => {}
+        }
+    }
 }

@@ -3,6 +3,8 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `text` | The searchable text of conversations and items, for both the index and snippets |
+//! | `overflow` | Selects what is indexed of a very long conversation |
+//! | `streamed` | Builds documents and snippets page by page |
 //! | `document` | Documents and their filter keys |
 //! | `handle` | Starts and stops the task, and answers searches |
 //! | `task` | Follows the change feed, rebuilds the index and runs the nightly work |
@@ -12,10 +14,13 @@
 mod apply;
 mod document;
 mod handle;
+mod overflow;
 mod progress;
+mod streamed;
 mod task;
 mod text;
 
 pub use document::{Key, Kind, conversation_document, state_filter};
 pub use handle::{Found, Indexer, Options, Search, SearchError, Status};
+pub use streamed::scan_excerpts;
 pub use text::{conversation_excerpts, item_excerpts, parse_query, query_parts};

@@ -9,8 +9,10 @@ use holdfast_core::text::phone;
 use holdfast_core::types::{Audience, Seq};
 use holdfast_search::{Excerpts, Query, QueryError, excerpts};
 
-/// The text that is indexed of one conversation. Supervisors' text has a limit of its own, so that it cannot
-/// displace what agents find.
+use crate::overflow::Overflow;
+
+/// The text of one conversation that is indexed in full. Supervisors' text has a limit of its own, so that it
+/// cannot displace what agents find.
 const TEXT_BYTES: usize = 1 << 20;
 
 /// Userdata that the server sets to `yes`. It can be filtered by, but is not text.
@@ -45,9 +47,9 @@ pub fn conversation_excerpts(query: &Query, visible: &[Event], center: &Center) 
         EventKind::Created(init) => Some(init.service.as_str()),
         _ => None,
     });
-    let passages = passages(visible);
-    let keyed = passages.iter().map(|passage| (passage.seq.0, passage.text.as_str()));
-    excerpts(query, keyed, &phone_terms(center, service))
+    let mut passages = Passages::new(amendments(visible));
+    visible.iter().for_each(|event| passages.add(event));
+    passages.excerpts(query, center, service)
 }
 
 /// The snippets of an item, with key 0 for its title and 1 for its text; `None` unless the whole query matches.
@@ -77,27 +79,59 @@ pub(crate) fn phone_terms<'a>(center: &'a Center, service: Option<&'a str>) -> i
     }
 }
 
-/// The text of a conversation after edits, without deleted and direct messages.
-pub(crate) fn passages(events: &[Event]) -> Vec<Passage> {
+pub(crate) fn amendments(events: &[Event]) -> Amendments {
     let mut amendments = Amendments::default();
     events.iter().for_each(|event| amendments.collect(event));
-    let (mut passages, mut staff_room, mut supervisor_room) = (Vec::new(), TEXT_BYTES, TEXT_BYTES);
-    let current = events.iter().filter(|event| !amendments.is_retracted(event.seq));
-    for event in current.filter_map(|event| amendments.apply(event)) {
-        let (is_for_supervisors, room) = match event.audience {
-            Audience::All | Audience::Staff => (false, &mut staff_room),
-            Audience::Supervisors => (true, &mut supervisor_room),
-            Audience::Only(_) | Audience::Nobody => continue,
+    amendments
+}
+
+/// Collects the text of a conversation after edits, without deleted and direct messages.
+pub(crate) struct Passages {
+    amendments: Amendments,
+    passages: Vec<Passage>,
+    /// For all staff, then for supervisors: the bytes so far, and the text beyond [`TEXT_BYTES`].
+    audiences: [(usize, Overflow); 2],
+}
+
+impl Passages {
+    pub(crate) fn new(amendments: Amendments) -> Self {
+        Self { amendments, passages: Vec::new(), audiences: Default::default() }
+    }
+
+    pub(crate) fn add(&mut self, event: &Event) {
+        let current = self.amendments.apply(event).filter(|event| !self.amendments.is_retracted(event.seq));
+        let Some(event) = current else { return };
+        let is_for_supervisors = match event.audience {
+            Audience::All | Audience::Staff => false,
+            Audience::Supervisors => true,
+            Audience::Only(_) | Audience::Nobody => return,
         };
-        for text in texts(&event.what) {
-            let kept = &text[..text.floor_char_boundary(*room)];
-            *room = room.saturating_sub(text.len());
-            if !kept.is_empty() {
-                passages.push(Passage { seq: event.seq, is_for_supervisors, text: kept.to_owned() });
+        let (bytes, overflow) = &mut self.audiences[usize::from(is_for_supervisors)];
+        for text in texts(&event.what).into_iter().filter(|text| !text.is_empty()) {
+            if *bytes < TEXT_BYTES {
+                *bytes += text.len();
+                self.passages.push(Passage { seq: event.seq, is_for_supervisors, text: text.to_owned() });
+            } else {
+                overflow.add(event.seq, text);
             }
         }
     }
-    passages
+
+    pub(crate) fn finish(self) -> Vec<Passage> {
+        let Self { mut passages, audiences, .. } = self;
+        for ((_, overflow), is_for_supervisors) in audiences.into_iter().zip([false, true]) {
+            let fragments = overflow.fragments.into_iter();
+            passages.extend(fragments.map(|(seq, text)| Passage { seq, is_for_supervisors, text }));
+        }
+        passages.sort_by_key(|passage| passage.seq);
+        passages
+    }
+
+    pub(crate) fn excerpts(self, query: &Query, center: &Center, service: Option<&str>) -> Option<Excerpts> {
+        let passages = self.finish();
+        let keyed = passages.iter().map(|passage| (passage.seq.0, passage.text.as_str()));
+        excerpts(query, keyed, &phone_terms(center, service))
+    }
 }
 
 fn texts(event: &EventKind) -> Vec<&str> {

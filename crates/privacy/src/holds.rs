@@ -174,7 +174,7 @@ impl Privacy {
         if let Some(stub) = reader.stub(session).await? {
             return Ok(Some(stub));
         }
-        Ok(self.source.conversation(session).await?.map(|journal| journal.replay(session).head()))
+        Ok(self.source.scan(session).await?.map(|scan| scan.state.head()))
     }
 }
 

@@ -7,6 +7,7 @@ pub mod progress;
 pub mod query;
 pub mod rows;
 pub mod stored;
+pub mod streamed;
 pub mod transfer;
 
 // `#[derive(Row)]` refers to `crate::codec`.

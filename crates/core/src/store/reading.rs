@@ -248,6 +248,42 @@ pub async fn partition(
     }
 }
 
+/// The rows of a partition that may be too large for memory.
+pub struct PartitionRows<'a> {
+    store: &'a dyn Rows,
+    /// `None` after the last page.
+    unread: Option<Slice>,
+    page: std::vec::IntoIter<Row>,
+}
+
+impl<'a> PartitionRows<'a> {
+    /// The bytes of one read: a record's part 0 and a full part.
+    const READ_BYTES: usize = 2 << 20;
+
+    /// Starts at the clustering key `from`.
+    #[must_use]
+    pub fn new(store: &'a dyn Rows, table: Table, partition: Bytes, from: Bytes) -> Self {
+        let (limit, bytes) = (limits::STORE_PAGE_ROWS, Self::READ_BYTES);
+        let unread = Some(Slice { table, partition, from, to: None, limit, bytes, reverse: false });
+        Self { store, unread, page: Vec::new().into_iter() }
+    }
+
+    /// The next row, if there is one.
+    ///
+    /// # Errors
+    /// If the store does not respond.
+    pub async fn next(&mut self) -> Result<Option<Row>, ReadError> {
+        if let Some(slice) = self.unread.as_ref().filter(|_| self.page.len() == 0) {
+            let page = self.store.read(slice.clone()).await?;
+            let after =
+                |last: &Row| Slice { from: [&last.clustering[..], &[0]].concat().into(), ..slice.clone() };
+            self.unread = page.rows.last().filter(|_| page.more).map(after);
+            self.page = page.rows.into_iter();
+        }
+        Ok(self.page.next())
+    }
+}
+
 /// How many rows to ask for when so many of so many bytes were read: what the page has room for, if they go on like this. A
 /// store that is asked for more reads large events only to leave them out.
 fn room(rows: usize, bytes: usize) -> usize {
@@ -283,6 +319,7 @@ pub async fn rows(
             bytes: limits::PAGE_BYTES,
             reverse: false,
         };
+        let before = at;
         for row in rows.read(slice).await?.rows {
             let (_, seq) = keys::parse_event(&row.clustering).map_err(unreadable)?;
             if seq != at.next() {
@@ -292,7 +329,7 @@ pub async fn rows(
             bytes += row.value.len();
             found.push((seq, Stored::read(row.value).map_err(unreadable)?));
         }
-        if found.last().is_none_or(|(seq, _)| *seq != at) || at == from {
+        if at == before {
             return Err(ReadError(format!("published event {} is missing", at.next())));
         }
     }

@@ -163,7 +163,7 @@ impl Job {
     async fn has_no_events(&self, session: SessionId) -> Result<bool> {
         let source = &self.privacy.source;
         let has_record = reading::proof(&*source.rows(), &JournalId::Session(session)).await?.is_some();
-        Ok(!has_record && matches!(source.conversation(session).await, Ok(None)))
+        Ok(!has_record && matches!(source.scan(session).await, Ok(None)))
     }
 
     /// Returns `false` if the subject turns out to be in use, and is kept.

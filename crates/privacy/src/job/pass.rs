@@ -224,7 +224,7 @@ impl Job {
         }
         // Without a record, it either still has deliveries to make or is the rest of an interrupted import.
         if reading::proof(&*privacy.source.rows(), &JournalId::Session(id)).await?.is_none()
-            && privacy.source.conversation(id).await?.is_some()
+            && privacy.source.scan(id).await?.is_some()
         {
             return Ok(Verdict::Kept);
         }

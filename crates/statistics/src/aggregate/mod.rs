@@ -15,6 +15,7 @@ use holdfast_reports::{IntervalRow, Quarter};
 
 pub use agent_day::{AgentContext, agent_day};
 pub use conversation::{Breakdown, EntryEnd, PartyTotals, QueueEntry, breakdown, conversation};
+pub(crate) use conversation::{Names, Tracked, tracker};
 pub use settings::Versions;
 pub use summary::{
     AgentDaySummary, Closure, ConversationSummary, Engagement, EngagementKind, Outcome, SessionFacts, Summary,

@@ -223,7 +223,7 @@ impl Checker {
             let center = self.deriver.center_for(&events).await?;
             let context = AgentContext { center: &center, unit: None, until: Time(0) };
             if self.deriver.aggregate(&events, context).await?.is_some() {
-                let began = events.truncate(Seq(0)).filter(|at| *at < overdue);
+                let began = events.truncate(Seq(0)).await?.filter(|at| *at < overdue);
                 return Ok(began
                     .map(|_| Difference::Uncounted(target.id.clone(), Seq(0)))
                     .into_iter()
@@ -251,7 +251,7 @@ impl Checker {
             return Ok(vec![Difference::Outdated(id.clone(), stored.definition)]);
         }
         let mut differences = Vec::new();
-        if events.truncate(stored.seq).is_some_and(|at| at < overdue) {
+        if events.truncate(stored.seq).await?.is_some_and(|at| at < overdue) {
             differences.push(Difference::Uncounted(id.clone(), stored.seq));
         }
         let center = self.center_of(stored, &events).await?;

@@ -1,21 +1,23 @@
 //! Reads a journal, aggregates it, and decides which of its rows must be written. It only reads.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use futures_util::FutureExt as _;
 use holdfast_core::agent::event::AgentEvent;
 use holdfast_core::center::Center;
-use holdfast_core::session::event::{Event, EventKind};
-use holdfast_core::shard::api::background::{JournalSource, SourceError};
+use holdfast_core::session::event::Event;
+use holdfast_core::shard::api::background::{JournalSource, Scan, SourceError};
 use holdfast_core::store::changes::{Change, ChangeState, Subject};
-use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_core::types::{AgentId, JournalId, Seq, Time};
 use holdfast_reports::{Day, IntervalRow, Quarter};
 use tokio::sync::Mutex;
 
 use crate::aggregate::{self, AgentContext, Aggregate, DEFINITION_VERSION, Versions};
 use crate::stored::{StoredSummary, hash, read_summary};
+use crate::streamed;
 
 /// Journals that are read at once.
 pub(super) const CONCURRENT_JOURNALS: usize = 32;
@@ -93,27 +95,41 @@ impl Update {
 
 /// The events of either kind of journal.
 pub(super) enum Events {
-    Conversation(SessionId, Vec<Event>),
+    /// With the last event that counts.
+    Conversation(Box<Scan>, Seq),
     AgentDay(AgentId, Vec<AgentEvent>),
 }
 
 impl Events {
     /// The seq of the last event.
     pub fn last(&self) -> Seq {
-        Seq(match self {
-            Self::Conversation(_, events) => events.len(),
-            Self::AgentDay(_, events) => events.len(),
-        } as u64)
+        match self {
+            Self::Conversation(_, last) => *last,
+            Self::AgentDay(_, events) => Seq(events.len() as u64),
+        }
     }
 
     /// Removes the events after `seq`, and returns the time of the first of them.
-    pub fn truncate(&mut self, seq: Seq) -> Option<Time> {
-        let kept = seq.min(self.last()).0 as usize;
-        match self {
-            Self::Conversation(_, events) => events.drain(kept..).next().map(|event| event.at),
-            Self::AgentDay(_, events) => events.drain(kept..).next().map(|event| event.at),
+    pub async fn truncate(&mut self, seq: Seq) -> Result<Option<Time>, SourceError> {
+        if seq >= self.last() {
+            return Ok(None);
         }
+        Ok(match self {
+            Self::Conversation(scan, last) => {
+                let mut first = None;
+                scan.for_each(|event| first = first.or((event.seq > seq).then_some(event.at))).await?;
+                *last = seq;
+                first
+            }
+            Self::AgentDay(_, events) => events.drain(seq.0 as usize..).next().map(|event| event.at),
+        })
     }
+}
+
+/// A panic makes only one journal unreadable.
+async fn isolated<T>(work: impl Future<Output = Result<T, SourceError>>) -> Result<T, SourceError> {
+    let outcome = AssertUnwindSafe(work).catch_unwind().await;
+    outcome.map_err(|_| SourceError::Unreadable("its aggregation panicked".to_owned()))?
 }
 
 /// The newest configuration version of each agent, as far as the versions have been read.
@@ -208,12 +224,10 @@ impl Deriver {
     pub async fn events(&self, id: &JournalId) -> Result<Option<(Events, ChangeState)>, SourceError> {
         let state = |is_archived| if is_archived { ChangeState::Archived } else { ChangeState::Open };
         Ok(match id {
-            JournalId::Session(session) => {
-                let journal = self.source.conversation(*session).await?;
-                journal.map(|journal| {
-                    (Events::Conversation(*session, journal.events), state(journal.is_archived))
-                })
-            }
+            JournalId::Session(session) => isolated(self.source.scan(*session)).await?.map(|scan| {
+                let (last, state) = (scan.state.seq(), state(scan.is_archived));
+                (Events::Conversation(Box::new(scan), last), state)
+            }),
             JournalId::Agent(agent, run) => {
                 let journal = self.source.agent_day(agent.clone(), *run).await?;
                 journal.map(|journal| {
@@ -251,28 +265,24 @@ impl Deriver {
         Ok(self.source.center_version(version).await?.unwrap_or(active))
     }
 
-    /// Of the context, a conversation uses only the configuration. A panic makes only this journal unreadable.
+    /// Of the context, a conversation uses only the configuration.
     pub async fn aggregate(
         &self,
         events: &Events,
         context: AgentContext<'_>,
     ) -> Result<Option<Aggregate>, SourceError> {
-        let outcome = match events {
+        match events {
             Events::AgentDay(_, events) => {
-                catch_unwind(AssertUnwindSafe(|| aggregate::agent_day(events, context)))
+                isolated(async { Ok(aggregate::agent_day(events, context)) }).await
             }
-            Events::Conversation(id, events) => {
-                let created = match events.first().map(|event| &event.what) {
-                    Some(EventKind::Created(init)) => self.source.center_version(init.config).await?,
-                    _ => None,
-                };
-                let versions = Versions {
-                    created: created.as_deref().unwrap_or(context.center),
-                    current: context.center,
-                };
-                catch_unwind(AssertUnwindSafe(|| aggregate::conversation(*id, events, versions)))
+            Events::Conversation(scan, last) => {
+                let (created, current) =
+                    (self.source.center_version(scan.state.config()).await?, context.center);
+                let versions = Versions { created: created.as_deref().unwrap_or(current), current };
+                let tracked =
+                    isolated(streamed::track(scan, |event: &Event| event.seq <= *last, versions)).await?;
+                Ok(tracked.map(|(tracked, _)| Aggregate::of_conversation(tracked)))
             }
-        };
-        outcome.map_err(|_| SourceError::Unreadable("its aggregation panicked".to_owned()))
+        }
     }
 }

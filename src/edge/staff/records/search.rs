@@ -1,7 +1,7 @@
 //! Record lists with a text query, or with a filter that the store's lists do not have.
 
 use axum::Json;
-use holdfast_indexer::{Key, Kind, Search, conversation_excerpts, state_filter};
+use holdfast_indexer::{Key, Kind, Search, scan_excerpts, state_filter};
 use holdfast_search::{Excerpts, Filter, Hit, Query, Request};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -9,7 +9,6 @@ use utoipa::ToSchema;
 use super::by_contact::TextQuery;
 use super::{List, Listed, authorize};
 use crate::center::{Center, StaffRole};
-use crate::edge::ApiState;
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::Params;
 use crate::edge::http::params::Given;
@@ -23,7 +22,7 @@ use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
 use crate::session::Head;
 use crate::session::event::{DeadlineKind, Event, EventKind};
-use crate::shard::api::background::{Journal, SourceError};
+use crate::shard::api::background::SourceError;
 use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use crate::shard::record_matches;
 use crate::text::normalize::fold;
@@ -150,10 +149,12 @@ impl List {
 
     async fn has_missed_the_kind(&self, session: SessionId) -> Result<bool, Problem> {
         let Some((_, Some(kind))) = self.criteria.missed else { return Ok(true) };
-        let journal = journal(&*self.router, session).await?;
+        let Some(scan) = readable(self.router.journals().scan(session).await)? else { return Ok(false) };
         let is_it =
             |event: &Event| matches!(&event.what, EventKind::ReplyDeadlineMissed(it) if it.kind == kind);
-        Ok(journal.is_some_and(|journal| journal.events.iter().any(is_it)))
+        let mut has_missed = false;
+        readable(scan.for_each(|event| has_missed |= is_it(event)).await.map(Some))?;
+        Ok(has_missed)
     }
 
     async fn indexed_page(&self, after: Option<Hit>) -> Result<Listed, Problem> {
@@ -211,43 +212,34 @@ impl List {
             return Ok(Some((head, None)));
         };
         let query = &text.for_hit(&self.router.contacts(), searched, session).await?;
-        let excerpts = excerpts(&self.shared, &*self.router, &self.who, session, query).await?;
+        let excerpts = excerpts(&*self.router, &self.who, session, query).await?;
         Ok(excerpts.map(|excerpts| (head, Some(Snippet::of_conversation(excerpts)))))
     }
 }
 
-/// All events of a conversation. Unlike a request to its owner, this does not load a dormant one into memory.
-async fn journal(router: &dyn StaffRouter, session: SessionId) -> Result<Option<Journal<Event>>, Problem> {
-    match router.journals().conversation(session).await {
-        Ok(journal) => Ok(journal),
+fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
+    match read {
+        Ok(found) => Ok(found),
         // One damaged conversation must not fail every search that it matches.
         Err(SourceError::Unreadable(_)) => Ok(None),
         Err(SourceError::Unavailable(_)) => Err(Code::Unknown.into()),
     }
 }
 
-/// The events that the caller's `Reader` admits (promise P7); `None` if they may not read the conversation.
-fn visible_events(journal: Journal<Event>, session: SessionId, who: &Principal) -> Option<Vec<Event>> {
-    let state = journal.replay(session);
-    let is_in_unit = who.units.iter().any(|unit| unit == state.unit());
-    let is_supervisor = who.roles.contains(&StaffRole::Supervisor);
-    let reader = state.reader(&who.by, is_supervisor).ok().filter(|_| is_in_unit)?;
-    Some(journal.events.into_iter().filter(|event| reader.may_see(event)).collect())
-}
-
 /// Where a query matches the text that the caller may read; `None` unless all of the query does.
 async fn excerpts(
-    shared: &ApiState,
     router: &dyn StaffRouter,
     who: &Principal,
     session: SessionId,
     query: &Query,
 ) -> Result<Option<Excerpts>, Problem> {
-    let Some(journal) = journal(router, session).await? else { return Ok(None) };
-    let (who, query, center) = (who.clone(), query.clone(), shared.router.center());
-    // Replaying and tokenizing a long conversation would delay the tasks that deliver messages.
-    let work = move || conversation_excerpts(&query, &visible_events(journal, session, &who)?, &center);
-    shared.blocking(work).await
+    // Unlike a request to its owner, a scan does not load a dormant conversation into memory.
+    let source = router.journals();
+    let Some(scan) = readable(source.scan(session).await)? else { return Ok(None) };
+    let is_in_unit = who.units.iter().any(|unit| unit == scan.state.unit());
+    let reader = scan.state.reader(&who.by, who.roles.contains(&StaffRole::Supervisor));
+    let Some(reader) = reader.ok().filter(|_| is_in_unit) else { return Ok(None) };
+    readable(scan_excerpts(&*source, &scan, reader, query.clone()).await)
 }
 
 /// Where a query matches one conversation. Both lists are empty unless the whole query matches.
@@ -279,6 +271,6 @@ async fn list_matches(
     let (_, who) = allowed?;
     let _turn = shared.indexes.admit(&*shared.runtime).await?;
     let query = query.for_conversation(&router.contacts(), session).await?;
-    let found = excerpts(&shared, &*router.0, &who, session, &query).await?.unwrap_or_default();
+    let found = excerpts(&*router.0, &who, session, &query).await?.unwrap_or_default();
     Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
 }

@@ -7,7 +7,7 @@ use axum::response::{IntoResponse, Response};
 use holdfast_reports::Basis;
 use holdfast_reports::metric::{METRICS, Options};
 use holdfast_statistics::aggregate::{
-    self, Breakdown, DEFINITION_VERSION, Engagement, PartyTotals, QueueEntry, Versions,
+    Breakdown, DEFINITION_VERSION, Engagement, PartyTotals, QueueEntry, Versions,
 };
 use serde::Serialize;
 use serde_json::Number;
@@ -149,21 +149,21 @@ async fn compute(
     session: SessionId,
 ) -> Result<(Breakdown, Seq), Problem> {
     let source = router.journals();
-    let mut journal = source.conversation(session).await.map_err(problem)?.ok_or(Code::NoSession)?;
-    let state = journal.replay(session);
+    let scan = source.scan(session).await.map_err(problem)?.ok_or(Code::NoSession)?;
+    let state = &scan.state;
     let reader = state.reader(&who.by, who.roles.contains(&StaffRole::Supervisor))?;
-    journal.events.retain(|event| reader.may_see(event));
     let (created, current) = (source.center_version(state.config()).await.map_err(problem)?, source.center());
     let versions = Versions { created: created.as_ref().unwrap_or(&current), current: &current };
-    let breakdown = aggregate::breakdown(session, &journal.events, versions).ok_or(Code::NoSession)?;
-    Ok((breakdown, journal.events.last().map(|event| event.seq).unwrap_or_default()))
+    let figures =
+        holdfast_statistics::streamed::breakdown(&scan, |event| reader.may_see(event), versions).await;
+    Ok(figures.map_err(problem)?.ok_or(Code::NoSession)?)
 }
 
 fn problem(error: SourceError) -> Problem {
     match error {
         SourceError::Unavailable(why) => unavailable(ReadError(why)),
         SourceError::Unreadable(_) => {
-            let detail = "The conversation is damaged or too large to compute its statistics.";
+            let detail = "The conversation is damaged, so its statistics cannot be computed.";
             Problem { detail: detail.into(), ..Code::Internal.into() }
         }
     }

@@ -4,22 +4,59 @@
 use bytes::Bytes;
 
 use crate::codec::Decoded;
-use crate::limits;
 use crate::shard::api::background::SourceError;
 use crate::store::journal::adopt::{Verdict, adopt, epoch_of};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::row::Stored;
 use crate::store::journal::{Epoch, keys};
-use crate::store::reading;
-use crate::store::rows::{Row, Rows, Slice, Table};
+use crate::store::reading::{self, PartitionRows};
+use crate::store::rows::{Rows, Table};
 use crate::types::{JournalId, Seq};
 
-/// The most stored bytes of a journal that is read into memory.
+/// The most stored bytes of a journal that is collected in memory. A scan has no limit.
 const JOURNAL_BYTES_MAX: usize = 32 << 20;
 
 /// Decodes the event that is stored at a seq.
 pub type Decode<E> = fn(Seq, &[u8]) -> Decoded<E>;
+
+/// Receives a journal's events in order.
+pub trait Sink {
+    /// Takes the next event in its stored form.
+    fn push(&mut self, seq: Seq, body: &[u8]) -> Result<(), SourceError>;
+}
+
+/// Collects all events of a journal of limited size.
+pub struct Collected<E> {
+    pub events: Vec<E>,
+    decode: Decode<E>,
+    bytes: usize,
+}
+
+impl<E> Collected<E> {
+    /// An empty collection.
+    pub const fn new(decode: Decode<E>) -> Self {
+        Self { events: Vec::new(), decode, bytes: 0 }
+    }
+}
+
+impl<E> Sink for Collected<E> {
+    fn push(&mut self, seq: Seq, body: &[u8]) -> Result<(), SourceError> {
+        self.bytes += body.len();
+        if self.bytes > JOURNAL_BYTES_MAX {
+            return Err(unreadable(format_args!("it is larger than {} MiB", JOURNAL_BYTES_MAX >> 20)));
+        }
+        self.events.push(decoded(self.decode, seq, body)?);
+        Ok(())
+    }
+}
+
+/// Where a journal's events were found.
+#[derive(Clone, Debug)]
+pub enum Location {
+    Journal(Chain),
+    Record { parts: u32, last: Seq },
+}
 
 /// What the store alone shows of a journal that has no record.
 #[derive(Debug)]
@@ -46,35 +83,31 @@ pub fn chain_up_to(chain: &Chain, last: Seq) -> Chain {
 
 /// What the table of records shows of a journal.
 #[derive(Debug)]
-pub enum Archived<E> {
+pub enum Archived<S> {
     /// It has no complete record.
     Missing,
     Erased,
-    Events(Vec<E>),
+    Events(S, Location),
 }
 
 /// Reads a journal's record.
-pub async fn archived<E>(
-    rows: &dyn Rows,
-    id: &JournalId,
-    decode: Decode<E>,
-) -> Result<Archived<E>, SourceError> {
-    let mut budget = JOURNAL_BYTES_MAX;
-    let found = scan(rows, Table::Records, keys::journal(id).into(), &mut budget).await?;
-    if found.first().is_some_and(|first| first.clustering.is_empty()) {
-        return Ok(Archived::Erased);
-    }
-    let Some((head, parts)) = found.split_first().filter(|(first, _)| first.clustering == part_key(0)) else {
-        return Ok(Archived::Missing);
+pub async fn archived<S: Sink>(rows: &dyn Rows, id: &JournalId, sink: S) -> Result<Archived<S>, SourceError> {
+    let mut found = PartitionRows::new(rows, Table::Records, keys::journal(id).into(), Bytes::new());
+    let RecordHead { parts, last, .. } = match found.next().await? {
+        Some(first) if first.clustering.is_empty() => return Ok(Archived::Erased),
+        Some(first) if first.clustering == part_key(0) => {
+            RecordHead::read(&first.value).map_err(unreadable)?
+        }
+        Some(_) | None => return Ok(Archived::Missing),
     };
-    let head = RecordHead::read(&head.value).map_err(unreadable)?;
-    let mut events = Vec::new();
-    for part in parts.iter().take(head.parts as usize) {
+    let mut events = Gapless { sink, last: Seq(0) };
+    for _ in 0..parts {
+        let Some(part) = found.next().await? else { break };
         for (seq, body) in read_part(&part.value).map_err(unreadable)? {
-            push(&mut events, seq, &body, decode)?;
+            events.push(seq, &body)?;
         }
     }
-    complete(events, head.last).map(Archived::Events)
+    Ok(Archived::Events(events.complete(last)?, Location::Record { parts, last }))
 }
 
 /// Reads the end of a journal without its owner.
@@ -93,64 +126,55 @@ pub async fn unarchived(rows: &dyn Rows, id: &JournalId) -> Result<Unarchived, S
 }
 
 /// The events along a chain of published rows. Some are missing if the journal has been archived since.
-pub async fn along<E>(
+pub async fn along<S: Sink>(
     rows: &dyn Rows,
     id: &JournalId,
     chain: &Chain,
-    decode: Decode<E>,
-) -> Result<Vec<E>, SourceError> {
+    sink: S,
+) -> Result<S, SourceError> {
     let last = chain.last().map_or(Seq(0), |(_, last)| *last);
-    let (mut events, mut budget) = (Vec::new(), JOURNAL_BYTES_MAX);
+    let mut events = Gapless { sink, last: Seq(0) };
     for segment in 0..=keys::segment(last) {
-        for row in scan(rows, Table::Journal, keys::segment_partition(id, segment), &mut budget).await? {
+        let mut found =
+            PartitionRows::new(rows, Table::Journal, keys::segment_partition(id, segment), Bytes::new());
+        while let Some(row) = found.next().await? {
             let (epoch, seq) = keys::parse_event(&row.clustering).map_err(unreadable)?;
             if epoch_of(chain, seq) == Some(epoch) {
-                push(&mut events, seq, &Stored::read(row.value).map_err(unreadable)?.body, decode)?;
+                events.push(seq, &Stored::read(row.value).map_err(unreadable)?.body)?;
             }
         }
     }
-    complete(events, last)
+    events.complete(last)
 }
 
-fn push<E>(events: &mut Vec<E>, seq: Seq, body: &[u8], decode: Decode<E>) -> Result<(), SourceError> {
-    if seq.0 != events.len() as u64 + 1 {
-        return Err(missing_after(events));
+/// Checks that no event is missing.
+struct Gapless<S> {
+    sink: S,
+    last: Seq,
+}
+
+impl<S: Sink> Gapless<S> {
+    fn push(&mut self, seq: Seq, body: &[u8]) -> Result<(), SourceError> {
+        if seq != self.last.next() {
+            return Err(self.missing());
+        }
+        self.last = seq;
+        self.sink.push(seq, body)
     }
-    events.push(decode(seq, body).map_err(|error| unreadable(format_args!("event {seq}: {error}")))?);
-    Ok(())
+
+    fn complete(self, last: Seq) -> Result<S, SourceError> {
+        if last == Seq(0) || self.last != last { Err(self.missing()) } else { Ok(self.sink) }
+    }
+
+    fn missing(&self) -> SourceError {
+        unreadable(format_args!("event {} is missing", self.last.next()))
+    }
 }
 
-fn complete<E>(events: Vec<E>, last: Seq) -> Result<Vec<E>, SourceError> {
-    if events.is_empty() || events.len() as u64 != last.0 { Err(missing_after(&events)) } else { Ok(events) }
-}
-
-fn missing_after<E>(events: &[E]) -> SourceError {
-    unreadable(format_args!("event {} is missing", events.len() + 1))
+pub(super) fn decoded<E>(decode: Decode<E>, seq: Seq, body: &[u8]) -> Result<E, SourceError> {
+    decode(seq, body).map_err(|error| unreadable(format_args!("event {seq}: {error}")))
 }
 
 fn unreadable(why: impl std::fmt::Display) -> SourceError {
     SourceError::Unreadable(why.to_string())
-}
-
-/// All rows of a partition, whose size is deducted from `budget`.
-async fn scan(
-    rows: &dyn Rows,
-    table: Table,
-    partition: Bytes,
-    budget: &mut usize,
-) -> Result<Vec<Row>, SourceError> {
-    let (limit, bytes) = (limits::STORE_PAGE_ROWS, limits::STORE_PAGE_BYTES);
-    let mut slice = Slice { table, partition, from: Bytes::new(), to: None, limit, bytes, reverse: false };
-    let mut all = Vec::new();
-    loop {
-        let mut page = rows.read(slice.clone()).await?;
-        let size = page.rows.iter().map(|row| row.value.len()).sum();
-        let too_large = || unreadable(format_args!("it is larger than {} MiB", JOURNAL_BYTES_MAX >> 20));
-        *budget = budget.checked_sub(size).ok_or_else(too_large)?;
-        all.append(&mut page.rows);
-        match all.last() {
-            Some(last) if page.more => slice.from = [&last.clustering[..], &[0]].concat().into(),
-            _ => return Ok(all),
-        }
-    }
 }

@@ -9,5 +9,6 @@ pub mod journals;
 pub mod reading;
 pub mod records;
 pub mod redaction;
+pub mod scan;
 pub mod threads;
 pub mod workbins;

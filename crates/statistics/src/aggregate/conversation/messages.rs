@@ -1,6 +1,6 @@
 //! Volume and response times.
 
-use holdfast_core::session::event::{Event, EventKind, Notice};
+use holdfast_core::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_core::types::{Audience, Role, Time};
 use holdfast_reports::Measure;
 
@@ -33,7 +33,7 @@ impl Exchange {
 }
 
 impl<'a> Tracker<'a> {
-    pub(super) fn count_volume(&mut self, event: &'a Event) {
+    pub(super) fn count_volume(&mut self, event: &Event, by: &'a Actor) {
         let (messages, characters) = if let EventKind::Message { text, .. } = &event.what {
             (1, text.chars().count() as u64)
         } else {
@@ -44,7 +44,7 @@ impl<'a> Tracker<'a> {
         if messages + files + masked == 0 {
             return;
         }
-        let sender = self.sender(&event.by);
+        let sender = self.sender(by);
         let mut cell = Cell { queue: self.queue, ..Cell::default() };
         let measures = match sender.role {
             Role::Customer => {
@@ -81,11 +81,11 @@ impl<'a> Tracker<'a> {
     }
 
     /// Measures the responses between the customer and staff while the chat is open.
-    pub(super) fn on_content(&mut self, event: &'a Event) {
+    pub(super) fn on_content(&mut self, event: &Event, by: &'a Actor) {
         if self.closed.is_some() || !is_content(&event.what) {
             return;
         }
-        let sender = self.sender(&event.by);
+        let sender = self.sender(by);
         let reaches_customer = match event.audience {
             Audience::All => true,
             Audience::Only(party) => self.parties.is_customer(party),

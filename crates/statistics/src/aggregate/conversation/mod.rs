@@ -6,6 +6,7 @@
 mod engagements;
 mod ledger;
 mod messages;
+mod names;
 mod outcome;
 mod parties;
 mod queue;
@@ -14,13 +15,14 @@ use std::collections::BTreeMap;
 
 use holdfast_core::messaging_event;
 use holdfast_core::session::Session;
-use holdfast_core::session::event::{CloseWhy, Event, EventKind, SessionInit, StepState};
+use holdfast_core::session::event::{Actor, CloseWhy, Event, EventKind, SessionInit, StepState};
 use holdfast_core::types::{AgentId, Audience, SessionId, Time};
 use holdfast_reports::{IntervalRow, Measure, Quarter};
 
 use self::engagements::Engagements;
 use self::ledger::{Cell, Ledger};
 use self::messages::Exchange;
+pub(crate) use self::names::Names;
 use self::outcome::Outcomes;
 use self::parties::Parties;
 pub use self::parties::PartyTotals;
@@ -42,8 +44,7 @@ pub struct Breakdown {
 /// Aggregates a conversation from its first event on. `None` if that is not `Created`.
 #[must_use]
 pub fn conversation(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Aggregate> {
-    let (breakdown, intervals) = track(id, events, versions)?;
-    Some(Aggregate { summary: Summary::Conversation(Box::new(breakdown.summary)), intervals })
+    track(id, events, versions).map(Aggregate::of_conversation)
 }
 
 /// Like [`conversation`], for one reader: events that the reader may not see can be left out.
@@ -52,13 +53,29 @@ pub fn breakdown(id: SessionId, events: &[Event], versions: Versions<'_>) -> Opt
     track(id, events, versions).map(|(breakdown, _)| breakdown)
 }
 
-type Tracked = (Breakdown, BTreeMap<Quarter, IntervalRow>);
+impl Aggregate {
+    pub(crate) fn of_conversation((breakdown, intervals): Tracked) -> Self {
+        Self { summary: Summary::Conversation(Box::new(breakdown.summary)), intervals }
+    }
+}
+
+pub(crate) type Tracked = (Breakdown, BTreeMap<Quarter, IntervalRow>);
 
 fn track(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Tracked> {
-    let first = events.first()?;
+    let mut names = Names::default();
+    events.iter().for_each(|event| names.collect(event));
+    let mut tracker = tracker(id, &names, versions)?;
+    events.iter().for_each(|event| tracker.apply(event));
+    Some(tracker.into_figures())
+}
+
+/// A tracker for the events that `names` was collected from. `None` unless they start with `Created`.
+pub(crate) fn tracker<'a>(id: SessionId, names: &'a Names, versions: Versions<'a>) -> Option<Tracker<'a>> {
+    let first = names.first()?;
     let EventKind::Created(init) = &first.what else { return None };
     let mut tracker = Tracker {
         settings: Settings::new(versions, &init.service),
+        names,
         init,
         started: first.at,
         now: first.at,
@@ -77,12 +94,11 @@ fn track(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Trac
     let started = tracker.ledger.at(first.at, Cell::default());
     started.add(Measure::Started, 1);
     started.add(Measure::Reopened, u64::from(init.reopened.is_some()));
-    events.iter().for_each(|event| tracker.apply(event));
-    tracker.end_instant();
-    Some(tracker.finish())
+    Some(tracker)
 }
 
-struct Tracker<'a> {
+pub(crate) struct Tracker<'a> {
+    names: &'a Names,
     settings: Settings<'a>,
     init: &'a SessionInit,
     started: Time,
@@ -105,47 +121,64 @@ struct Tracker<'a> {
 }
 
 impl<'a> Tracker<'a> {
-    fn apply(&mut self, event: &'a Event) {
+    pub(crate) fn into_figures(mut self) -> Tracked {
+        self.end_instant();
+        self.finish()
+    }
+
+    pub(crate) fn apply(&mut self, event: &Event) {
         if event.at > self.now {
             self.end_instant();
             self.now = event.at;
         }
         self.session.apply(event);
-        self.count_volume(event);
-        self.dispatch(event);
+        let by = self.names.author(event);
+        self.count_volume(event, by);
+        match self.names.event(event.seq) {
+            Some(kept) => self.dispatch_kept(kept),
+            None => self.dispatch(event, by),
+        }
         if self.session.queue().is_none() {
             self.interrupt_entry(EntryEnd::FlowOut);
         }
     }
 
-    fn dispatch(&mut self, event: &'a Event) {
+    /// Handles the events whose names the tracker borrows.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`dispatch` lists every kind")]
+    fn dispatch_kept(&mut self, event: &'a Event) {
         match &event.what {
             EventKind::Joined(party) => self.on_joined(party),
-            EventKind::Left { party, reason, .. } => self.on_left(*party, *reason),
-            EventKind::Away { party, .. } => self.parties.set_away(*party, Some(self.now)),
-            EventKind::Back(party) => self.parties.set_away(*party, None),
-            EventKind::Message { .. } | EventKind::Notice(_) => self.on_content(event),
-            EventKind::Data { set, removed } => self.on_data(&event.by, set, removed),
             EventKind::Step { step, state } => self.on_step(step, state, event.audience),
             EventKind::Queued { queue, .. } => self.on_queued(queue),
             EventKind::Offered { agent, .. } => self.waits.offered_to = Some(agent),
-            EventKind::OfferEnded { why, .. } => self.on_offer_ended(*why),
             EventKind::Assigned { reservation, agent, via } => {
                 self.on_answered(agent, *via);
                 self.on_assigned(*reservation, agent, *via);
             }
+            EventKind::Disposition { code } => self.outcomes.disposition = Some(code.as_str()),
+            EventKind::ConsultAccepted(accepted) => self.on_consult_accepted(accepted),
+            EventKind::ReplyDeadlineMissed(missed) => self.on_deadline_missed(missed),
+            _ => {}
+        }
+    }
+
+    fn dispatch(&mut self, event: &Event, by: &'a Actor) {
+        match &event.what {
+            EventKind::Left { party, reason, .. } => self.on_left(*party, *reason),
+            EventKind::Away { party, .. } => self.parties.set_away(*party, Some(self.now)),
+            EventKind::Back(party) => self.parties.set_away(*party, None),
+            EventKind::Message { .. } | EventKind::Notice(_) => self.on_content(event, by),
+            EventKind::Data { set, removed } => self.on_data(&event.by, set, removed),
+            EventKind::OfferEnded { why, .. } => self.on_offer_ended(*why),
             EventKind::Concluded { reservation, why, .. } => self.on_concluded(*reservation, *why),
             EventKind::Transferred(_) => self.waits.requeue = Some(Requeue::Transfer),
-            EventKind::Disposition { code } => self.outcomes.disposition = Some(code.as_str()),
             EventKind::Closed { why } => self.on_closed(&event.by, *why),
             EventKind::Identified(link) => self.waits.is_blocked = link.blocked,
-            EventKind::ConsultAccepted(accepted) => self.on_consult_accepted(accepted),
             EventKind::ConsultEnded(ended) => self.on_consult_ended(ended.consult),
             EventKind::Parked(_) => self.on_parked(),
             EventKind::Unparked(_) => self.end_parking(),
-            EventKind::ReplyDeadlineMissed(missed) => self.on_deadline_missed(missed),
-            messaging_event!() => self.on_content(event),
-            EventKind::Created(_)
+            messaging_event!() => self.on_content(event, by),
+            names::kept_event!()
             | EventKind::Note { .. }
             | EventKind::IdleAlert { .. }
             | EventKind::Stopped { .. }

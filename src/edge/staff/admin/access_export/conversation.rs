@@ -1,6 +1,7 @@
 //! Splits a conversation into what its customer could see and what only staff could. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde::Serialize;
 
@@ -10,15 +11,16 @@ use crate::json::time::Moment;
 use crate::session::amendments::Amendments;
 use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::session::{Reader, Session};
-use crate::shard::api::background::Journal;
 use crate::types::file::FileId;
-use crate::types::{PartyId, Role, Seq, SessionId};
+use crate::types::{PartyId, Role, Seq};
+
+pub(super) const JSON_END: &str = "\n  ]\n}";
 
 /// One of the two parts of a conversation.
 pub(super) struct Transcript {
     pub session: Session,
     pub is_internal: bool,
-    pub events: Vec<Event>,
+    views: Arc<Views>,
     /// The role and first name of every party.
     pub parties: BTreeMap<PartyId, (Role, String)>,
     /// The uploaded files that were not deleted, by the event that shared them.
@@ -45,34 +47,49 @@ struct TranscriptJson<'a> {
     address: Option<&'a str>,
     userdata: BTreeMap<&'a str, &'a str>,
     files: BTreeMap<u64, &'a UploadedFile>,
-    events: Vec<EventJson<'a>>,
 }
 
-/// The customer's transcript, and the internal one.
-pub(super) fn split(id: SessionId, journal: Journal<Event>) -> [Transcript; 2] {
-    let session = journal.replay(id);
-    let (mut amendments, mut parties, mut deleted) =
-        (Amendments::default(), BTreeMap::new(), BTreeSet::new());
-    for event in &journal.events {
-        amendments.collect(event);
+/// Decides which part an event belongs to.
+struct Views {
+    customer: Reader,
+    supervisor: Option<Reader>,
+    amendments: Amendments,
+}
+
+/// What must be known of all events before the first one is written.
+#[derive(Default)]
+pub(super) struct Outline {
+    amendments: Amendments,
+    parties: BTreeMap<PartyId, (Role, String)>,
+    uploads: Vec<Event>,
+    deleted: BTreeSet<Seq>,
+}
+
+impl Outline {
+    pub(super) fn collect(&mut self, event: &Event) {
+        self.amendments.collect(event);
         if let EventKind::Joined(party) = &event.what {
-            parties.insert(party.id, (party.role, party.nick.clone()));
+            self.parties.insert(party.id, (party.role, party.nick.clone()));
         } else if let EventKind::FileGone { file, .. } = &event.what {
-            deleted.insert(*file);
+            self.deleted.insert(*file);
+        } else if uploaded(event).is_some() {
+            self.uploads.push(event.clone());
         }
     }
-    let customer = customer_reader(&session, &parties);
-    let (visible, mut internal): (Vec<_>, Vec<_>) = journal
-        .events
-        .into_iter()
-        .partition(|event| customer.may_see(event) && amendments.apply(event).is_some());
-    let supervisor = session.reader(&Actor::Integration(String::new()), true).ok();
-    internal.retain(|event| supervisor.as_ref().is_some_and(|reader| reader.may_see(event)));
-    [(false, visible), (true, internal)].map(|(is_internal, events)| {
-        let files =
-            events.iter().filter(|event| !deleted.contains(&event.seq)).filter_map(uploaded).collect();
-        Transcript { session: session.clone(), is_internal, events, parties: parties.clone(), files }
-    })
+
+    /// The customer's transcript, and the internal one.
+    pub(super) fn split(self, session: &Session) -> [Transcript; 2] {
+        let Self { amendments, parties, uploads, deleted } = self;
+        let supervisor = session.reader(&Actor::Integration(String::new()), true).ok();
+        let views = Arc::new(Views { customer: customer_reader(session, &parties), supervisor, amendments });
+        [false, true].map(|is_internal| {
+            let (session, views, parties) = (session.clone(), views.clone(), parties.clone());
+            let transcript = Transcript { session, is_internal, views, parties, files: BTreeMap::new() };
+            let kept =
+                uploads.iter().filter(|event| transcript.includes(event) && !deleted.contains(&event.seq));
+            Transcript { files: kept.filter_map(uploaded).collect(), ..transcript }
+        })
+    }
 }
 
 /// The first customer is the subject. An invited guest's direct messages are not theirs.
@@ -102,9 +119,24 @@ impl Transcript {
         all.filter(|(key, _)| key.starts_with("customer.") != self.is_internal).collect()
     }
 
-    pub(super) fn json(&self) -> serde_json::Result<Vec<u8>> {
+    pub(super) fn includes(&self, event: &Event) -> bool {
+        let Views { customer, supervisor, amendments } = &*self.views;
+        if customer.may_see(event) && amendments.apply(event).is_some() {
+            return !self.is_internal;
+        }
+        self.is_internal && supervisor.as_ref().is_some_and(|reader| reader.may_see(event))
+    }
+
+    /// An element of the array `events`, on new lines.
+    pub(super) fn json_event(&self, event: &Event) -> serde_json::Result<String> {
+        let json = serde_json::to_string_pretty(&EventJson::new(event, self.is_internal))?;
+        Ok(json.lines().flat_map(|line| ["\n    ", line]).collect())
+    }
+
+    /// The JSON up to the first event. [`JSON_END`] follows the last one.
+    pub(super) fn json_start(&self) -> serde_json::Result<String> {
         let head = self.session.head();
-        serde_json::to_vec_pretty(&TranscriptJson {
+        let object = serde_json::to_string_pretty(&TranscriptJson {
             session: head.id.to_string(),
             service: self.session.service(),
             started: Moment(head.started),
@@ -113,7 +145,7 @@ impl Transcript {
             address: self.session.channel().map(|channel| channel.address.as_str()),
             userdata: self.userdata(),
             files: self.files.iter().map(|(seq, file)| (seq.0, file)).collect(),
-            events: self.events.iter().map(|event| EventJson::new(event, self.is_internal)).collect(),
-        })
+        })?;
+        Ok(format!("{},\n  \"events\": [", object.trim_end_matches("\n}")))
     }
 }

@@ -6,7 +6,7 @@ use futures_util::TryStreamExt as _;
 use serde_json::{Value, json};
 
 use super::archive::{Archive, internal};
-use super::conversation::{Transcript, split};
+use super::conversation::{JSON_END, Outline, Transcript};
 use super::html;
 use crate::contact::{Contact, Item, limits};
 use crate::edge::ApiState;
@@ -16,8 +16,9 @@ use crate::edge::staff::contacts::ContactSummary;
 use crate::files::FileCopy;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
+use crate::session::event::Event;
 use crate::shard::api::StaffRouter;
-use crate::shard::api::background::SourceError;
+use crate::shard::api::background::{Scan, SourceError};
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
 use crate::types::SessionId;
 
@@ -125,23 +126,30 @@ impl Export {
         id: SessionId,
         index: &mut Index,
     ) -> Result {
-        let journal = match self.router.journals().conversation(id).await {
-            Ok(journal) => journal.ok_or_else(|| "It was erased.".to_owned()),
+        let scan = match self.router.journals().scan(id).await {
+            Ok(scan) => scan.ok_or_else(|| "It was erased.".to_owned()),
             // It would fail every time, and must not block the rest.
             Err(SourceError::Unreadable(why)) => Err(format!("It cannot be read: {why}.")),
             Err(error @ SourceError::Unavailable(_)) => return Err(unavailable(error)),
         };
-        let Ok(journal) = journal.inspect_err(|why| index.omit(id, why)) else { return Ok(()) };
-        let [visible, internal] = self.shared.blocking(move || split(id, journal)).await?;
+        let Ok(scan) = scan.inspect_err(|why| index.omit(id, why)) else { return Ok(()) };
+        let mut outline = Outline::default();
+        scan.for_each(|event| outline.collect(event)).await.map_err(unavailable)?;
+        let [visible, internal] = outline.split(&scan.state);
         let (folder, session) = (visible.folder(), &visible.session);
         let title = format!("{}, {}", html::time(session.born_at()), session.service());
         index.page += &html::link(&format!("{folder}/transcript.html"), &title);
         index.conversations.push(json!({"session": id.to_string(), "folder": folder}));
-        self.write_transcript(archive, visible).await?;
-        if self.internal { self.write_transcript(archive, internal).await } else { Ok(()) }
+        self.write_transcript(archive, &scan, visible).await?;
+        if self.internal { self.write_transcript(archive, &scan, internal).await } else { Ok(()) }
     }
 
-    async fn write_transcript(&self, archive: &mut Archive<'_>, mut transcript: Transcript) -> Result {
+    async fn write_transcript(
+        &self,
+        archive: &mut Archive<'_>,
+        scan: &Scan,
+        mut transcript: Transcript,
+    ) -> Result {
         let (folder, session) = (transcript.folder(), transcript.session.id());
         for (seq, file) in std::mem::take(&mut transcript.files) {
             let (copy, path) = (FileCopy { session, key: file.key }, format!("{folder}/{}", file.path));
@@ -149,10 +157,40 @@ impl Export {
                 transcript.files.insert(seq, file);
             }
         }
-        let (json, page) =
-            self.shared.blocking(move || (transcript.json(), html::transcript(&transcript))).await?;
-        archive.add(format!("{folder}/transcript.json"), json.map_err(internal)?).await?;
-        archive.add(format!("{folder}/transcript.html"), page).await
+        let transcript = Arc::new(transcript);
+        archive.add(format!("{folder}/transcript.json"), transcript.json_start().map_err(internal)?).await?;
+        self.append_events(archive, scan, &transcript, ",", Transcript::json_event).await?;
+        archive.append(JSON_END).await?;
+        archive.add(format!("{folder}/transcript.html"), html::transcript_start(&transcript)).await?;
+        self.append_events(archive, scan, &transcript, "", |transcript, event| {
+            Ok(html::event(transcript, event))
+        })
+        .await
+    }
+
+    /// Renders the transcript's events into the latest file, a page at a time.
+    async fn append_events(
+        &self,
+        archive: &mut Archive<'_>,
+        scan: &Scan,
+        transcript: &Arc<Transcript>,
+        separator: &str,
+        render: fn(&Transcript, &Event) -> serde_json::Result<String>,
+    ) -> Result {
+        let (mut pages, mut before) = (scan.pages(), "");
+        while let Some(page) = pages.next().await.map_err(unavailable)? {
+            let transcript = transcript.clone();
+            let work = move || -> serde_json::Result<Vec<String>> {
+                let included = page.iter().filter(|event| transcript.includes(event));
+                included.map(|event| render(&transcript, event)).collect()
+            };
+            let mut text = String::new();
+            for rendered in self.shared.blocking(work).await?.map_err(internal)? {
+                text.extend([std::mem::replace(&mut before, separator), &rendered]);
+            }
+            archive.append(text).await?;
+        }
+        Ok(())
     }
 
     /// Returns false if the file has expired or was deleted.

@@ -75,7 +75,8 @@ pub(super) fn item(item: &Item) -> String {
     entry(&item.kind, item.at) + &texts.into_iter().flatten().map(|text| paragraph(text)).collect::<String>()
 }
 
-pub(super) fn transcript(transcript: &Transcript) -> String {
+/// The page up to the first event.
+pub(super) fn transcript_start(transcript: &Transcript) -> String {
     let head = transcript.session.head();
     let kind = if transcript.is_internal { "Internal data of the conversation" } else { "Conversation" };
     let mut out = page(&format!("{kind} of {}", time(head.started)));
@@ -83,14 +84,13 @@ pub(super) fn transcript(transcript: &Transcript) -> String {
     let identity = head.identity.as_deref().map(|identity| ("Identity", identity));
     let known = [("Service", head.service.as_str())].into_iter().chain(address).chain(identity);
     out += &facts(known.chain(pairs(&head.contact)).chain(transcript.userdata()));
-    out += &heading("Messages");
-    for event in &transcript.events {
-        if let Some(content) = content(event, transcript) {
-            out += &entry(&author(&event.by, &transcript.parties), event.at);
-            out += &content;
-        }
-    }
-    out
+    out + &heading("Messages")
+}
+
+/// Empty for an event without text.
+pub(super) fn event(transcript: &Transcript, event: &Event) -> String {
+    let Some(content) = content(event, transcript) else { return String::new() };
+    entry(&author(&event.by, &transcript.parties), event.at) + &content
 }
 
 fn author(by: &Actor, parties: &BTreeMap<PartyId, (Role, String)>) -> String {

@@ -2,11 +2,13 @@
 
 pub mod erasure;
 pub mod import;
+pub(crate) mod scan;
 pub mod supplied;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+pub use self::scan::{Scan, ScanPage, ScanPages};
 use super::Wait;
 use crate::agent::event::AgentEvent;
 use crate::center::Center;
@@ -74,8 +76,15 @@ pub trait JournalSource: Send + Sync + 'static {
     /// Every agent of any configuration version or of single sign-on. The first call parses all versions.
     fn agents(&self) -> Wait<Result<BTreeSet<AgentId>, SourceError>>;
 
-    /// A conversation, whether open, dormant or archived, with its redactions applied.
+    /// A conversation, whether open, dormant or archived, with its redactions applied. One of more than 32 MiB
+    /// is unreadable, so prefer [`Self::scan`].
     fn conversation(&self, id: SessionId) -> Sourced<Journal<Event>>;
+
+    /// The same for a conversation of any size.
+    fn scan(&self, id: SessionId) -> Sourced<Scan> {
+        let read = self.conversation(id);
+        Box::pin(async move { Ok(read.await?.map(|journal| Scan::of_journal(id, journal))) })
+    }
 
     /// One of an agent's working days, which are counted from 1.
     fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>>;

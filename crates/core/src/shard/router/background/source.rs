@@ -9,12 +9,13 @@ use crate::center::Center;
 use crate::runtime::Runtime;
 use crate::session::event::Event;
 use crate::session::redaction::Redactions;
-use crate::shard::api::background::{Journal, JournalSource, SourceError, Sourced};
+use crate::shard::api::background::{Journal, JournalSource, Scan, SourceError, Sourced};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{RequestError, Wait};
 use crate::shard::config::former::Wanted;
 use crate::shard::config::{people, versions};
-use crate::shard::history::journals::{self, Archived, Decode, Unarchived};
+use crate::shard::history::journals::{self, Archived, Collected, Decode, Location, Sink, Unarchived};
+use crate::shard::history::scan::Replay;
 use crate::shard::router::staff::Sender;
 use crate::shard::services::NodeServices;
 use crate::store::codec::{decode_agent_event, decode_event};
@@ -34,33 +35,45 @@ pub struct NodeSource {
 
 impl NodeSource {
     async fn read<E>(self, id: JournalId, decode: Decode<E>) -> Result<Option<Journal<E>>, SourceError> {
+        let found = self.read_into(id, move || Collected::new(decode)).await?;
+        Ok(found.map(|(Collected { events, .. }, location)| Journal {
+            events,
+            is_archived: matches!(location, Location::Record { .. }),
+        }))
+    }
+
+    /// Each attempt gets a new sink.
+    async fn read_into<S: Sink>(
+        self,
+        id: JournalId,
+        sink: impl Fn() -> S,
+    ) -> Result<Option<(S, Location)>, SourceError> {
         let rows = &*self.services.rows;
-        let archived = |events| Journal { events, is_archived: true };
         // Archiving may overlap either read, so a failure or an absence counts only if the record confirms it.
-        let first = match journals::archived(rows, &id, decode).await {
-            Ok(Archived::Events(events)) => return Ok(Some(archived(events))),
+        let first = match journals::archived(rows, &id, sink()).await {
+            Ok(Archived::Events(sink, location)) => return Ok(Some((sink, location))),
             Ok(Archived::Erased) => return Ok(None),
-            Ok(Archived::Missing) => self.read_open(&id, decode).await,
+            Ok(Archived::Missing) => self.read_open(&id, sink()).await,
             Err(error) => Err(error),
         };
         if matches!(first, Ok(Some(_))) {
             return first;
         }
-        match journals::archived(rows, &id, decode).await? {
-            Archived::Events(events) => Ok(Some(archived(events))),
+        match journals::archived(rows, &id, sink()).await? {
+            Archived::Events(sink, location) => Ok(Some((sink, location))),
             Archived::Erased => Ok(None),
             Archived::Missing => first,
         }
     }
 
-    async fn read_open<E>(
+    async fn read_open<S: Sink>(
         &self,
         id: &JournalId,
-        decode: Decode<E>,
-    ) -> Result<Option<Journal<E>>, SourceError> {
+        sink: S,
+    ) -> Result<Option<(S, Location)>, SourceError> {
         let Some(chain) = self.published(id).await? else { return Ok(None) };
-        let events = journals::along(&*self.services.rows, id, &chain, decode).await?;
-        Ok(Some(Journal { events, is_archived: false }))
+        let sink = journals::along(&*self.services.rows, id, &chain, sink).await?;
+        Ok(Some((sink, Location::Journal(chain))))
     }
 
     /// The chain of the published events; `None` if the journal has no rows.
@@ -127,6 +140,12 @@ impl JournalSource for NodeSource {
             }
             Ok(journal)
         })
+    }
+
+    fn scan(&self, id: SessionId) -> Sourced<Scan> {
+        let (rows, read) =
+            (self.rows(), self.clone().read_into(JournalId::Session(id), move || Replay::new(id)));
+        Box::pin(async move { Ok(read.await?.map(|(replay, location)| replay.into_scan(rows, location))) })
     }
 
     fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {

@@ -1,0 +1,98 @@
+//! Builds a [`Scan`]. The first pass checks the events and replays them; later passes read the same events again.
+
+use std::sync::Arc;
+
+use super::journals::{Location, Sink, decoded};
+use super::reading;
+use crate::limits;
+use crate::session::Session;
+use crate::session::event::Event;
+use crate::session::redaction::Redactions;
+use crate::shard::api::background::scan::ReadPage;
+use crate::shard::api::background::{Journal, Scan, ScanPage, SourceError};
+use crate::store::codec::decode_event;
+use crate::store::reading::{Proof, proof};
+use crate::store::rows::Rows;
+use crate::types::{JournalId, Seq, SessionId};
+
+/// The memory up to which a conversation's events are kept after the first pass.
+const KEPT_BYTES: usize = 2 << 20;
+/// The most events of a later page. Its bytes are limited too.
+const PAGE_EVENTS: usize = 8 * limits::PAGE_EVENTS;
+
+/// The first pass.
+pub struct Replay {
+    state: Session,
+    /// Empty once `bytes` exceeds [`KEPT_BYTES`].
+    events: Vec<Event>,
+    bytes: usize,
+}
+
+impl Sink for Replay {
+    fn push(&mut self, seq: Seq, body: &[u8]) -> Result<(), SourceError> {
+        let event = decoded(decode_event, seq, body)?;
+        self.state.apply(&event);
+        self.bytes += size_of::<Event>() + body.len();
+        if self.bytes <= KEPT_BYTES {
+            self.events.push(event);
+        } else {
+            self.events.clear();
+        }
+        Ok(())
+    }
+}
+
+impl Replay {
+    /// Starts before the first event.
+    pub fn new(id: SessionId) -> Self {
+        Self { state: Session::new(id), events: Vec::new(), bytes: 0 }
+    }
+
+    /// The scan of the events that were replayed from `location`.
+    pub fn into_scan(self, rows: Arc<dyn Rows>, location: Location) -> Scan {
+        let Self { state, mut events, .. } = self;
+        let is_archived = matches!(location, Location::Record { .. });
+        let redactions = if is_archived { Redactions::default() } else { state.redactions() };
+        if !events.is_empty() {
+            events.iter_mut().for_each(|event| redactions.apply(event));
+            return Scan::in_memory(state, Journal { events, is_archived });
+        }
+        let (id, last) = (JournalId::Session(state.id()), state.seq());
+        let stored = Arc::new(StoredEvents { rows, id, location, redactions, last });
+        let read: ReadPage = Arc::new(move |after| Box::pin(stored.clone().page(after)));
+        Scan { state, is_archived, read }
+    }
+}
+
+struct StoredEvents {
+    rows: Arc<dyn Rows>,
+    id: JournalId,
+    location: Location,
+    redactions: Redactions,
+    last: Seq,
+}
+
+impl StoredEvents {
+    async fn page(self: Arc<Self>, after: Seq) -> Result<ScanPage, SourceError> {
+        let events = self.events(after).await?.into_iter();
+        Ok(events.filter(|event| event.seq <= self.last).map(Arc::unwrap_or_clone).collect())
+    }
+
+    async fn events(&self, after: Seq) -> Result<Vec<Arc<Event>>, SourceError> {
+        let (rows, id) = (&*self.rows, &self.id);
+        let (parts, last) = match &self.location {
+            Location::Record { parts, last } => (*parts, *last),
+            Location::Journal(chain) => {
+                let stored = (chain, &self.redactions);
+                let error = match reading::events(rows, id, stored, (after, self.last), PAGE_EVENTS).await {
+                    Ok(events) => return Ok(events),
+                    Err(error) => error,
+                };
+                // The journal may have been archived since the first pass.
+                let Some(Proof::Record(head)) = proof(rows, id).await? else { return Err(error.into()) };
+                (head.parts, head.last)
+            }
+        };
+        Ok(reading::recorded(rows, id, parts, (after, last), PAGE_EVENTS).await?)
+    }
+}

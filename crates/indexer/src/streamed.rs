@@ -1,0 +1,71 @@
+//! Builds the document or the snippets of a conversation of any size, one page of events at a time.
+
+use holdfast_core::runtime::Runtime;
+use holdfast_core::session::Reader;
+use holdfast_core::session::amendments::Amendments;
+use holdfast_core::session::event::Event;
+use holdfast_core::shard::api::background::{JournalSource, Scan, SourceError};
+use holdfast_search::{Document, Excerpts, Query};
+
+use crate::document::{Collected, collected_document};
+use crate::handle::blocking;
+use crate::text::Passages;
+
+pub(crate) async fn scan_document(runtime: &dyn Runtime, scan: &Scan) -> Result<Document, SourceError> {
+    let collected = fold(runtime, scan, Collected::new(scan.amendments().await?), Collected::add).await?;
+    Ok(collected_document(&scan.state.head(), collected))
+}
+
+/// The snippets of the events that `reader` may see, keyed by seq; `None` unless the whole query matches.
+///
+/// # Errors
+/// If the events cannot be read.
+pub async fn scan_excerpts(
+    source: &dyn JournalSource,
+    scan: &Scan,
+    reader: Reader,
+    query: Query,
+) -> Result<Option<Excerpts>, SourceError> {
+    let (runtime, mut amendments) = (source.runtime(), Amendments::default());
+    let collect = |event: &Event| {
+        if reader.may_see(event) {
+            amendments.collect(event);
+        }
+    };
+    scan.for_each(collect).await?;
+    let (passages, _) = fold(&*runtime, scan, (Passages::new(amendments), reader), add_visible).await?;
+    let (center, service) = (source.center(), scan.state.service().to_owned());
+    off_thread(&*runtime, move || passages.excerpts(&query, &center, Some(&service))).await
+}
+
+fn add_visible((passages, reader): &mut (Passages, Reader), event: &Event) {
+    if reader.may_see(event) {
+        passages.add(event);
+    }
+}
+
+/// Adds every event to `state`. The first page is only copied; later ones are split into words, which would
+/// delay the tasks that deliver messages.
+async fn fold<T: Send + 'static>(
+    runtime: &dyn Runtime,
+    scan: &Scan,
+    mut state: T,
+    add: fn(&mut T, &Event),
+) -> Result<T, SourceError> {
+    let (mut pages, mut is_first) = (scan.pages(), true);
+    while let Some(page) = pages.next().await? {
+        let work = move || {
+            page.iter().for_each(|event| add(&mut state, event));
+            state
+        };
+        state = if std::mem::take(&mut is_first) { work() } else { off_thread(runtime, work).await? };
+    }
+    Ok(state)
+}
+
+async fn off_thread<T: Send + 'static>(
+    runtime: &dyn Runtime,
+    work: impl FnOnce() -> T + Send + 'static,
+) -> Result<T, SourceError> {
+    blocking(runtime, move || Ok(work())).await.map_err(|error| SourceError::Unavailable(error.to_string()))
+}

@@ -1,0 +1,50 @@
+//! The few events whose names of queues, agents and steps the tracker borrows. They are collected first, so that
+//! all other events can be streamed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use holdfast_core::session::event::{Actor, Event, EventKind};
+use holdfast_core::types::Seq;
+
+/// Matches the events that are kept.
+macro_rules! kept_event {
+    () => {
+        EventKind::Created(_)
+            | EventKind::Joined(_)
+            | EventKind::Step { .. }
+            | EventKind::Queued { .. }
+            | EventKind::Offered { .. }
+            | EventKind::Assigned { .. }
+            | EventKind::Disposition { .. }
+            | EventKind::ConsultAccepted(_)
+            | EventKind::ReplyDeadlineMissed(_)
+    };
+}
+pub(super) use kept_event;
+
+#[derive(Default)]
+pub(crate) struct Names {
+    events: BTreeMap<Seq, Event>,
+    authors: BTreeSet<Actor>,
+}
+
+impl Names {
+    pub(crate) fn collect(&mut self, event: &Event) {
+        if matches!(event.what, kept_event!()) {
+            self.events.insert(event.seq, event.clone());
+        }
+        self.authors.insert(event.by.clone());
+    }
+
+    pub(super) fn first(&self) -> Option<&Event> {
+        self.events.values().next()
+    }
+
+    pub(super) fn event(&self, seq: Seq) -> Option<&Event> {
+        self.events.get(&seq)
+    }
+
+    pub(super) fn author(&self, event: &Event) -> &Actor {
+        self.authors.get(&event.by).expect("the tracker gets only events that were collected")
+    }
+}
