@@ -5,14 +5,14 @@ use holdfast_core::codec::Row;
 use holdfast_core::contact::{Link, Note, Profile};
 use holdfast_core::store::addresses::StoredFlags;
 use holdfast_core::store::erasure::Marker;
-use holdfast_core::types::{AgentId, JournalId, Time};
+use holdfast_core::types::{AgentId, JournalId, Seq, Time};
 
 /// An archived conversation or working day.
 #[derive(Clone, Row)]
 pub(crate) struct JournalBody {
     #[store(1)]
     pub id: JournalId,
-    /// From event 1, without gaps.
+    /// Without gaps, from event 1 unless this is a piece.
     #[store(2)]
     pub events: Vec<StoredEvent>,
     #[store(3)]
@@ -26,12 +26,39 @@ pub(crate) struct JournalBody {
     /// The ids of the files whose bytes the archive holds.
     #[store(6)]
     pub files: Vec<String>,
+    #[store(7)]
+    pub piece: Option<Piece>,
+}
+
+/// The position of an entry in a conversation that is too large for one. Each piece holds one part of the
+/// record. Only the last one has the link, flags and files.
+#[derive(Clone, Copy, Row)]
+pub(crate) struct Piece {
+    /// Counted from 1.
+    #[store(1)]
+    pub number: u32,
+    #[store(2)]
+    pub first: Seq,
+    #[store(3)]
+    pub is_last: bool,
+}
+
+/// Reads a [`JournalBody`] without copying its events.
+#[derive(Row)]
+pub(crate) struct PieceOnly {
+    #[store(7)]
+    pub piece: Option<Piece>,
 }
 
 impl JournalBody {
     /// A journal with nothing but its events.
     pub fn new(id: JournalId, events: Vec<StoredEvent>) -> Self {
-        Self { id, events, link: None, identify: false, flags: Vec::new(), files: Vec::new() }
+        Self { id, events, link: None, identify: false, flags: Vec::new(), files: Vec::new(), piece: None }
+    }
+
+    /// The seq of its first event.
+    pub fn first(&self) -> Seq {
+        self.piece.map_or(Seq(1), |piece| piece.first)
     }
 }
 

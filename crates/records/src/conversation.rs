@@ -66,7 +66,10 @@ pub enum Invalid {
 impl Conversation {
     pub(crate) fn decode(body: &JournalBody) -> Result<Self, Invalid> {
         let JournalId::Session(id) = body.id else { return Err(Invalid::Kind) };
-        Ok(Self { id, events: decode_all(&body.events, decode_event).collect::<Result<_, _>>()? })
+        Ok(Self {
+            id,
+            events: decode_all(&body.events, body.first(), decode_event).collect::<Result<_, _>>()?,
+        })
     }
 
     /// The entry of a conversation from another system.
@@ -90,8 +93,45 @@ impl Conversation {
 
     /// The final state, and its stored form.
     pub(crate) fn replay(&self) -> Result<(Session, Vec<u8>), Invalid> {
-        let (mut session, mut state) = (Session::new(self.id), Vec::new());
-        for event in &self.events {
+        let mut replay = Replay::new(self.id);
+        replay.apply(&self.events)?;
+        replay.finish()
+    }
+
+    /// Continues an outline: the creation, the end, and the events that name a file or a new address. These are
+    /// all that export and import need to know of a conversation as a whole.
+    pub(crate) fn extend_outline(&mut self, events: Vec<Event>) {
+        fn address(event: &Event) -> Option<&String> {
+            event.what.meta()?.address.as_ref()
+        }
+        for event in events {
+            let is_needed = match &event.what {
+                EventKind::Notice(Notice::File { file, .. }) => FileId::parse(file).is_some(),
+                EventKind::Created(_)
+                | EventKind::FileGone { .. }
+                | EventKind::Closed { .. }
+                | EventKind::Stopped { .. } => true,
+                _ => address(&event)
+                    .is_some_and(|new| self.events.iter().all(|kept| address(kept) != Some(new))),
+            };
+            self.events.extend(is_needed.then_some(event));
+        }
+    }
+}
+
+/// Checks a conversation's events while it applies them.
+pub(crate) struct Replay {
+    pub session: Session,
+}
+
+impl Replay {
+    pub(crate) fn new(id: SessionId) -> Self {
+        Self { session: Session::new(id) }
+    }
+
+    pub(crate) fn apply(&mut self, events: &[Event]) -> Result<(), Invalid> {
+        let session = &mut self.session;
+        for event in events {
             if event.seq != session.seq().next() {
                 return Err(Invalid::Order(event.seq));
             }
@@ -100,22 +140,32 @@ impl Conversation {
             }
             session.apply(event);
             check_time(event.seq, event.at, session.born_at())?;
-            if event.seq.0.is_multiple_of(STATE_CHECK_EVERY) || event.seq.0 == self.events.len() as u64 {
-                state = bounded(|out| encode_session(&session, out))?;
+            if event.seq.0.is_multiple_of(STATE_CHECK_EVERY) {
+                bounded(|out| encode_session(session, out))?;
             }
         }
         let head = session.head();
         if head.contact.len() > ATTRIBUTES || head.agents.iter().any(|agent| agent.0.len() > NAME_BYTES) {
             return Err(Invalid::State);
         }
-        if session.phase() == Phase::Stopped { Ok((session, state)) } else { Err(Invalid::Unfinished) }
+        Ok(())
+    }
+
+    /// The final state, and its stored form.
+    pub(crate) fn finish(self) -> Result<(Session, Vec<u8>), Invalid> {
+        let state = bounded(|out| encode_session(&self.session, out))?;
+        if self.session.phase() == Phase::Stopped {
+            Ok((self.session, state))
+        } else {
+            Err(Invalid::Unfinished)
+        }
     }
 }
 
 /// The final state of a working day.
 pub(crate) fn replay_day(agent: &AgentId, run: u32, events: &[StoredEvent]) -> Result<AgentDay, Invalid> {
     let mut day = AgentDay::new(agent.clone(), run);
-    for event in decode_all(events, decode_agent_event) {
+    for event in decode_all(events, Seq(1), decode_agent_event) {
         let event = event?;
         let opens = matches!(event.what, AgentEventKind::Opened { .. });
         day.apply(&event);
@@ -133,9 +183,10 @@ pub(crate) fn replay_day(agent: &AgentId, run: u32, events: &[StoredEvent]) -> R
 /// Decodes stored events one at a time.
 pub(crate) fn decode_all<E>(
     events: &[StoredEvent],
+    first: Seq,
     decode: fn(Seq, &[u8]) -> Decoded<E>,
 ) -> impl Iterator<Item = Result<E, Invalid>> {
-    events.iter().zip((1..).map(Seq)).map(move |(event, seq)| {
+    events.iter().zip((0..).map(move |at| Seq(first.0.saturating_add(at)))).map(move |(event, seq)| {
         if event.bytes.len() > limits::EVENT_BYTES {
             return Err(Invalid::LargeEvent(seq));
         }

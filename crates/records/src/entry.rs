@@ -4,7 +4,9 @@ use holdfast_core::codec::{Decoded, Fields, Row, Store, Writer};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// The most bytes of an entry's data. Reports and search read no larger journal either.
+use crate::body::{Piece, PieceOnly};
+
+/// The most bytes of an entry's data. A larger conversation has one entry for each piece.
 pub const ENTRY_BYTES: usize = 32 << 20;
 
 const VERSION: u8 = 1;
@@ -63,6 +65,11 @@ impl Entry {
         let mut data = Vec::new();
         Writer::<Store>::row(VERSION, &mut data, |row| row.flatten(body));
         Self { kind, id: id.to_string(), data }
+    }
+
+    /// Its position, if the entry is a piece of a conversation.
+    pub(crate) fn piece(&self) -> Option<Piece> {
+        if self.kind == Kind::Conversation { self.body::<PieceOnly>().ok()?.piece } else { None }
     }
 
     pub(crate) fn body<T: Row<Store>>(&self) -> Decoded<T> {

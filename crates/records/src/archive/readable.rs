@@ -22,7 +22,7 @@ pub(super) fn with_content<T>(
     let values: Vec<Value> = match entry.kind {
         Kind::Conversation => {
             if let Some((render, body)) = render.zip(entry.body::<JournalBody>().ok()) {
-                let events = decode_all(&body.events, decode_event);
+                let events = decode_all(&body.events, body.first(), decode_event);
                 return write(&mut events.filter_map(|event| render(&event.ok()?).ok()));
             }
             Vec::new()

@@ -73,11 +73,16 @@ impl Archive {
 
 /// All conversations of an archive, in memory. Any damage is an error.
 pub fn read_conversations(directory: &Path) -> Result<Vec<Conversation>, ArchiveError> {
-    let (archive, mut conversations) = (Archive::open(directory)?, Vec::new());
+    let (archive, mut conversations) = (Archive::open(directory)?, Vec::<Conversation>::new());
     for located in archive.manifest.files.iter().flat_map(|file| archive.entries(file)) {
         let entry = located?.entry;
         if entry.kind == Kind::Conversation {
-            conversations.push(Conversation::decode(&entry.body().map_err(Invalid::from)?)?);
+            let read = Conversation::decode(&entry.body().map_err(Invalid::from)?)?;
+            let continues = entry.piece().is_some_and(|piece| piece.number > 1);
+            match conversations.last_mut().filter(|last| continues && last.id == read.id) {
+                Some(last) => last.events.extend(read.events),
+                None => conversations.push(read),
+            }
         }
     }
     Ok(conversations)

@@ -93,7 +93,8 @@ impl<N: Node> Export<'_, N> {
                 self.download_files(name, &mut entry).await?;
             }
             self.writer.append(name, &entry)?;
-            *self.report.entries.entry(entry.kind).or_default() += 1;
+            let is_complete = entry.piece().is_none_or(|piece| piece.is_last);
+            *self.report.entries.entry(entry.kind).or_default() += u64::from(is_complete);
             self.observer.advance(&name.to_string(), 1);
         }
         Ok(())

@@ -54,6 +54,36 @@ struct Done {
     id: String,
     result: EntryResult,
     file_problems: Vec<String>,
+    /// Whether further pieces of its conversation must follow.
+    continues: bool,
+}
+
+/// Combines the results of a conversation's pieces, so that it is reported once.
+#[derive(Default)]
+struct Pieces(Option<Done>);
+
+impl Pieces {
+    /// Takes the next result, and returns those that are complete.
+    fn add(&mut self, mut done: Done) -> [Option<Done>; 2] {
+        if let Some(earlier) = self.0.take_if(|earlier| earlier.id == done.id && earlier.kind == done.kind) {
+            done.result.masked |= earlier.result.masked;
+            let has_failed = matches!(earlier.result.outcome, Outcome::Conflict | Outcome::Rejected);
+            if has_failed || done.result.outcome == Outcome::Unchanged {
+                done.line = earlier.line;
+                (done.result.outcome, done.result.detail) = (earlier.result.outcome, earlier.result.detail);
+            }
+        }
+        let unfinished = self.finish();
+        self.0 = Some(done);
+        [unfinished, self.0.take_if(|done| !done.continues)]
+    }
+
+    /// The conversation that still lacks pieces, if there is one.
+    fn finish(&mut self) -> Option<Done> {
+        self.0
+            .take()
+            .map(|done| Done { result: Outcome::Rejected.because("its last piece is missing"), ..done })
+    }
 }
 
 struct Import<'a, N> {
@@ -97,20 +127,24 @@ impl<N: Node> Import<'_, N> {
             Section::Holds | Section::Accounts | Section::AgentDays | Section::Erasures
         );
         let (mut entries, mut running) = (self.archive.entries(file), FuturesOrdered::new());
+        let mut pieces = Pieces::default();
         loop {
             let (batch, bytes) = self.next_batch(&mut entries, report);
             let is_last = batch.is_empty();
+            let has_piece = batch.iter().any(|located| located.entry.piece().is_some());
             if !is_last {
                 running.push_back(self.send(file.name, batch));
             }
             // Nothing more is read while a very large entry is in memory.
-            let is_alone = is_last || is_ordered || bytes > 4 * BATCH_BYTES;
+            let is_alone = is_last || is_ordered || has_piece || bytes > 4 * BATCH_BYTES;
             while running.len() >= if is_alone { 1 } else { CONCURRENT_BATCHES } {
                 let done = running.next().await.transpose()?.unwrap_or_default();
                 self.observer.advance(&file.name.to_string(), done.len() as u64);
-                done.into_iter().for_each(|done| report.add(file.name, done, self.observer));
+                let complete = done.into_iter().flat_map(|done| pieces.add(done)).flatten();
+                complete.for_each(|done| report.add(file.name, done, self.observer));
             }
             if is_last {
+                pieces.finish().into_iter().for_each(|done| report.add(file.name, done, self.observer));
                 return Ok(());
             }
         }
@@ -148,7 +182,8 @@ impl<N: Node> Import<'_, N> {
             for file in &result.missing_files {
                 file_problems.extend(self.send_file(name, &entry.id, file).await?);
             }
-            done.push(Done { line, kind: entry.kind, id: entry.id, result, file_problems });
+            let continues = entry.piece().is_some_and(|piece| !piece.is_last);
+            done.push(Done { line, kind: entry.kind, id: entry.id, result, file_problems, continues });
         }
         Ok(done)
     }
@@ -184,7 +219,7 @@ impl ImportReport {
     }
 
     fn add(&mut self, file: FileName, done: Done, observer: &dyn Observer) {
-        let Done { line, kind, id, result, file_problems } = done;
+        let Done { line, kind, id, result, file_problems, .. } = done;
         *self.outcomes.entry((kind, result.outcome)).or_default() += 1;
         self.files += (result.missing_files.len() - file_problems.len()) as u64;
         self.masked += u64::from(result.masked);

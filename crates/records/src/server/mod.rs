@@ -19,15 +19,14 @@ use holdfast_core::shard::api::background::{JournalSource, SourceError};
 use holdfast_core::shard::api::{RequestError, StaffRouter, Wait};
 use holdfast_core::store::addresses::{AddressBook, AddressError};
 use holdfast_core::store::contacts::Hasher;
+use holdfast_core::store::reading::{Proof, proof};
 use holdfast_core::store::rows::{ReadError, Refused, Rows, WriteError};
 use holdfast_core::types::file::FileId;
 use holdfast_core::types::{JournalId, SessionId, Time};
 use holdfast_privacy::{Privacy, PrivacyError};
 pub use import::Options;
 
-use self::stored::Stored;
 use crate::Conversation;
-use crate::body::JournalBody;
 
 /// The entries of one request that are read or imported at once.
 const CONCURRENT_ENTRIES: usize = 32;
@@ -82,9 +81,9 @@ impl Records {
     /// The file, if this conversation's record names it.
     pub async fn file(&self, session: SessionId, id: FileId) -> Result<Option<NamedFile>, RecordsError> {
         let journal = JournalId::Session(session);
-        let Stored::Record(events) = stored::read(&*self.rows, &journal).await? else { return Ok(None) };
-        let conversation = Conversation::decode(&JournalBody::new(journal, events));
-        Ok(conversation.ok().and_then(|conversation| self.named_file(&conversation, id)))
+        let Some(Proof::Record(head)) = proof(&*self.rows, &journal).await? else { return Ok(None) };
+        let outline = stored::outline(&*self.rows, session, head.parts).await?;
+        Ok(outline.and_then(|outline| self.named_file(&outline, id)))
     }
 
     fn named_file(&self, conversation: &Conversation, id: FileId) -> Option<NamedFile> {

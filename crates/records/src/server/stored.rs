@@ -1,14 +1,15 @@
-//! Reads a record from the store, without its owner and without decoding its events.
+//! Reads a record from the store without its owner, as a whole or part by part.
 
 use bytes::Bytes;
-use holdfast_core::limits;
 use holdfast_core::store::erasure::Marker;
 use holdfast_core::store::journal::record::{RecordHead, part_key, read_part};
 use holdfast_core::store::journal::{Unreadable, keys};
+use holdfast_core::store::reading::PartitionRows;
 use holdfast_core::store::rows::{ReadError, Row, Rows, Slice, Table};
-use holdfast_core::types::JournalId;
+use holdfast_core::types::{JournalId, SessionId};
 
-use crate::body::StoredEvent;
+use crate::Conversation;
+use crate::body::{JournalBody, Piece, StoredEvent};
 use crate::entry::ENTRY_BYTES;
 
 /// What the store holds under a journal's id.
@@ -17,43 +18,88 @@ pub(super) enum Stored {
     Nothing,
     Erased(Marker),
     Record(Vec<StoredEvent>),
-    /// It is damaged or too large.
+    /// A record that is larger than was asked for.
+    Large,
+    /// It is damaged.
     Unreadable(String),
 }
 
 pub(super) async fn read(rows: &dyn Rows, id: &JournalId) -> Result<Stored, ReadError> {
-    let mut slice = Slice {
-        table: Table::Records,
-        partition: keys::journal(id).into(),
-        from: Bytes::new(),
-        to: None,
-        limit: limits::STORE_PAGE_ROWS,
-        bytes: limits::STORE_PAGE_BYTES,
-        reverse: false,
-    };
-    let mut found: Vec<Row> = Vec::new();
-    loop {
-        let mut page = rows.read(slice.clone()).await?;
-        found.append(&mut page.rows);
-        let (Some(first), Some(last)) = (found.first(), found.last()) else { return Ok(Stored::Nothing) };
-        if !page.more || first.clustering != part_key(0) {
-            return Ok(parse(&found).unwrap_or_else(|error| Stored::Unreadable(error.to_string())));
-        }
-        if found.iter().map(|row| row.value.len()).sum::<usize>() > ENTRY_BYTES {
-            return Ok(Stored::Unreadable(crate::Invalid::Large.to_string()));
-        }
-        slice.from = [&last.clustering[..], &[0]].concat().into();
-    }
+    read_up_to(rows, id, ENTRY_BYTES).await
 }
 
-fn parse(rows: &[Row]) -> Result<Stored, Unreadable> {
-    let (head, parts) = match rows {
-        [first, ..] if first.clustering.is_empty() => return Marker::read(&first.value).map(Stored::Erased),
-        [first, parts @ ..] if first.clustering == part_key(0) => (RecordHead::read(&first.value)?, parts),
-        _ => return Ok(Stored::Nothing),
+pub(super) async fn read_up_to(rows: &dyn Rows, id: &JournalId, limit: usize) -> Result<Stored, ReadError> {
+    let damaged = |error: Unreadable| Stored::Unreadable(error.to_string());
+    let mut found = PartitionRows::new(rows, Table::Records, keys::journal(id).into(), Bytes::new());
+    let head = match found.next().await? {
+        Some(first) if first.clustering.is_empty() => {
+            return Ok(Marker::read(&first.value).map_or_else(damaged, Stored::Erased));
+        }
+        Some(first) if first.clustering == part_key(0) => RecordHead::read(&first.value),
+        Some(_) | None => return Ok(Stored::Nothing),
     };
+    let head = match head {
+        Ok(head) => head,
+        Err(error) => return Ok(damaged(error)),
+    };
+    let (mut parts, mut bytes) = (Vec::new(), 0);
+    while parts.len() < head.parts as usize
+        && let Some(part) = found.next().await?
+    {
+        bytes += part.value.len();
+        if bytes > limit {
+            return Ok(Stored::Large);
+        }
+        parts.push(part);
+    }
+    Ok(parse(&head, parts).unwrap_or_else(damaged))
+}
+
+/// One part of a conversation's record.
+pub(super) struct Part {
+    pub value: Bytes,
+    /// As a piece that is not the last.
+    pub body: JournalBody,
+    pub decoded: Conversation,
+}
+
+/// `None` if the part is missing or damaged.
+pub(super) async fn part(
+    rows: &dyn Rows,
+    session: SessionId,
+    number: u32,
+) -> Result<Option<Part>, ReadError> {
+    let id = JournalId::Session(session);
+    let (partition, from) = (keys::journal(&id).into(), part_key(number));
+    let to = number.checked_add(1).map(part_key);
+    let slice =
+        Slice { table: Table::Records, partition, from, to, limit: 1, bytes: usize::MAX, reverse: false };
+    Ok(rows.read(slice).await?.rows.pop().and_then(|Row { value, .. }| {
+        let events = read_part(&value).ok()?;
+        let piece = Some(Piece { number, first: events.first()?.0, is_last: false });
+        let events = events.into_iter().map(|(_, body)| body.into()).collect();
+        let body = JournalBody { piece, ..JournalBody::new(id, events) };
+        Some(Part { value, decoded: Conversation::decode(&body).ok()?, body })
+    }))
+}
+
+/// The [outline](Conversation::extend_outline) of a record; `None` if a part is missing or damaged.
+pub(super) async fn outline(
+    rows: &dyn Rows,
+    id: SessionId,
+    parts: u32,
+) -> Result<Option<Conversation>, ReadError> {
+    let mut outline = Conversation { id, events: Vec::new() };
+    for number in 1..=parts {
+        let Some(part) = part(rows, id, number).await? else { return Ok(None) };
+        outline.extend_outline(part.decoded.events);
+    }
+    Ok(Some(outline))
+}
+
+fn parse(head: &RecordHead, parts: Vec<Row>) -> Result<Stored, Unreadable> {
     let mut events = Vec::new();
-    for part in parts.iter().take(head.parts as usize) {
+    for part in parts {
         for (seq, body) in read_part(&part.value)? {
             if seq.0 == events.len() as u64 + 1 {
                 events.push(body.into());

@@ -62,7 +62,9 @@ impl Parts {
     }
 }
 
-fn encode_part(events: &[(Seq, Bytes)]) -> Vec<u8> {
+/// The value of a part with these events.
+#[must_use]
+pub fn encode_part(events: &[(Seq, Bytes)]) -> Vec<u8> {
     let mut value = Vec::with_capacity(events.iter().map(|(_, body)| body.len() + 16).sum::<usize>() + 16);
     value.push(VERSION);
     let mut to = Encoder::new(&mut value);

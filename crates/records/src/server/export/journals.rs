@@ -14,13 +14,14 @@ use holdfast_core::types::{AgentId, JournalId, SessionId, Time};
 use holdfast_statistics::transfer;
 
 use super::Found;
-use crate::Conversation;
+use super::large::Continuation;
 use crate::api::ExportPage;
 use crate::archive::Filter;
 use crate::body::{AddressFlags, ErasedBody, JournalBody};
 use crate::entry::{Entry, Kind};
 use crate::server::stored::{self, Stored};
 use crate::server::{Records, RecordsError, entry_id};
+use crate::{Conversation, Invalid};
 
 /// A page has this many days of each of this many agents. An import takes one agent's days in order, so mixing
 /// agents lets it work on several at once.
@@ -30,11 +31,13 @@ const PAGE_AGENTS: usize = 32;
 const ADDRESSES: usize = 16;
 
 impl Records {
+    /// A record of more than `limit` bytes is not read.
     pub(super) async fn export_conversation(
         &self,
         session: SessionId,
         started: Time,
         filter: &Filter,
+        limit: usize,
     ) -> Result<Found, RecordsError> {
         let id = JournalId::Session(session);
         let (Some(head), link) = self.router.contacts().stored_head_and_link(session).await? else {
@@ -47,7 +50,8 @@ impl Records {
         }
         let problem =
             |why: &dyn std::fmt::Display| Ok(Found::Problem(format!("conversation {session}: {why}")));
-        let mut body = match stored::read(&*self.rows, &id).await? {
+        let body = match stored::read_up_to(&*self.rows, &id, limit).await? {
+            Stored::Large => return Ok(Found::Large(Continuation { session, started, piece: 0 })),
             Stored::Nothing => return Ok(Found::Open),
             Stored::Erased(marker) => return self.export_erased(id, marker, Some(&head)).await,
             Stored::Unreadable(why) => return problem(&why),
@@ -57,6 +61,17 @@ impl Records {
             Ok(conversation) => conversation,
             Err(why) => return problem(&why),
         };
+        Ok(Found::Entry(self.final_entry(body, &conversation, &head).await?, started))
+    }
+
+    /// The only or last entry of a conversation, with its files and flags. An outline suffices.
+    pub(super) async fn final_entry(
+        &self,
+        mut body: JournalBody,
+        conversation: &Conversation,
+        head: &Head,
+    ) -> Result<Entry, RecordsError> {
+        let session = conversation.id;
         // A held conversation keeps its link to an erased contact, which an import must not create again.
         if let Some(link) = &body.link
             && self.router.contacts().profile(link.contact).await?.is_some_and(|profile| profile.erased)
@@ -69,8 +84,8 @@ impl Records {
                 body.files.push(file.to_string());
             }
         }
-        body.flags = self.address_flags(&conversation, &head).await?;
-        Ok(Found::Entry(Entry::new(Kind::Conversation, session, &body), started))
+        body.flags = self.address_flags(conversation, head).await?;
+        Ok(Entry::new(Kind::Conversation, session, &body))
     }
 
     /// The flags of the customer's addresses. Their rows have hashed keys, so only a conversation leads to them.
@@ -152,6 +167,7 @@ impl Records {
             Stored::Nothing if reading::heads(&*self.rows, &id).await?.cuts.is_empty() => Found::Nothing,
             Stored::Nothing => Found::Open,
             Stored::Erased(marker) => self.export_erased(id, marker, None).await?,
+            Stored::Large => Found::Problem(format!("working day {}: {}", entry_id(&id), Invalid::Large)),
             Stored::Unreadable(why) => Found::Problem(format!("working day {}: {why}", entry_id(&id))),
             Stored::Record(events) => {
                 Entry::new(Kind::AgentDay, entry_id(&id), &JournalBody::new(id, events)).into()

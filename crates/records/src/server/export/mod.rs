@@ -1,6 +1,7 @@
 //! The pages of an export. Each holds a bounded number of entries and bytes.
 
 mod journals;
+mod large;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -15,6 +16,7 @@ use holdfast_core::store::contacts::{keys, rows};
 use holdfast_core::store::rows::{Slice, Table};
 use holdfast_core::types::{AgentId, ContactId, JournalId, Time};
 
+use self::large::{CONCURRENT_BYTES, Continuation};
 use super::{CONCURRENT_ENTRIES, Records, RecordsError};
 use crate::api::{ExportPage, Exported};
 use crate::archive::Filter;
@@ -31,6 +33,8 @@ const AHEAD: u64 = 2 * 86_400_000;
 /// What a candidate turned out to be.
 enum Found {
     Entry(Entry, Time),
+    /// A conversation that gets the following pages to itself.
+    Large(Continuation),
     Open,
     Problem(String),
     Nothing,
@@ -63,27 +67,31 @@ impl ExportPage {
             Found::Entry(entry, started) => self.entries.push(Exported { entry, started: started.0 }),
             Found::Open => self.open += 1,
             Found::Problem(problem) => self.problems.push(problem),
-            Found::Nothing => {}
+            Found::Large(_) | Found::Nothing => {}
         }
     }
 
-    /// Adds the results in order until they exceed `most` bytes. Returns how many it took.
+    /// Adds the results in order until they exceed `most` bytes. Returns how many it took, and the large
+    /// conversation if one has ended the page.
     async fn fill(
         &mut self,
         reads: Vec<impl Future<Output = Result<Found, RecordsError>>>,
         most: usize,
-    ) -> Result<usize, RecordsError> {
+    ) -> Result<(usize, Option<Continuation>), RecordsError> {
         let (mut reads, mut taken, mut bytes) = (stream::iter(reads).buffered(CONCURRENT_ENTRIES), 0, 0);
         while bytes <= most
             && let Some(found) = reads.next().await.transpose()?
         {
+            if let Found::Large(large) = found {
+                return Ok((taken + 1, Some(large)));
+            }
             if let Found::Entry(entry, _) = &found {
                 bytes += entry.data.len();
             }
             self.push(found);
             taken += 1;
         }
-        Ok(taken)
+        Ok((taken, None))
     }
 }
 
@@ -113,6 +121,9 @@ impl Records {
         filter: &Filter,
         cursor: Option<&str>,
     ) -> Result<ExportPage, RecordsError> {
+        if let Some((walk, large)) = cursor.and_then(|cursor| cursor.split_once('.')) {
+            return self.export_large(walk, Continuation::parse(large).ok_or(RecordsError::Cursor)?).await;
+        }
         let latest = self.now().plus(AHEAD);
         let mut walk = match cursor {
             Some(cursor) => {
@@ -128,18 +139,21 @@ impl Records {
         }
         let (listed, mut page) = (walk.next(&*self.rows, PAGE_ENTRIES).await?, ExportPage::default());
         let reads = listed.iter().map(|entry| self.export_listed(entry, filter)).collect();
-        let taken = page.fill(reads, PAGE_BYTES).await?;
+        let (taken, large) = page.fill(reads, PAGE_BYTES).await?;
         if taken < listed.len() {
             walk.resume_after(&listed[taken - 1]);
         }
         page.cursor = (!walk.is_finished()).then(|| URL_SAFE_NO_PAD.encode(walk.to_bytes()));
+        if let Some(large) = large {
+            page.cursor = Some(large.cursor(page.cursor.as_deref().unwrap_or_default()));
+        }
         Ok(page)
     }
 
     async fn export_listed(&self, listed: &Listed, filter: &Filter) -> Result<Found, RecordsError> {
         Ok(match listed.subject {
             Subject::Journal(JournalId::Session(session)) => {
-                self.export_conversation(session, listed.at, filter).await?
+                self.export_conversation(session, listed.at, filter, CONCURRENT_BYTES).await?
             }
             Subject::Item(id) => {
                 let item = self.router.contacts().item(id).await?.filter(|item| item.at == listed.at);
@@ -174,7 +188,7 @@ impl Records {
         let mut page = ExportPage::default();
         let reads =
             listed.iter().map(|(id, changed)| self.export_contact(ContactId(id.to_be_bytes()), *changed));
-        let taken = page.fill(reads.collect(), PAGE_BYTES).await?;
+        let (taken, _) = page.fill(reads.collect(), PAGE_BYTES).await?;
         page.cursor = listed.get(taken).map(|(id, _)| *id).or(next).map(|next| format!("{next:x}"));
         Ok(page)
     }

@@ -6,6 +6,7 @@ use holdfast_core::contact::ChannelAddress;
 use holdfast_core::contact::import::{ContactImport, ContactImported};
 use holdfast_core::session::event::{Actor, EventKind, MessageRedacted, SessionInit};
 use holdfast_core::session::input::{Act, ActRequest};
+use holdfast_core::session::{Head, Session};
 use holdfast_core::shard::api::Principal;
 use holdfast_core::shard::api::background::erasure::Holds as _;
 use holdfast_core::shard::api::background::import::RecordImport;
@@ -16,7 +17,7 @@ use holdfast_core::types::{Audience, MessageId, SessionId};
 
 use super::{Failure, IN_USE, Import, Imported, difference, rejected};
 use crate::api::{EntryResult, Outcome};
-use crate::body::{AddressFlags, JournalBody, StoredEvent};
+use crate::body::{AddressFlags, JournalBody};
 use crate::conversation::{NAME_BYTES, encode};
 use crate::server::stored::{self, Stored};
 use crate::{Conversation, Invalid};
@@ -28,19 +29,23 @@ const ADDRESSES: usize = 64;
 /// The most files of one conversation.
 const FILES: usize = 10_000;
 
+pub(super) const UNREADABLE: &str = "this store's copy is unreadable";
+pub(super) const OTHER_EVENTS: &str = "this store has a conversation with its id and other events";
+
 impl Import<'_> {
     pub(super) async fn conversation(&self, body: JournalBody) -> Imported {
         let mut conversation = Conversation::decode(&body).map_err(rejected)?;
         // An opt-out must be honored whatever becomes of the conversation.
         let has_new_flags = self.address_flags(&body.flags).await?;
-        let mut result = match stored::read(&*self.records.rows, &body.id).await? {
-            Stored::Nothing => self.add_conversation(&body, &mut conversation).await?,
-            Stored::Erased(_) => Outcome::Erased.into(),
-            Stored::Unreadable(why) => {
-                Outcome::Conflict.because(format!("this store's copy is unreadable: {why}"))
-            }
-            Stored::Record(events) => self.reconcile(&body, &mut conversation, events).await?,
+        let mut result = match body.piece {
+            Some(piece) => self.piece(&body, piece, &mut conversation).await?,
+            None => self.whole(&body, &mut conversation).await?,
         };
+        // A dry run has not stored the earlier pieces, so it does not know the conversation as a whole.
+        let is_unknown = self.options.dry_run && result.outcome == Outcome::Added;
+        if body.piece.is_some_and(|piece| !piece.is_last || is_unknown) {
+            return Ok(result);
+        }
         if !matches!(result.outcome, Outcome::Added | Outcome::Updated | Outcome::Unchanged) {
             return Ok(result);
         }
@@ -50,7 +55,8 @@ impl Import<'_> {
             result.detail = "its contact link or an opt-out differs".to_owned();
         }
         let init = creation(&conversation).map_err(rejected)?;
-        self.announce(body.id.clone(), body.events.len(), &init.unit).await?;
+        let events = body.first().0 as usize + body.events.len() - 1;
+        self.announce(body.id.clone(), events, &init.unit).await?;
         let keep = self.center.services.get(&init.service).and_then(|service| service.keep);
         let ended = conversation.events.iter().find(|event| matches!(event.what, EventKind::Closed { .. }));
         let ended = ended.or(conversation.events.last()).map(|event| event.at);
@@ -63,6 +69,30 @@ impl Import<'_> {
             *oldest = started.min(*oldest);
         }
         Ok(result)
+    }
+
+    async fn whole(&self, body: &JournalBody, conversation: &mut Conversation) -> Imported {
+        Ok(match stored::read(&*self.records.rows, &body.id).await? {
+            Stored::Nothing => self.add_conversation(body, conversation).await?,
+            Stored::Erased(_) => Outcome::Erased.into(),
+            Stored::Unreadable(why) => Outcome::Conflict.because(format!("{UNREADABLE}: {why}")),
+            Stored::Large => Outcome::Conflict.because(OTHER_EVENTS),
+            Stored::Record(events) => {
+                match Conversation::decode(&JournalBody::new(body.id.clone(), events)) {
+                    Ok(stored) => self.reconcile(conversation, stored).await?,
+                    Err(_) => Outcome::Conflict.because(UNREADABLE),
+                }
+            }
+        })
+    }
+
+    /// The head under which a replayed conversation is listed.
+    pub(super) fn head_of(&self, session: &Session) -> Result<Head, Failure> {
+        if session.last_at() > self.records.now().plus(AHEAD) {
+            return Err(rejected("its time is more than a day in the future"));
+        }
+        // A failed delivery belongs to the other store's channels and webhooks.
+        Ok(Head { undelivered: Default::default(), ..session.head() })
     }
 
     /// The archive's files that this store lacks. One that has expired is wanted only under a legal hold.
@@ -88,12 +118,7 @@ impl Import<'_> {
     async fn add_conversation(&self, body: &JournalBody, conversation: &mut Conversation) -> Imported {
         let (events, masked) = self.adapt(body, conversation)?;
         let (session, state) = conversation.replay().map_err(rejected)?;
-        if session.last_at() > self.records.now().plus(AHEAD) {
-            return Err(rejected("its time is more than a day in the future"));
-        }
-        let mut head = session.head();
-        // A failed delivery belongs to the other store's channels and webhooks.
-        head.undelivered.clear();
+        let head = self.head_of(&session)?;
         if self.options.dry_run {
             if !reading::heads(&*self.records.rows, &body.id).await?.cuts.is_empty() {
                 return Ok(Outcome::Conflict.because(IN_USE));
@@ -108,7 +133,7 @@ impl Import<'_> {
     }
 
     /// Fits the events to this store's configuration. Returns their stored forms, and whether any were masked.
-    fn adapt(
+    pub(super) fn adapt(
         &self,
         body: &JournalBody,
         conversation: &mut Conversation,
@@ -131,8 +156,23 @@ impl Import<'_> {
         }
         // The version that the event names is one of the other store.
         init.config = self.center.version;
-        let masks = self.masks.get(&init.service).filter(|_| self.options.mask);
-        let masks = masks.map(|masks| masks.get_or_init(|| self.center.masks_of(service)));
+        let service = init.service.clone();
+        self.mask(&service, body, conversation)
+    }
+
+    /// Applies a service's masks if the import asks for that. Returns the same as [`Self::adapt`].
+    pub(super) fn mask(
+        &self,
+        service: &str,
+        body: &JournalBody,
+        conversation: &mut Conversation,
+    ) -> Result<(Vec<Bytes>, bool), Failure> {
+        let masks = self.masks.get(service).zip(self.center.services.get(service));
+        if self.options.mask && masks.is_none() {
+            return Err(rejected("its service was removed during the import"));
+        }
+        let masks = masks.filter(|_| self.options.mask);
+        let masks = masks.map(|(masks, service)| masks.get_or_init(|| self.center.masks_of(service)));
         let (mut events, mut is_masked) = (Vec::new(), false);
         for (event, original) in conversation.events.iter_mut().zip(&body.events) {
             let before = event.masked;
@@ -140,7 +180,7 @@ impl Import<'_> {
                 event.mask(masks);
             }
             is_masked |= event.masked != before;
-            let is_changed = event.masked != before || events.is_empty();
+            let is_changed = event.masked != before || matches!(event.what, EventKind::Created(_));
             events.push(if is_changed {
                 encode(event).map_err(rejected)?.bytes
             } else {
@@ -151,19 +191,9 @@ impl Import<'_> {
     }
 
     /// Compares with the stored record, which then replaces `conversation`. Only a redaction is carried over.
-    async fn reconcile(
-        &self,
-        body: &JournalBody,
-        conversation: &mut Conversation,
-        stored: Vec<StoredEvent>,
-    ) -> Imported {
-        let Ok(stored) = Conversation::decode(&JournalBody::new(body.id.clone(), stored)) else {
-            return Ok(Outcome::Conflict.because("this store's copy is unreadable"));
-        };
+    pub(super) async fn reconcile(&self, conversation: &mut Conversation, stored: Conversation) -> Imported {
         let Ok(difference) = difference::between(&conversation.events, &stored.events) else {
-            return Ok(
-                Outcome::Conflict.because("this store has a conversation with its id and other events")
-            );
+            return Ok(Outcome::Conflict.because(OTHER_EVENTS));
         };
         *conversation = stored;
         if difference.redactions.is_empty() {

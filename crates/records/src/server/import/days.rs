@@ -24,7 +24,9 @@ impl Import<'_> {
         let outcome = match stored::read(&*self.records.rows, &body.id).await? {
             Stored::Erased(_) => return Ok(Outcome::Erased.into()),
             Stored::Record(events) if events == body.events => Outcome::Unchanged,
-            Stored::Record(_) | Stored::Unreadable(_) => return Ok(Outcome::Conflict.because(WORKED_HERE)),
+            Stored::Record(_) | Stored::Large | Stored::Unreadable(_) => {
+                return Ok(Outcome::Conflict.because(WORKED_HERE));
+            }
             Stored::Nothing => {
                 if !self.may_follow(agent, *run, day.saved().opened_at).await? {
                     return Ok(Outcome::Conflict.because(WORKED_HERE));
@@ -57,7 +59,7 @@ impl Import<'_> {
         let Some(previous) = run.checked_sub(1).filter(|previous| *previous > 0) else { return Ok(run == 1) };
         match stored::read(&*self.records.rows, &JournalId::Agent(agent.clone(), previous)).await? {
             Stored::Nothing if !self.options.dry_run => Err(rejected("the agent's previous day is missing")),
-            Stored::Nothing | Stored::Erased(_) | Stored::Unreadable(_) => Ok(true),
+            Stored::Nothing | Stored::Erased(_) | Stored::Large | Stored::Unreadable(_) => Ok(true),
             Stored::Record(events) => {
                 let first = events.first().and_then(|event| decode_agent_event(Seq(1), &event.bytes).ok());
                 Ok(first.is_none_or(|AgentEvent { at, .. }| at <= opened))

@@ -37,7 +37,7 @@ impl Import<'_> {
         let found = stored::read(&*self.records.rows, &body.id).await?;
         let is_other_day = match (&found, &body.id) {
             (Stored::Record(events), JournalId::Agent(..)) => !is_same_day(&body, events),
-            (Stored::Unreadable(_), JournalId::Agent(..)) => true,
+            (Stored::Large | Stored::Unreadable(_), JournalId::Agent(..)) => true,
             (Stored::Nothing | Stored::Erased(_), _) | (_, JournalId::Session(_)) => false,
         };
         if is_other_day {
@@ -52,7 +52,7 @@ impl Import<'_> {
                 return Ok(Outcome::Unchanged.into());
             }
             (Stored::Erased(_), _) => false,
-            (Stored::Record(_) | Stored::Unreadable(_), _) => true,
+            (Stored::Record(_) | Stored::Large | Stored::Unreadable(_), _) => true,
             (Stored::Nothing, JournalId::Session(session)) => {
                 self.records.router.contacts().head(*session).await?.is_some()
             }

@@ -7,6 +7,7 @@ mod conversations;
 mod days;
 mod difference;
 mod erased;
+mod pieces;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};

@@ -39,7 +39,7 @@ pub struct RecordEnd {
     /// The journal's final state in the stored form.
     #[peer(2)]
     pub state: Bytes,
-    /// The [`checksum`] of the earlier parts. It shows whether a concurrent import has replaced one.
+    /// From [`add_to_checksum`]. It shows whether a concurrent import has replaced one.
     #[peer(3)]
     pub earlier_parts: u64,
 }
@@ -93,6 +93,12 @@ impl RecordImport {
 }
 
 /// A checksum of the values of record parts.
-pub(crate) fn checksum<'a>(values: impl Iterator<Item = &'a Bytes>) -> u64 {
-    values.fold(0, |sum, value| xxhash_rust::xxh3::xxh3_64_with_seed(value, sum))
+fn checksum<'a>(values: impl Iterator<Item = &'a Bytes>) -> u64 {
+    values.fold(0, add_to_checksum)
+}
+
+/// Extends the checksum of the earlier parts, which starts at 0, by one part.
+#[must_use]
+pub fn add_to_checksum(sum: u64, value: &Bytes) -> u64 {
+    xxhash_rust::xxh3::xxh3_64_with_seed(value, sum)
 }

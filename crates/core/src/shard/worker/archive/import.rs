@@ -8,7 +8,9 @@ use bytes::Bytes;
 use super::store;
 use crate::runtime::Runtime;
 use crate::shard::api::RequestError;
-use crate::shard::api::background::import::{RecordEnd, RecordImport, RecordImported, ToImporter, checksum};
+use crate::shard::api::background::import::{
+    RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum,
+};
 use crate::shard::history::reading::{self, Opened};
 use crate::shard::history::records::{index_names, month};
 use crate::shard::history::threads;
@@ -17,7 +19,7 @@ use crate::shard::worker::{BUSY, Completion, Key, Worker};
 use crate::store::codec::decode_head;
 use crate::store::journal::keys;
 use crate::store::journal::record::{self, RecordHead, part_key};
-use crate::store::reading::partition;
+use crate::store::reading::PartitionRows;
 use crate::store::rows::{Mutation, Rows, Table};
 use crate::types::{JournalId, Seq};
 
@@ -129,13 +131,15 @@ impl Importer {
 
     async fn complete(&self, end: &RecordEnd) -> Result<(), RequestError> {
         let (id, parts) = (&self.request.journal, self.request.part);
-        if parts > 1 {
-            let key = Bytes::from(keys::journal(id));
-            let stored = partition(&*self.rows, Table::Records, key, part_key(1)).await;
-            let stored = stored.map_err(|_| RequestError::Unknown)?;
-            if checksum(stored.iter().take(parts as usize - 1).map(|row| &row.value)) != end.earlier_parts {
-                return Err(BUSY);
-            }
+        let key = Bytes::from(keys::journal(id));
+        let (mut stored, mut checksum) =
+            (PartitionRows::new(&*self.rows, Table::Records, key, part_key(1)), 0);
+        for _ in 1..parts {
+            let row = stored.next().await.map_err(|_| RequestError::Unknown)?.ok_or(BUSY)?;
+            checksum = add_to_checksum(checksum, &row.value);
+        }
+        if checksum != end.earlier_parts {
+            return Err(BUSY);
         }
         let head = RecordHead { parts, last: end.last, state: end.state.to_vec() };
         self.store(vec![head.rewrite(id, self.stamp)]).await;
