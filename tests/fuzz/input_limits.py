@@ -44,7 +44,7 @@ class Node:
     """A node or an edge. `key` is the admin key of the node's configuration."""
 
     def __init__(self, command, directory, settings, key):
-        self.key, self.directory = key, directory
+        self.key, self.directory, self.command = key, directory, command
         with (directory / "log").open("w") as log:
             limited = ["prlimit", f"--data={MEMORY_LIMIT}", *command]
             self.process = subprocess.Popen(limited, cwd=directory, env=settings, stdout=log, stderr=log)
@@ -310,12 +310,12 @@ def run(label, node, inputs, cpu_limit):
     return all(ok for ok, _ in results) and all(held)
 
 
-def start(stack, binary, settings, key):
+def start(stack, binary, settings, key, tables=""):
     directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
     command = [binary, "serve", "--data", "data", "--public", "127.0.0.1:0", "--ops", "127.0.0.1:0"]
     if settings.get("HOLDFAST_NODE__ROLE") != "edge":
         demo = Path(__file__).resolve().parents[2] / "config"
-        center = (demo / "demo.toml").read_text() + (demo / "demo-flow.toml").read_text()
+        center = (demo / "demo.toml").read_text() + (demo / "demo-flow.toml").read_text() + tables
         center += f'\n[gms]\n[key.limits]\nkey_sha256 = "{hashlib.sha256(key.encode()).hexdigest()}"\n'
         (directory / "center.toml").write_text(center + 'roles = ["supervisor", "admin"]\nunits = ["demo"]\n')
         command += ["--center", "center.toml", "--staff", "127.0.0.1:0", "--peer", "127.0.0.1:0"]

@@ -80,12 +80,17 @@ impl Chat {
 
     /// One page from a position on. The chat counts as ended only on the last page.
     pub async fn read(&self, shared: &Arc<ApiState>, from: u64) -> Result<Answer, Problem> {
-        let (page, from) = match self.page(shared, position::seen(from)).await {
+        let (mut page, from) = match self.page(shared, position::seen(from)).await {
             // The conversation was restored to an earlier state: whoever knows more gets all of it again, under the same numbers.
             Err(RequestError::Refused(Refusal::Rewound)) => (self.page(shared, Seq(0)).await?, 1),
             page => (page?, from),
         };
-        let (messages, next) = events::shown(&page, self.party, from, shared.runtime.now());
+        let (mut messages, mut next) = events::shown(&page, self.party, from, shared.runtime.now());
+        // Widgets continues after its last message instead of `nextPosition`, so an empty page would stop it.
+        while messages.is_empty() && page.more {
+            page = self.page(shared, page.next).await?;
+            (messages, next) = events::shown(&page, self.party, next, shared.runtime.now());
+        }
         let chat_ended = !page.more && self.is_over(&page);
         Ok(Answer { messages, chat_ended, ..self.answer(next) })
     }

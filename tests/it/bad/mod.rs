@@ -13,3 +13,4 @@ mod idle;
 mod input;
 mod oversized;
 mod slow;
+mod unread;

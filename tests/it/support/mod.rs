@@ -6,6 +6,7 @@ pub mod customer;
 pub mod desk;
 pub mod http;
 pub mod in_process;
+pub mod large;
 pub mod node;
 pub mod partial;
 pub mod provider;

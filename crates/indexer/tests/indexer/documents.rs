@@ -80,7 +80,7 @@ fn filters_see_only_what_all_staff_see() {
 }
 
 #[test]
-fn each_audience_has_its_own_mebibyte() {
+fn each_audience_has_its_own_mebibyte_and_then_only_new_words() {
     let mut conversation = Conversation::new(1, Time(5));
     for audience in [Audience::Supervisors, Audience::All] {
         for _ in 0..40 {
@@ -88,9 +88,9 @@ fn each_audience_has_its_own_mebibyte() {
         }
     }
     let document = conversation.saying("late").document();
+    assert_eq!(document.text.last().unwrap(), "late");
     for text in [document.text, document.restricted_text] {
-        assert!(((1 << 20) - 2..=1 << 20).contains(&text.concat().len()));
-        assert!(text.last().unwrap().ends_with('€'));
+        assert!((1 << 20..(1 << 20) + 60_000).contains(&text.concat().len()));
     }
 }
 

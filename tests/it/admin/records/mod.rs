@@ -3,6 +3,7 @@
 
 mod foreign;
 mod history;
+mod large;
 mod moving;
 
 use std::path::Path;
