@@ -62,7 +62,7 @@ fn an_act_without_a_route_or_a_test_is_found() {
     let others = ("src/json/acts.rs", "BotAct::Flag; Act::Flagged");
     assert_eq!(check(&Tree::of(&[declaration, others])).len(), 2);
     let (route, test) =
-        (("src/json/acts.rs", "Ok(Act::Flag {"), ("core/src/session/tests/a.rs", "Act::Flag"));
+        (("src/json/acts.rs", "Ok(Act::Flag {"), ("crates/core/src/session/tests/a.rs", "Act::Flag"));
     expect_none(&check(&Tree::of(&[declaration, route, test])));
 }
 
