@@ -82,11 +82,12 @@ pub fn excerpts<'a>(
                 .flat_map(|passage| &passage.matches)
                 .any(|it| (it.clause, it.phrase) == (index, phrase))
         };
-        if !(0..clause.phrases.len()).all(|phrase| has(Some(phrase))) {
-            if !has(None) && clause.granted.is_empty() {
-                return None;
-            }
-            // Only an alternative matches, so stray groups of digits are not highlighted.
+        let (has_all, has_whole) = ((0..clause.phrases.len()).all(|phrase| has(Some(phrase))), has(None));
+        if !has_all && !has_whole && clause.granted.is_empty() {
+            return None;
+        }
+        if !has_all || (has_whole && clause.phrases.len() > 1) {
+            // The number matches as a whole, so stray groups of its digits are not highlighted.
             for passage in &mut found {
                 passage.matches.retain(|it| it.clause != index || it.phrase.is_none());
             }

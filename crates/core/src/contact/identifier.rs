@@ -162,10 +162,9 @@ impl Identifier {
         let values = match self.kind {
             IdentifierKind::Identity | IdentifierKind::Channel | IdentifierKind::Email => Vec::new(),
             IdentifierKind::Customer => number::formats(&self.value),
-            IdentifierKind::Phone => phone::alternative(&self.value)
-                .into_iter()
-                .chain(phone::with_doubled_code(&self.value))
-                .collect(),
+            IdentifierKind::Phone => {
+                phone::alternative(&self.value).into_iter().chain(phone::misread(&self.value)).collect()
+            }
         };
         let others = values.into_iter().filter(|value| *value != self.value);
         others.map(|value| Self { value, ..self.clone() }).collect()

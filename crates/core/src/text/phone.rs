@@ -111,13 +111,14 @@ pub fn is_filler(number: &str) -> bool {
         && !is_in_use(number)
 }
 
-/// The form in which release 0.3 stored a German or Austrian number that was written without its plus sign:
-/// with the country code twice. These countries' numbers have no fixed length.
+/// The forms in which release 0.3 stored an E.164 number that was written without its plus sign: as a national
+/// number of Germany or Austria, whose numbers have no fixed length. A shorter one could be someone else's.
 #[must_use]
-pub fn with_doubled_code(number: &str) -> Option<String> {
-    let (country, national) = number.split_at_checked(3)?;
-    (matches!(country, "+49" | "+43") && national.len() >= INTERNATIONAL_DIGITS)
-        .then(|| format!("{country}{}", &number[1..]))
+pub fn misread(number: &str) -> Vec<String> {
+    match number.strip_prefix('+').filter(|digits| digits.len() > LONG_DIGITS) {
+        Some(digits) => vec![format!("+49{digits}"), format!("+43{digits}")],
+        None => Vec::new(),
+    }
 }
 
 /// Like [`e164`], but it also accepts a provider's [`alternative`] form that can no longer be dialed.

@@ -53,6 +53,7 @@ async fn all_forms_of_an_identifier_lead_to_one_contact() {
         ("phone", "030 23125007", "3023125007"),
         // Release 0.3 stored the second form as the first.
         ("phone", "+49491713920057", "491713920057"),
+        ("phone", "+49447400123457", "447400123457"),
     ] {
         let contact = add(&staff, "Ida", &[(kind, stored)]).await;
         assert_eq!(found(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
