@@ -31,6 +31,7 @@ pub fn write(directory: &Path, addresses: &Addresses) -> io::Result<()> {
     let text = serde_json::to_vec_pretty(addresses)?;
     let fresh = directory.join(format!("{FILE}.new"));
     std::fs::write(&fresh, text)?;
+    super::file_modes::share(&fresh)?;
     std::fs::rename(fresh, directory.join(FILE))
 }
 

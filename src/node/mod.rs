@@ -7,6 +7,7 @@ pub mod backend;
 pub mod cli;
 pub mod config;
 pub mod exit;
+mod file_modes;
 pub mod lifecycle;
 pub mod listeners;
 pub mod logs;
@@ -14,3 +15,9 @@ pub mod ops;
 mod replay;
 #[cfg(test)]
 mod temporary_store;
+
+/// The fuzz target for the CSV file of `holdfast routing replay`.
+#[doc(hidden)]
+pub fn fuzz_replay_file(bytes: &[u8]) {
+    drop(replay::spreadsheet::read(&String::from_utf8_lossy(bytes), None));
+}

@@ -11,7 +11,7 @@ mod reference;
 mod request;
 mod snippets;
 
-pub use index::{Discarded, Document, Index, IndexError, Opened, Writer};
+pub use index::{Discarded, Document, Index, IndexError, Opened, Writer, is_index_file};
 pub use phone::PhoneTerms;
 pub use query::{Query, QueryError};
 pub use request::{Filter, Hit, Id, PAGE_HITS, Page, Request};

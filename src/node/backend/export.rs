@@ -1,5 +1,6 @@
 //! Registers the nightly export, with a directory or bucket as its location.
 
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::Context as _;
@@ -9,6 +10,7 @@ use object_store::{ObjectStore, ObjectStoreExt as _};
 
 use crate::files::backend::{Bucket, open_bucket, open_directory};
 use crate::node::config::{ExportAt, Settings};
+use crate::node::file_modes::{create_shared_directory, share};
 use crate::shard::api::{StaffRouter, Wait};
 
 /// A directory that cannot be used stops the node's start. A bucket is first contacted by the export.
@@ -19,26 +21,46 @@ pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Re
         Some(ExportAt::Directory(path)) => {
             let cannot = || format!("cannot write the nightly export to {} (export.url)", path.display());
             // Analysts read it, so unlike the directory of customers' files it gets the default permissions.
-            std::fs::create_dir_all(path).with_context(cannot)?;
+            create_shared_directory(path).with_context(cannot)?;
             let (store, path) = open_directory(path).with_context(cannot)?;
-            ObjectLocation { store, prefix: String::new(), name: path.display().to_string() }
+            ObjectLocation {
+                store,
+                prefix: String::new(),
+                name: path.display().to_string(),
+                directory: Some(path),
+            }
         }
         Some(ExportAt::Bucket { name, prefix }) => {
             let (endpoint, region, key) =
                 (export.endpoint.clone(), export.region.clone(), settings.export_bucket_key());
             let store = open_bucket(&Bucket { name: name.to_owned(), endpoint, region, key });
             let store = store.context("cannot use the export bucket (export.url)")?;
-            ObjectLocation { store, prefix: prefix.to_owned(), name: format!("s3://{name}/{prefix}") }
+            ObjectLocation {
+                store,
+                prefix: prefix.to_owned(),
+                name: format!("s3://{name}/{prefix}"),
+                directory: None,
+            }
         }
     };
     router.maintain(Arc::new(NightlyExport::new(router.journals(), Arc::new(location))));
     Ok(())
 }
 
+/// Runs a file operation off the runtime, because a network file system can block.
+#[expect(clippy::disallowed_methods, reason = "like the object store's own file operations")]
+async fn if_local(path: Option<PathBuf>, operation: fn(&Path) -> std::io::Result<()>) -> Result<(), String> {
+    let Some(path) = path else { return Ok(()) };
+    let result = tokio::task::spawn_blocking(move || operation(&path)).await;
+    result.map_err(|error| error.to_string())?.map_err(|error| error.to_string())
+}
+
 struct ObjectLocation {
     store: Arc<dyn ObjectStore>,
     prefix: String,
     name: String,
+    /// `None` for a bucket.
+    directory: Option<PathBuf>,
 }
 
 impl ObjectLocation {
@@ -54,9 +76,13 @@ impl Location for ObjectLocation {
 
     fn put(&self, path: &str, content: Vec<u8>) -> Wait<Result<(), String>> {
         let (store, key) = self.object(path);
-        Box::pin(
-            async move { store.put(&key, content.into()).await.map(drop).map_err(|error| error.to_string()) },
-        )
+        let file = self.directory.as_ref().map(|directory| directory.join(key.to_string()));
+        Box::pin(async move {
+            let folder = file.as_deref().and_then(Path::parent).map(PathBuf::from);
+            if_local(folder, create_shared_directory).await?;
+            store.put(&key, content.into()).await.map_err(|error| error.to_string())?;
+            if_local(file, share).await
+        })
     }
 
     fn list(&self, folder: &str) -> Wait<Result<Vec<String>, String>> {

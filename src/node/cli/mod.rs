@@ -322,8 +322,11 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Routing(command) => routing::run(&command),
         Command::Statistics(command) => statistics::run(&command),
         Command::Erasure(command) => admin::erasure::run(&command),
-        Command::Records(command) => admin::records::run(&command),
         Command::Import(options) => admin::import::run(&options),
+        Command::Records(command) => {
+            super::file_modes::restrict_new_files();
+            admin::records::run(&command)
+        }
         Command::Mask(command) => mask::run(&command),
         Command::Cluster(command) => cluster::run(&command),
         Command::Schema(command) => schema::run(command),

@@ -5,7 +5,7 @@ use super::super::assembly::{self, Build, RunError};
 use super::super::config::{Flags, Role, Settings, Sources, load, unknown_variables};
 use super::super::exit::Exit;
 use super::super::listeners::Files;
-use super::super::logs;
+use super::super::{file_modes, logs};
 use super::demo::Initial;
 use super::{Serve, Wrong, center, demo};
 
@@ -25,6 +25,7 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
     } else {
         Initial::Center(initial(options)?)
     };
+    file_modes::restrict_new_files();
     assembly::prepare(&settings.store.directory).map_err(|error| {
         Wrong(format!("store.directory: {} cannot be created: {error}", settings.store.directory.display()))
     })?;
@@ -38,6 +39,9 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
         tracing::warn!(error = %unknown.finding, "unknown environment variable");
     }
     let runtime = runtime(&settings)?;
+    // There may be millions of uploads, so the node does not wait.
+    let directories = settings.clone();
+    runtime.spawn_blocking(move || file_modes::restrict_existing_files(&directories));
     let ready = |addresses: &Addresses| {
         if is_demo {
             println!("{}", demo::greeting(addresses));

@@ -206,6 +206,9 @@ async fn the_nightly_export_is_written(node: &Node, location: &Path) {
         .await;
         assert!(day.to_string_lossy().contains(&format!("{dataset}/date=20")), "{day:?}");
         assert!(std::fs::read(day.join("part-0.parquet")).expect("a file").ends_with(b"PAR1"));
+        let mode = |path: &Path| path.metadata().expect("a file").permissions();
+        let default = mode(&node.scratch().join("center.toml"));
+        assert_eq!(mode(&day.join("part-0.parquet")), default, "analysts can read it");
     }
     until("the export's age", || async {
         let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;

@@ -101,7 +101,9 @@ pub fn create(directory: &Path) -> Result<tantivy::Index, IndexError> {
     Ok(tantivy::Index::create(files, schema(), settings)?)
 }
 
-fn is_index_file(name: &str) -> bool {
+/// Whether a file of this name belongs to an index.
+#[must_use]
+pub fn is_index_file(name: &str) -> bool {
     const EXTENSIONS: [&str; 8] = ["idx", "pos", "term", "store", "fast", "fieldnorm", "del", "temp"];
     let is_segment = |id: &str| id.len() == 32 && id.bytes().all(|byte| byte.is_ascii_hexdigit());
     let is_segment_file = name.split('.').next().is_some_and(is_segment)

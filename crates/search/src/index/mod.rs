@@ -14,7 +14,7 @@ use tantivy::columnar::ColumnValues;
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocSet as _, IndexReader, SegmentReader, TERMINATED, Term};
 
-pub use self::directory::Discarded;
+pub use self::directory::{Discarded, is_index_file};
 pub use self::schema::Document;
 use self::schema::{Column, EXACT, ID_HIGH, ID_LOW, TIME, VERSION, id_term};
 pub use self::writer::{Opened, Writer};
