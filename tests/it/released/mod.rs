@@ -2,12 +2,15 @@
 //! did: requests with their answers, a directory of its store, flags, settings, metrics, log fields, chart values. Nothing in a folder is ever
 //! changed; `record` makes the next one.
 
+mod clock;
+mod file_modes;
 mod first_release;
 mod lists;
 mod record;
 mod reports;
 mod statistics;
 mod story;
+mod unfinished;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -22,9 +25,13 @@ pub fn below_level_3() -> Vec<PathBuf> {
 
 /// The directory that a release has written.
 fn unpack(folder: &Path, data: &Path) {
+    extract(&folder.join("data.tar.gz"), data);
+}
+
+fn extract(archive: &Path, data: &Path) {
     std::fs::create_dir_all(data).expect("made");
     let mut tar = Command::new("tar");
-    tar.arg("-xzf").arg(folder.join("data.tar.gz")).arg("-C").arg(data);
+    tar.arg("-xzf").arg(archive).arg("-C").arg(data);
     assert!(tar.status().expect("tar runs").success());
 }
 
@@ -44,7 +51,7 @@ async fn what_released_programs_stored_opens_and_goes_on() {
     for folder in releases() {
         let plan = plan(&folder);
         unpack(&folder, &plan.data());
-        let node: Node = plan.start().await;
+        let node: Node = clock::rewind(plan).start().await;
         let mut names = kept(&folder);
         Story::read(&folder, "opened.jsonl").play(node.addresses(), &mut names).await.expect_as_told();
     }

@@ -40,6 +40,7 @@ async fn record() {
     for file in GIVEN.iter().filter(|file| !folder.join(file).exists()) {
         std::fs::copy(last.join(file), folder.join(file)).expect("copied");
     }
+    super::unfinished::record(&folder).await;
     let requests = Story::read(&folder, "requests.jsonl");
     let (mut node, other) = (plan(&folder).start().await, plan(&folder).start().await);
     let mut known = names();
@@ -55,7 +56,7 @@ async fn record() {
     Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await;
     // As a power cut leaves it: some of it is in the log only.
     node.kill();
-    pack(&folder, &node.data());
+    pack(&folder.join("data.tar.gz"), &node.data());
     // Sessions alone: tokens expire.
     known.retain(|_, value| value.as_str().is_some_and(|text| text.len() == 36));
     std::fs::write(folder.join("names.json"), serde_json::to_string_pretty(&known).expect("JSON"))
@@ -77,8 +78,8 @@ async fn record() {
 }
 
 /// The directory of a store without what belongs to its process.
-fn pack(folder: &Path, data: &Path) {
+pub fn pack(archive: &Path, data: &Path) {
     let mut tar = Command::new("tar");
-    tar.args(["--exclude=./lock", "--exclude=./addresses.json", "-czf"]).arg(folder.join("data.tar.gz"));
+    tar.args(["--exclude=./lock", "--exclude=./addresses.json", "-czf"]).arg(archive);
     assert!(tar.arg("-C").arg(data).arg(".").status().expect("tar runs").success());
 }

@@ -45,12 +45,17 @@ pub fn kept(folder: &Path) -> Names {
 
 /// A node that has the contact center of a release, and the secrets that it refers to.
 pub fn plan(folder: &Path) -> Plan {
+    plan_with_receiver(folder, axum::Router::new().fallback(|_body: axum::body::Bytes| async {}))
+}
+
+/// The same, with routes that receive the node's deliveries.
+pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
     let plan = Plan::new().center(&read(folder, "center.toml"));
     if !folder.join(SECRETS).exists() {
         return plan;
     }
     let secrets: BTreeMap<String, String> = serde_json::from_str(&read(folder, SECRETS)).expect("secrets");
-    let (directory, receiver) = (plan.data().with_file_name("secrets"), start_receiver());
+    let (directory, receiver) = (plan.data().with_file_name("secrets"), start_receiver(routes));
     std::fs::create_dir(&directory).expect("a directory");
     for (name, value) in secrets {
         std::fs::write(directory.join(name), value.replace("{receiver}", &receiver)).expect("written");
@@ -58,14 +63,13 @@ pub fn plan(folder: &Path) -> Plan {
     plan.set("HOLDFAST_SECRETS__DIRECTORY", directory.to_str().expect("UTF-8"))
 }
 
-/// Starts a server that accepts every delivery, and returns its URL.
+/// Starts a server, and returns its URL.
 #[expect(clippy::disallowed_methods, reason = "it ends with the test's runtime")]
-fn start_receiver() -> String {
+fn start_receiver(routes: axum::Router) -> String {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
     let url = format!("http://{}/", listener.local_addr().expect("an address"));
     listener.set_nonblocking(true).expect("a non-blocking socket");
     let listener = tokio::net::TcpListener::from_std(listener).expect("a runtime");
-    let routes = axum::Router::new().fallback(|_body: axum::body::Bytes| async {});
     tokio::spawn(async move { axum::serve(listener, routes).await });
     url
 }
@@ -157,7 +161,7 @@ impl Story {
 
     /// Asks everything, one after the other.
     pub async fn play(&self, node: &Addresses, names: &mut Names) -> Played {
-        let today = jiff::Timestamp::now().to_string();
+        let today = date_of(node).await;
         let mut played = Vec::new();
         for line in &self.lines {
             if !line.before.is_empty() && today >= line.before {
@@ -242,6 +246,13 @@ impl Played {
         });
         alike.collect()
     }
+}
+
+/// The time on the node's clock, which a test may have set back.
+async fn date_of(node: &Addresses) -> String {
+    let headers = ask("GET", &format!("{}/livez", node.ops)).headers().await;
+    let date = jiff::fmt::rfc2822::parse(headers["date"].to_str().expect("ASCII"));
+    date.expect("an HTTP date").timestamp().to_string()
 }
 
 /// What is at a dotted path.

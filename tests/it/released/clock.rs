@@ -1,0 +1,25 @@
+//! Sets a node's clock back to the time of a recording, so that nothing in its data ever expires.
+
+use std::path::PathBuf;
+
+use crate::support::node::Plan;
+
+/// Where libfaketime is installed.
+pub fn library() -> Option<PathBuf> {
+    let debian = format!("/usr/lib/{}-linux-gnu", std::env::consts::ARCH);
+    let folders = [debian.as_str(), "/usr/lib64", "/usr/lib", "/usr/local/lib"].map(PathBuf::from);
+    folders.iter().map(|folder| folder.join("faketime/libfaketimeMT.so.1")).find(|path| path.exists())
+}
+
+/// Starts the clock just after the last write to the unpacked store. Without libfaketime, it shows today.
+pub fn rewind(plan: Plan) -> Plan {
+    let Some(library) = library() else { return plan };
+    let written = plan.data().join("store.log").metadata().and_then(|file| file.modified());
+    let written = jiff::Timestamp::try_from(written.expect("an unpacked store")).expect("a time");
+    // Both times are rounded down to seconds.
+    let offset = written.as_second() + 2 - jiff::Timestamp::now().as_second();
+    plan.set("LD_PRELOAD", library.to_str().expect("UTF-8"))
+        .set("FAKETIME", &format!("{offset:+}"))
+        .set("FAKETIME_DONT_FAKE_MONOTONIC", "1")
+        .set("NO_FAKE_STAT", "1")
+}
