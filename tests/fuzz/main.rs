@@ -2,6 +2,7 @@
 //! the same again. Here on what fuzzers found once and on damaged rows of every release; `cargo xtask fuzz` lets a fuzzer look
 //! for more (`engine`). Never opens a socket or a store.
 
+mod mutations;
 mod readers;
 
 use std::path::{Path, PathBuf};
@@ -53,7 +54,8 @@ fn damaged_rows_are_refused_or_read_as_something_else() {
     let golden = golden();
     assert!(golden.len() > 20, "{} rows", golden.len());
     let mut draw = drawing(1);
-    for (name, read) in readers::all() {
+    // A target with text seeds would reject every row at its first byte.
+    for (name, read) in readers::all().filter(|(name, _)| mutations::seeds(name).is_empty()) {
         for (row, times) in golden.iter().flat_map(|row| (0..TIMES).map(move |time| (row, time))) {
             let mut damaged = row.clone();
             for _ in 0..times % (DAMAGES + 1) {

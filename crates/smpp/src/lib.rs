@@ -18,6 +18,8 @@ mod status;
 mod text;
 
 pub use account::{Account, ReceiptIds};
+#[doc(hidden)]
+pub use bind::fuzzed;
 pub use bind::{Bind, Listener, Settings, Timing};
 pub use inbox::{Change, Host, Inbox, StoredRow};
 pub use incoming::{Concatenation, Content, Incoming, Piece};

@@ -1,4 +1,6 @@
-//! Spreadsheets and Genesys transcripts.
+//! Files that operators import.
+
+use std::io::{Cursor, Write as _};
 
 use holdfast::session::{Phase, Session};
 use holdfast_records::ucs::{Settings, convert_transcript};
@@ -6,11 +8,57 @@ use holdfast_spreadsheet::{Kind, Options, Row, read};
 
 use super::Reader;
 
-pub const READERS: [(&str, Reader); 2] = [("spreadsheets", spreadsheet), ("ucs-transcripts", transcript)];
+pub const READERS: [(&str, Reader); 6] = [
+    ("spreadsheets", spreadsheet),
+    ("ucs-transcripts", transcript),
+    ("workbooks", |bytes| check_rows(&workbook(bytes), Kind::Contacts)),
+    ("archive-entries", holdfast_records::archive::fuzzed::entry),
+    ("erasure-exports", |bytes| drop(holdfast_privacy::export_file::read(&String::from_utf8_lossy(bytes)))),
+    ("replay-files", holdfast::node::fuzz_replay_file),
+];
+
+/// The parts of a workbook, except its sheet.
+const PARTS: [(&str, &str); 5] = [
+    (
+        "_rels/.rels",
+        r#"<Relationships><Relationship Id="w" Target="xl/workbook.xml"
+        Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument"/>
+        </Relationships>"#,
+    ),
+    (
+        "xl/_rels/workbook.xml.rels",
+        r#"<Relationships><Relationship Id="s" Target="worksheets/sheet1.xml"
+        Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet"/>
+        </Relationships>"#,
+    ),
+    (
+        "xl/workbook.xml",
+        r#"<workbook xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">
+        <sheets><sheet name="A" sheetId="1" r:id="s"/></sheets></workbook>"#,
+    ),
+    ("xl/sharedStrings.xml", "<sst><si><t>email</t></si></sst>"),
+    ("xl/styles.xml", r#"<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>"#),
+];
+
+/// An `.xlsx` file around the XML of a sheet. A mutated file would only fail its checksums.
+pub fn workbook(sheet: &[u8]) -> Vec<u8> {
+    let sheet = [b"<worksheet>", sheet, b"</worksheet>"].concat();
+    let parts = PARTS.iter().map(|(name, text)| (*name, text.as_bytes()));
+    let options = zip::write::SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored);
+    let mut file = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, content) in parts.chain([("xl/worksheets/sheet1.xml", &sheet[..])]) {
+        file.start_file(name, options).expect("a new name");
+        file.write_all(content).expect("memory is writable");
+    }
+    file.finish().expect("memory is writable").into_inner()
+}
+
+fn spreadsheet(bytes: &[u8]) {
+    check_rows(bytes, [Kind::Agents, Kind::Contacts, Kind::Responses][bytes.len() % 3]);
+}
 
 /// The rows that a preview shows are the rows that an import stores.
-fn spreadsheet(bytes: &[u8]) {
-    let kind = [Kind::Agents, Kind::Contacts, Kind::Responses][bytes.len() % 3];
+fn check_rows(bytes: &[u8], kind: Kind) {
     let rows = read(bytes, kind, &Options::default()).map(|sheet| sheet.rows).unwrap_or_default();
     for row in rows.into_iter().filter(Row::is_valid) {
         assert_eq!(Row::new(kind, row.number, row.values.clone()), row);

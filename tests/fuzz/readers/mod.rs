@@ -1,12 +1,15 @@
 //! The readers, by name. Each takes any bytes, never panics, and holds that what it has read is written and read the same again.
 
+mod accounts;
 mod bots;
+pub mod channels;
 mod edge;
 mod gms;
-mod imports;
+pub mod imports;
 mod peers;
 mod store;
 mod templates;
+mod typed;
 
 /// What reads bytes.
 pub type Reader = fn(&[u8]);
@@ -15,6 +18,7 @@ pub type Reader = fn(&[u8]);
 pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
     let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS).chain(&bots::READERS);
     let ours = ours.chain(&gms::READERS).chain(&templates::READERS).chain(&imports::READERS);
+    let ours = ours.chain(&channels::READERS).chain(&typed::READERS);
     ours.chain(&holdfast_cluster::fuzzed::READERS).copied()
 }
 

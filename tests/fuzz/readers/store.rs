@@ -6,6 +6,7 @@ use bytes::Bytes;
 use holdfast::agent::event::AgentInput;
 use holdfast::agent::{AgentDay, DevicePresence};
 use holdfast::center::{Center, Source, parse};
+use holdfast::contact::{Item, Link, Note, Profile};
 use holdfast::session::input::Input;
 use holdfast::session::{DecisionContext, Presence, Session};
 use holdfast::store::codec::cluster::Cluster;
@@ -13,6 +14,7 @@ use holdfast::store::codec::{
     decode_agent, decode_agent_event, decode_event, decode_head, decode_session, encode_agent,
     encode_agent_event, encode_event, encode_head, encode_session,
 };
+use holdfast::store::contacts::rows::decode;
 use holdfast::store::journal::checkpoint::Checkpoint;
 use holdfast::store::journal::epoch_start::EpochStart;
 use holdfast::store::journal::record::{RecordHead, parse_index_key, read_part};
@@ -20,10 +22,11 @@ use holdfast::store::journal::row::{Stored, WriterState};
 use holdfast::store::journal::{keys, lists};
 use holdfast::store::rows::fences;
 use holdfast::types::{AgentId, Seq, SessionId, Time};
+use holdfast_reports::{IntervalRow, Vector};
 
 use super::{Reader, same, several};
 
-pub const READERS: [(&str, Reader); 9] = [
+pub const READERS: [(&str, Reader); 11] = [
     ("session-event", |bytes| {
         same(bytes, |bytes| decode_event(Seq(7), bytes), |event| written(|out| encode_event(event, out)));
     }),
@@ -40,6 +43,14 @@ pub const READERS: [(&str, Reader); 9] = [
     ("record-head", |bytes| same(bytes, |bytes| decode_head(SessionId([7; 16]), bytes), encode_head)),
     ("journal-rows", journal_rows),
     ("journal-keys", journal_keys),
+    ("contact-rows", |bytes| {
+        let _ = (decode::<Profile>(bytes).is_ok(), decode::<Link>(bytes).is_ok());
+        let _ = (decode::<Item>(bytes).is_ok(), decode::<Note>(bytes).is_ok());
+    }),
+    ("report-rows", |bytes| {
+        let _ = (Vector::decode(bytes).is_ok(), IntervalRow::decode(bytes).is_ok());
+        same(bytes, holdfast_audit::Entry::from_bytes, holdfast_audit::Entry::to_bytes);
+    }),
 ];
 
 fn written(write: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {

@@ -42,7 +42,7 @@ pub(super) struct Frame {
     pub(super) id: u32,
     pub(super) status: u32,
     pub(super) sequence: u32,
-    body: Bytes,
+    pub(super) body: Bytes,
 }
 
 impl Frame {

@@ -2,6 +2,7 @@
 
 mod connection;
 mod frames;
+pub mod fuzzed;
 mod lanes;
 
 use std::sync::Arc;

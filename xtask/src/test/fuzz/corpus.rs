@@ -23,6 +23,9 @@ pub fn seeds() -> anyhow::Result<PathBuf> {
     std::fs::create_dir_all(&seeds)?;
     for file in std::fs::read_dir(step::root().join("tests/golden"))? {
         let (path, mut all) = (file?.path(), Vec::new());
+        if path.extension().is_none_or(|extension| extension != "hex") {
+            continue;
+        }
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         for line in std::fs::read_to_string(&path)?.lines() {
             let row =
@@ -44,6 +47,10 @@ pub fn begin(name: &str) -> anyhow::Result<PathBuf> {
         for (at, row) in rows.lines().enumerate() {
             std::fs::write(corpus.join(format!("{folder}-{at}")), unhex(row).context("a row is no number")?)?;
         }
+    }
+    let seeds = std::fs::read_to_string(place("seeds", name).with_extension("txt")).unwrap_or_default();
+    for (at, seed) in seeds.lines().enumerate() {
+        std::fs::write(corpus.join(format!("seed-{at}")), seed)?;
     }
     Ok(corpus)
 }

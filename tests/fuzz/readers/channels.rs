@@ -1,0 +1,81 @@
+//! What messaging providers send: webhooks, responses to our requests, and SMPP PDUs.
+
+use holdfast_channels::push::{fcm, web};
+use holdfast_channels::render::payload;
+use holdfast_channels::{
+    Address, ConversationInfo, Delivery, Forward, InboundKind, Job, MediaRef, Part, PartBody, RawRequest,
+    Response,
+};
+
+use super::Reader;
+use super::accounts::{self, Signed, context};
+
+pub const READERS: [(&str, Reader); 5] = [
+    ("webhooks", |bytes| {
+        webhook_events(bytes);
+    }),
+    ("webhook-signatures", signatures),
+    ("provider-responses", responses),
+    ("smpp", holdfast_smpp::fuzzed::pdu),
+    ("channel-values", |bytes| {
+        let text = String::from_utf8_lossy(bytes);
+        let _ = (Address::decode(&text), payload::decode(&text), payload::decode_form(&text));
+        let _ = web::Subscription::from_address(&text, &["*.example.com".to_owned()]).is_ok();
+        let _ = (web::VapidKey::from_pem(&text).is_ok(), fcm::Account::from_json(&text).is_ok());
+    }),
+];
+
+/// How many events each provider's adapter finds in an authentic body.
+pub fn webhook_events(body: &[u8]) -> [usize; 8] {
+    accounts::ALL.map(|sign| events(sign(body)))
+}
+
+/// Authentic content never causes an error, and each event can be stored.
+fn events((adapter, request): Signed) -> usize {
+    let mut events = adapter.parse_webhook(&context(), &request).expect("a valid signature").events;
+    events.retain(|event| !matches!(event.kind, InboundKind::Ignored(_)));
+    assert!(events.iter().all(|event| !event.addresses.is_empty() && !event.provider_id.is_empty()));
+    if let Some(first) = events.first() {
+        // Forwarding parses the body again, to remove the customers who are served here.
+        let (upstream, served_here) = (context().webhook_url, first.addresses.clone());
+        let job = Job::Forward(Box::new(Forward { request, upstream, served_here }));
+        adapter.next_step(&context(), &job, &[]);
+    }
+    events.len()
+}
+
+/// The input is the query, the signature and the body of a request that nobody has signed.
+fn signatures(bytes: &[u8]) {
+    for (adapter, mut request) in accounts::ALL.map(|sign| sign(b"")) {
+        let query = String::from_utf8_lossy(bytes).into_owned();
+        for value in request.headers.values_mut() {
+            *value = query.parse().unwrap_or_else(|_| 0.into());
+        }
+        let challenge = RawRequest { query: query.clone(), ..RawRequest::default() };
+        for request in [challenge, RawRequest { query, body: bytes.to_vec().into(), ..request }] {
+            let batch = adapter.parse_webhook(&context(), &request).unwrap_or_default();
+            assert!(batch.events.is_empty(), "an unsigned request was accepted");
+        }
+    }
+}
+
+fn responses(bytes: &[u8]) {
+    let send = Job::Send(Box::new(Delivery {
+        to: Address::user("200"),
+        part: Part { seq: 1, body: PartBody::Text("Hello".into()), reply_to: None, fallback: None },
+        correlation: "s.1.0".into(),
+        written_at: context().now,
+        human: true,
+        conversation: ConversationInfo::default(),
+    }));
+    let download = Job::Download(MediaRef::typed(String::from_utf8_lossy(bytes).into_owned(), ""));
+    let jobs = [send, download, Job::FetchToken, Job::Check, Job::Register];
+    let status = [200_u16, 200, 400, 429][bytes.len() % 4].try_into().expect("a status");
+    let responses = vec![Response { status, ..Response::ok("application/json", bytes.to_vec()) }; 2];
+    for (adapter, _) in accounts::ALL.map(|sign| sign(b"")) {
+        for job in &jobs {
+            adapter.next_step(&context(), job, &responses[..1]);
+            adapter.next_step(&context(), job, &responses);
+        }
+    }
+}

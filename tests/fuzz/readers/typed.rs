@@ -1,0 +1,63 @@
+//! What people type or put into a URL: search queries, identifiers, text to mask, cursors and periods.
+
+use std::sync::LazyLock;
+
+use holdfast::center::Center;
+use holdfast::contact::{IdentifierKind, Reading};
+use holdfast::edge::http::params::Params;
+use holdfast::masking::{Masks, known_names};
+use holdfast::store::contacts::HistoryCursor;
+use holdfast_reports::local::{Period, Zone};
+use holdfast_search::{Hit, excerpts};
+
+use super::Reader;
+
+pub const READERS: [(&str, Reader); 5] = [
+    ("search-queries", |bytes| search(&String::from_utf8_lossy(bytes))),
+    ("identifiers", |bytes| identifiers(&String::from_utf8_lossy(bytes))),
+    ("masking", |bytes| masking(&String::from_utf8_lossy(bytes))),
+    ("parameters", |bytes| parameters(&String::from_utf8_lossy(bytes))),
+    ("configuration-editor", editor),
+];
+
+/// The input is both the query and the text that is searched.
+fn search(text: &str) {
+    let Ok(query) = holdfast_indexer::parse_query(text, &Center::default()) else { return };
+    let found = excerpts(&query, [(1, text)], &|number| vec![number.to_owned()]).unwrap_or_default();
+    assert!(found.words.iter().all(|word| text.contains(word)), "a match must be a piece of the text");
+}
+
+/// A stored identifier is typed again in searches and imports, so reading it must not change it.
+fn identifiers(text: &str) {
+    for kind in [IdentifierKind::Customer, IdentifierKind::Email, IdentifierKind::Phone] {
+        for region in [None, Some("DE"), Some("BR")] {
+            let read = |text: &str| Reading::of(kind, text, region).ok().map(|read| read.identifier.value);
+            if let Some(value) = read(text) {
+                assert_eq!(read(&value), Some(value));
+            }
+        }
+    }
+}
+
+fn masking(text: &str) {
+    static MASKS: LazyLock<Masks> = LazyLock::new(|| Masks::new(known_names(), |_| None));
+    let masked = MASKS.hide(text);
+    assert!(!masked.hits.is_empty() || masked.text == text, "text without a hit must not change");
+    let _ = (MASKS.hide_value(text, text), MASKS.hide_unfinished(text));
+}
+
+fn parameters(text: &str) {
+    let _ = Params::read(text, &["from", "q", "contact.KEY"].map(String::from)).is_ok();
+    let _ = (Hit::from_cursor(text), HistoryCursor::parse(text), holdfast_audit::Cursor::parse(text));
+    let _ = (holdfast_statistics::query::Cursor::parse(text), holdfast::json::time::parse_end(text));
+    let zone = Zone::named(text).or_else(|_| Zone::named("Australia/Lord_Howe")).expect("a zone");
+    let (from, to) = text.split_once(' ').unwrap_or((text, text));
+    let _ = Period::parse(zone, from, to).is_ok();
+}
+
+fn editor(bytes: &[u8]) {
+    let Ok(text) = holdfast::text::encoding::text(bytes) else { return };
+    if let Ok(snapshot) = holdfast_editor::Snapshot::parse(&text) {
+        let _ = (snapshot.sections(), snapshot.search("agent", "a", None, 5), snapshot.entry("agent", "a"));
+    }
+}
