@@ -10,7 +10,7 @@ use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
-pub const OTHERS: [&str; 43] = [
+pub const OTHERS: [&str; 44] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -37,6 +37,7 @@ pub const OTHERS: [&str; 43] = [
     "MODEL",
     "MODEL_SEED",
     "MODEL_TRACES",
+    "MUTATIONS",
     "OPS_URL",
     "ORACLE_DIR",
     "PHONES",
