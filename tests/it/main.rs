@@ -1,6 +1,7 @@
 //! Tests through the front door: the real binary as a process, asked over its listeners as clients ask. Never reaches
 //! inside the server.
 
+mod access;
 mod admin;
 mod api;
 mod bad;

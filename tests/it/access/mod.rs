@@ -1,0 +1,111 @@
+//! Each kind of caller tries every operation on a store full of canaries. It must succeed exactly where
+//! `permissions.toml` permits it, and receive exactly the canaries listed there.
+
+mod openapi;
+mod permissions;
+mod scene;
+mod script;
+
+use std::collections::BTreeSet;
+
+use self::openapi::Api;
+use self::permissions::{Canary, Permissions};
+use self::scene::Scene;
+use self::script::Request;
+use crate::support::node::Plan;
+
+/// One caller's pass through the operations.
+struct Run {
+    caller: &'static str,
+    permissions: Permissions,
+    scene: Scene,
+    visible: BTreeSet<Canary>,
+    seen: BTreeSet<Canary>,
+    failures: Vec<String>,
+}
+
+impl Run {
+    /// Sends a request, records what is wrong with the response, and returns its status.
+    async fn check(&mut self, request: &Request, subject: &str, is_filtered: bool) -> u16 {
+        let token = self.scene.variables[self.caller].clone();
+        let response = self.scene.send(request, &token).await;
+        let Request { first: rule, method, url, body, .. } = request;
+        let (status, is_permitted) = (response.status, self.permissions.permits(rule, self.caller, subject));
+        let mut fail = |what: String| {
+            self.failures
+                .push(format!("{rule}({subject}) {method} {url}: {what}: {status} {:.160}", response.body));
+        };
+
+        let is_accepted = status < 300 || request.expects_error(&response.body);
+        let is_expected = match status {
+            412 | 429 | 500.. => false,
+            _ if is_permitted => is_accepted || is_filtered,
+            _ => !is_accepted,
+        };
+        if !is_expected {
+            fail(format!("must be {}", if is_permitted { "permitted" } else { "denied" }));
+        }
+
+        // A response may repeat what the caller sent.
+        let sent = self.scene.canaries(&format!("{url} {body}"));
+        let found = &self.scene.canaries(&format!("{} {}", response.headers, response.body)) - &sent;
+        let mut leaked = &found - &self.visible;
+        if is_permitted {
+            leaked = &leaked - &self.permissions.revealed_by(rule);
+        }
+        if !leaked.is_empty() {
+            fail(format!("leaks {leaked:?}"));
+        }
+        let names_caller =
+            |list: &str| list.is_empty() || self.permissions.expand(list).contains(&self.caller);
+        let must_show = is_permitted && !is_filtered && request.option("shows").into_iter().any(names_caller);
+        if must_show && status < 300 && found.is_empty() {
+            fail("must show a canary".to_owned());
+        }
+        self.seen.extend(found);
+        status
+    }
+}
+
+async fn try_everything(caller: &'static str, plan: Plan) {
+    let (api, permissions) = (Api::read(), Permissions::read());
+    let mut scene = Scene::start(plan, &permissions).await;
+    scene.prepare(&format!("let token {{{caller}}}"));
+    let (lines, visible) = (script::lines("operations.txt", &permissions), permissions.visible_to(caller));
+    let mut run = Run { caller, permissions, scene, visible, seen: BTreeSet::new(), failures: Vec::new() };
+    for (line, subject) in lines {
+        let Some(request) = run.scene.prepare(&line) else { continue };
+        // Authentication precedes every filter.
+        if run.check(&request, &subject, false).await == 401 {
+            continue;
+        }
+        for query in api.filters(&request) {
+            let filtered = request.with_query(&script::fill(query, &run.scene.variables));
+            run.check(&filtered, &subject, true).await;
+        }
+    }
+    let Run { scene, visible, seen, mut failures, .. } = run;
+    // The node's log would hide the failures.
+    drop(scene);
+    failures.extend(visible.difference(&seen).map(|canary| format!("no response shows {canary:?}")));
+    assert!(failures.is_empty(), "as {caller}:\n{}", failures.join("\n"));
+}
+
+macro_rules! callers {
+    ($($caller:ident),+) => {$(
+        mod $caller {
+            #[tokio::test]
+            async fn gets_exactly_what_the_permission_table_grants() {
+                super::try_everything(stringify!($caller), super::Plan::new()).await;
+            }
+        }
+    )+};
+}
+
+callers!(anonymous, customer, agent, bot, supervisor, admin, reviewer, south_agent, south_supervisor);
+callers!(agent_key, supervisor_key, admin_key);
+
+#[tokio::test]
+async fn the_permissions_also_hold_on_an_upgraded_store() {
+    try_everything("south_supervisor", Plan::new().at_level_3()).await;
+}
