@@ -295,19 +295,27 @@ impl From<&MessageDeleted> for EventKindJson<'_> {
     }
 }
 
-/// Text was removed from the message, edit or note with the seq `of`. A client replaces each character in
-/// `ranges` with `*`, and drops the structured content.
+/// Text was removed from the event with the seq `of`. A client replaces each character in `ranges` with `*`.
 #[derive(Serialize, ToSchema)]
 pub(super) struct MessageRedactedJson {
     of: u64,
     /// Empty if the whole text was removed.
     ranges: Vec<TextRange>,
+    /// The redacted field, such as `text`, `url`, `note` or `data.KEY`; `content` drops the structured content.
+    /// If it is absent, `text` is redacted and the structured content is dropped.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    field: Option<String>,
 }
 
 impl From<&MessageRedacted> for EventKindJson<'_> {
     fn from(event: &MessageRedacted) -> Self {
         let ranges = event.ranges.iter().map(|range| TextRange { start: range.start, end: range.end });
-        Self::MessageRedacted(MessageRedactedJson { of: event.seq.0, ranges: ranges.collect() })
+        Self::MessageRedacted(MessageRedactedJson {
+            of: event.seq.0,
+            ranges: ranges.collect(),
+            field: event.field.clone(),
+        })
     }
 }
 

@@ -125,6 +125,11 @@ struct Hit {
     rule: usize,
 }
 
+/// The characters that a text with percent encoding or backslash escapes stands for, each with its bytes.
+pub(crate) fn decoded_characters(text: &str) -> impl Iterator<Item = (Range<usize>, char)> {
+    Reading::Decoded.characters(text)
+}
+
 /// Whether there is a rule of this name without one's own pattern.
 #[must_use]
 pub fn is_known(name: &str) -> bool {

@@ -1,5 +1,6 @@
-//! Redacting a message, edit or note.
+//! Redacting a text of a conversation, and its copies.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Json;
@@ -18,13 +19,16 @@ use crate::edge::staff::admin::{require_level, unavailable};
 use crate::json::bodies::TextRange;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
-use crate::session::Refusal;
-use crate::session::event::{CharRange, MessageRedacted};
+use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
 use crate::session::input::{Act, ActRequest};
-use crate::session::redaction::RANGES_MAX;
+use crate::session::redaction::{CopyFinder, FIELD_LEVEL, Planned, RANGES_MAX, TEXT};
+use crate::session::{Head, Refusal};
 use crate::shard::api::background::erasure::Holds as _;
-use crate::shard::api::{Principal, Receipt, RequestError};
-use crate::types::{Audience, Seq, SessionId};
+use crate::shard::api::{Principal, Receipt, RequestError, StaffRouter};
+use crate::shard::erase_attribute_rows;
+use crate::store::contacts::Hasher;
+use crate::store::rows::Batch;
+use crate::types::{MessageId, Seq, SessionId};
 
 /// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
 const ARCHIVING_PAUSES: [u64; 4] = [10, 50, 250, 1_000];
@@ -41,15 +45,19 @@ struct Redaction {
     id: Option<String>,
     /// 1 to 16 parts of the text. Without it, the whole text is removed.
     ranges: Option<Vec<TextRange>>,
+    /// Selects one text of an event that has several, such as `data.customer.pin` or `contact.email`. Without
+    /// it, all are removed; `created` requires it.
+    field: Option<String>,
 }
 
-/// Redact a message, edit or note
+/// Redact a text and its copies
 ///
 /// For supervisors and admins of the conversation's unit, at any time. Each character becomes `*`, and structured
 /// content is dropped. This cannot be undone, and repeating it changes nothing. An archived conversation gets no
-/// event, so `seq` in the response is then its last one.
+/// event, so `seq` in the response is then its last one. Copies in userdata and in what flows and bots wrote are
+/// redacted too.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/redact", tag = "work", request_body = Redaction,
-    params(("seq" = u64, Path, description = "The seq of the message, edit or note.")),
+    params(("seq" = u64, Path, description = "The seq of the event that has the text.")),
     responses((status = 200, body = Written), (status = 404, description = "no_session or no_message"),
         (status = 409, description = "on_hold or level_too_low"), (status = 410, description = "session_erased")))]
 async fn redact(
@@ -68,28 +76,25 @@ async fn redact(
     let seq = params.iter().find(|(name, _)| *name == "seq").and_then(|(_, text)| text.parse().ok());
     let seq = Seq(seq.ok_or(Code::NoMessage)?);
     let id = key.id(&shared, body.id.as_deref())?;
-    let (length, audience) = find_text(&shared, &caller.who, session, seq).await?;
-    let redaction = MessageRedacted { seq, ranges: checked_ranges(body.ranges, length)? };
-    let event = event.detail(describe(&redaction));
-    let act = Act::Redact { redaction, audience };
-    let request = ActRequest { by: caller.who.by.clone(), id: id.clone(), after: None, act };
+    let selection = Selection::new(find_event(&shared, &caller.who, session, seq).await?, body)?;
+    let event = event.detail(selection.describe());
     let work = async {
         if privacy(&*router.0).is_held(session).await.map_err(unavailable)? {
             return Err(Code::OnHold.into());
         }
-        submit(&shared, &caller.who, session, request).await
+        Redactor { shared: &shared, router: &*router.0, who: &caller.who, session }.run(&selection, &id).await
     };
     let receipt = shared.audit_change(event, work).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
-/// The length and audience of a text that the caller may read. Neither ever changes.
-async fn find_text(
+/// An event that the caller may read.
+async fn find_event(
     shared: &ApiState,
     who: &Principal,
     session: SessionId,
     seq: Seq,
-) -> Result<(usize, Audience), Problem> {
+) -> Result<Arc<Event>, Problem> {
     let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
     let page = match shared.router.page(who.clone(), session, before, 1).await {
         Err(RequestError::Refused(Refusal::Stale { .. } | Refusal::Rewound)) => {
@@ -98,7 +103,134 @@ async fn find_text(
         page => page?,
     };
     let event = page.events.first().filter(|event| event.seq == seq).ok_or(Code::NoMessage)?;
-    Ok((event.what.redactable_text().ok_or(Code::NoMessage)?.chars().count(), event.audience))
+    Ok(event.clone())
+}
+
+/// The texts of one event that a request removes.
+struct Selection {
+    event: Arc<Event>,
+    /// Names and values; never empty.
+    fields: Vec<(String, String)>,
+    ranges: Vec<CharRange>,
+}
+
+impl Selection {
+    fn new(event: Arc<Event>, body: Redaction) -> Result<Self, Problem> {
+        let mut fields = event.what.text_fields();
+        let needs_field = matches!(event.what, EventKind::Created(_));
+        fields.retain(|(name, _)| body.field.as_ref().map_or(!needs_field, |field| field == name));
+        let ranges = match &fields[..] {
+            [] => return Err(Code::NoMessage.into()),
+            [(_, text)] => checked_ranges(body.ranges, text.chars().count())?,
+            _ if body.ranges.is_none() => Vec::new(),
+            _ => {
+                return Err(Problem::malformed(
+                    "field",
+                    "The event has several texts, so `ranges` requires `field`.",
+                ));
+            }
+        };
+        Ok(Self { event, fields, ranges })
+    }
+
+    /// The redaction, if it is that of a message, edit or note.
+    fn of_message(&self) -> Option<Planned> {
+        let redaction = MessageRedacted::new(self.event.seq, self.ranges.clone());
+        let is_message = self.fields.iter().all(|(name, _)| name == TEXT);
+        is_message.then_some(Planned { redaction, audience: self.event.audience })
+    }
+
+    /// The detail of the audit entry. It omits the field, whose key a customer may have chosen.
+    fn describe(&self) -> String {
+        let ranges: Vec<_> =
+            self.ranges.iter().map(|range| format!("{}-{}", range.start, range.end)).collect();
+        if ranges.is_empty() {
+            format!("seq {}, whole text", self.event.seq)
+        } else {
+            format!("seq {}, ranges {}", self.event.seq, ranges.join(" "))
+        }
+    }
+}
+
+/// Performs one request.
+struct Redactor<'a> {
+    shared: &'a ApiState,
+    router: &'a dyn StaffRouter,
+    who: &'a Principal,
+    session: SessionId,
+}
+
+impl Redactor<'_> {
+    /// The selected text goes last, because a retry needs it to find the remaining copies.
+    async fn run(&self, selection: &Selection, id: &MessageId) -> Result<Receipt, Problem> {
+        if self.router.center().level < FIELD_LEVEL {
+            let too_low = RequestError::Refused(Refusal::LevelTooLow { required: FIELD_LEVEL });
+            return self.submit(selection.of_message().ok_or(too_low)?, id.clone()).await;
+        }
+        let source = self.router.journals();
+        let scan = source.scan(self.session).await.map_err(unavailable)?.ok_or(Code::SessionErased)?;
+        let of_field = |(name, text): &(String, String)| {
+            Planned::of_field(&scan.state, &selection.event, (name, text), selection.ranges.clone())
+        };
+        let originals: Vec<Planned> = selection
+            .of_message()
+            .map_or_else(|| selection.fields.iter().map(of_field).collect(), |one| vec![one]);
+        let (mut finder, mut is_id_used) = (CopyFinder::new(&scan.state, &originals), false);
+        let visits = scan.for_each(|event| {
+            is_id_used |= event.id.as_ref() == Some(id) && event.by == self.who.by;
+            finder.visit(event);
+        });
+        visits.await.map_err(unavailable)?;
+        let (mut steps, mut is_complete) = finder.finish();
+        steps.extend(originals);
+        if !is_id_used {
+            self.unlist(scan.state.head(), &steps).await?;
+        }
+        let last = steps.pop().ok_or(Code::Internal)?;
+        // Under a known id, the request is either finished or about to be rejected.
+        for step in steps.into_iter().filter(|_| !is_id_used).collect::<Vec<_>>() {
+            match self.submit(step, self.shared.draw_id()).await {
+                Err(problem) if problem.code == Code::TooLarge => is_complete = false,
+                result => drop(result?),
+            }
+        }
+        let receipt = self.submit(last, id.clone()).await?;
+        let detail = "The text is redacted, but it has too many copies. Redact the remaining ones after the \
+                      conversation has ended.";
+        if is_complete { Ok(receipt) } else { Err(Problem::field(Code::TooLarge, "redactions", detail)) }
+    }
+
+    /// Deletes the rows that list the record under a redacted attribute. An erasure could not find them later.
+    async fn unlist(&self, mut head: Head, steps: &[Planned]) -> Result<(), Problem> {
+        head.contact.retain(|key, _| {
+            steps.iter().any(|step| step.redaction.state.contains(&format!("contact.{key}")))
+        });
+        if head.contact.is_empty() {
+            return Ok(());
+        }
+        let (rows, hasher) = (self.router.journals().rows(), Hasher::new(&self.router.secret()));
+        let mutations = erase_attribute_rows(&*rows, &head, &hasher).await.map_err(unavailable)?;
+        rows.write(Batch { mutations }).await.map_err(unavailable)
+    }
+
+    /// A journal that is ready for archiving takes no more events, and its record can be rewritten a moment later.
+    async fn submit(
+        &self,
+        Planned { redaction, audience }: Planned,
+        id: MessageId,
+    ) -> Result<Receipt, Problem> {
+        let request =
+            ActRequest { by: self.who.by.clone(), id, after: None, act: Act::Redact { redaction, audience } };
+        for pause in ARCHIVING_PAUSES {
+            match self.router.ask(self.who.clone(), self.session, request.clone()).await {
+                Err(RequestError::Refused(Refusal::Stopped)) => {
+                    self.shared.runtime.sleep(Duration::from_millis(pause)).await;
+                }
+                result => return Ok(result?),
+            }
+        }
+        Err(Code::Unknown.into())
+    }
 }
 
 /// A range beyond the text is rejected, because it was probably counted in another unit and would miss.
@@ -117,32 +249,4 @@ fn checked_ranges(ranges: Option<Vec<TextRange>>, length: usize) -> Result<Vec<C
         return Err(Problem::field(Code::Malformed, "ranges", detail));
     }
     Ok(ranges.into_iter().map(|TextRange { start, end }| CharRange { start, end }).collect())
-}
-
-/// The detail of the audit entry.
-fn describe(MessageRedacted { seq, ranges }: &MessageRedacted) -> String {
-    let ranges: Vec<_> = ranges.iter().map(|range| format!("{}-{}", range.start, range.end)).collect();
-    if ranges.is_empty() {
-        format!("seq {seq}, whole text")
-    } else {
-        format!("seq {seq}, ranges {}", ranges.join(" "))
-    }
-}
-
-/// A journal that is ready for archiving takes no more events, and its record can be rewritten a moment later.
-async fn submit(
-    shared: &ApiState,
-    who: &Principal,
-    session: SessionId,
-    request: ActRequest,
-) -> Result<Receipt, Problem> {
-    for pause in ARCHIVING_PAUSES {
-        match shared.router.ask(who.clone(), session, request.clone()).await {
-            Err(RequestError::Refused(Refusal::Stopped)) => {
-                shared.runtime.sleep(Duration::from_millis(pause)).await
-            }
-            result => return Ok(result?),
-        }
-    }
-    Err(Code::Unknown.into())
 }

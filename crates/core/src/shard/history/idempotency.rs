@@ -157,7 +157,9 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::RemoveDeliveryTarget(_) => matches!(kind, Kind::DeliveryTargetRemoved(_)),
         Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
         Act::Retract { seq } => matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq),
-        Act::Redact { redaction, .. } => matches!(kind, Kind::MessageRedacted(stored) if stored == redaction),
+        Act::Redact { redaction, .. } => {
+            matches!(kind, Kind::MessageRedacted(stored) if stored.includes(redaction) && redaction.includes(stored))
+        }
         // It has no content.
         Act::StopForErasure => true,
         Act::StartOnChannel(start) => same_start(start, event),

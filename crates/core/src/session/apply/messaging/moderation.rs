@@ -33,7 +33,7 @@ impl Session {
             }
         } else if let EventKind::MessageRedacted(redaction) = &event.what {
             self.messaging.moderation.redactions.push(redaction.clone());
-            self.forget_question(redaction.seq);
+            self.redact_state(redaction);
         } else if let EventKind::Closed { .. } = &event.what {
             self.messaging.moderation.retractable = Vec::new();
         }

@@ -5,7 +5,7 @@ use crate::flow::Command;
 use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, MessageDeleted, MessageRedacted};
-use crate::session::redaction::{RANGES_MAX, REDACTIONS_MAX};
+use crate::session::redaction::{FIELD_REDACTIONS_MAX, RANGES_MAX, REDACTIONS_MAX};
 use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX, StaffMessage};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 use crate::types::{Audience, Seq, Time};
@@ -70,11 +70,12 @@ impl Session {
             return Err(Refusal::NoMessage);
         }
         let earlier = &self.messaging.moderation.redactions;
-        if earlier.iter().any(|it| it == redaction || it.seq == redaction.seq && it.ranges.is_empty()) {
+        if earlier.iter().any(|it| it.includes(redaction)) {
             return Ok(Decision::default());
         }
-        if earlier.len() >= REDACTIONS_MAX {
-            return Err(Refusal::TooLarge { field: "redactions", limit: REDACTIONS_MAX as u64 });
+        let limit = if redaction.field.is_some() { FIELD_REDACTIONS_MAX } else { REDACTIONS_MAX };
+        if earlier.iter().filter(|it| it.field.is_some() == redaction.field.is_some()).count() >= limit {
+            return Err(Refusal::TooLarge { field: "redactions", limit: limit as u64 });
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
         builder.push(by.clone(), audience, EventKind::MessageRedacted(redaction.clone()));

@@ -32,14 +32,23 @@ pub struct MessageDeleted {
     pub retracted: bool,
 }
 
-/// A supervisor removed text from the message, edit or note `seq`; see [`crate::session::redaction`].
-#[derive(Clone, Debug, PartialEq, Eq, Row)]
+/// A supervisor removed text from event `seq`; see [`crate::session::redaction`].
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct MessageRedacted {
     #[row(1)]
     pub seq: Seq,
     /// Empty for the whole text.
     #[row(2)]
     pub ranges: Vec<CharRange>,
+    /// One of the event's `text_fields`, or `content` for the structured part of a message. `None` stands for
+    /// the text of a message, edit or note together with that part.
+    #[store(3, level = 4)]
+    #[peer(3)]
+    pub field: Option<String>,
+    /// The fields of the session's state that hold the same text, and lose the same ranges.
+    #[store(4, level = 4)]
+    #[peer(4)]
+    pub state: Vec<String>,
 }
 
 /// A part of a text, counted from 0 in Unicode scalar values. `end` is exclusive.
@@ -51,4 +60,4 @@ pub struct CharRange {
     pub end: u32,
 }
 
-not_redacted!(MessageRedacted);
+not_redacted!(CharRange);

@@ -10,7 +10,7 @@ use crate::store::codec::{decode_session, encode_session};
 use crate::types::{Audience, Seq};
 
 fn redaction(seq: Seq, ranges: &[(u32, u32)]) -> MessageRedacted {
-    MessageRedacted { seq, ranges: ranges.iter().map(|&(start, end)| CharRange { start, end }).collect() }
+    MessageRedacted::new(seq, ranges.iter().map(|&(start, end)| CharRange { start, end }).collect())
 }
 
 /// A conversation whose last event is this message of the customer.

@@ -24,7 +24,7 @@ async fn redact(
     seq: u64,
     (start, end): (u32, u32),
 ) -> Result<Receipt, RequestError> {
-    let redaction = MessageRedacted { seq: Seq(seq), ranges: vec![CharRange { start, end }] };
+    let redaction = MessageRedacted::new(Seq(seq), vec![CharRange { start, end }]);
     let act = Act::Redact { redaction, audience: Audience::All };
     node.ask(who, id, (&format!("redact-{seq}-{start}"), None, act)).await
 }

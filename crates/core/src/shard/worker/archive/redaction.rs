@@ -18,8 +18,9 @@ use crate::shard::worker::read::in_units;
 use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::changes::{self, Change, ChangeState};
 use crate::store::codec;
-use crate::store::journal::record::RecordHead;
-use crate::store::rows::Rows;
+use crate::store::journal::record::{RecordHead, put_head};
+use crate::store::journal::{Epoch, lists};
+use crate::store::rows::{Mutation, Rows};
 use crate::types::JournalId;
 
 /// Rewrites one record, independently of the worker.
@@ -31,6 +32,7 @@ struct Rewriter {
     head: RecordHead,
     redaction: MessageRedacted,
     stamp: i64,
+    epoch: Epoch,
     change: Change,
 }
 
@@ -85,6 +87,7 @@ impl Worker {
             head: head.clone(),
             redaction,
             stamp: self.stamps.draw(),
+            epoch: self.epoch,
         })
     }
 
@@ -100,17 +103,35 @@ impl Worker {
 }
 
 impl Rewriter {
+    /// The head in record lists. Its timestamp is at the top of the epoch, above that of an archiver or an import,
+    /// and grows with each redacted character.
+    fn listed_head(&self, id: &JournalId) -> Mutation {
+        let head = self.session.head();
+        let characters = head.contact.values().chain(&head.disposition).flat_map(|text| text.chars());
+        let readable = characters.filter(|shown| *shown != '*').count() as u32;
+        put_head(
+            id,
+            codec::encode_head(&head),
+            lists::stamp(self.epoch, lists::K_MAX.saturating_sub(readable)),
+        )
+    }
+
     async fn run(mut self) -> Result<Receipt, RequestError> {
         let (id, seq) = (JournalId::Session(self.session.id()), self.redaction.seq);
-        let redactions = Redactions::from(self.redaction);
+        let redactions = Redactions::from(self.redaction.clone());
         let part = rewritten_part(&*self.rows, (&id, &self.head), (&redactions, seq), self.stamp).await;
         let part = part.map_err(|_| RequestError::Unknown)?.ok_or(Refusal::NoMessage)?;
-        store(&*self.rows, &*self.runtime, vec![part]).await;
-        if self.session.forget_question(seq) {
+        // A retry derives each of these rows from the next one, so that one keeps the text until then.
+        let listed = self.session.head();
+        if self.session.redact_state(&self.redaction) {
+            if self.session.head() != listed {
+                store(&*self.rows, &*self.runtime, vec![self.listed_head(&id)]).await;
+            }
             self.head.state.clear();
             codec::encode_session(&self.session, &mut self.head.state);
             store(&*self.rows, &*self.runtime, vec![self.head.rewrite(&id, self.stamp)]).await;
         }
+        store(&*self.rows, &*self.runtime, vec![part]).await;
         changes::announce(&*self.rows, &*self.runtime, self.change).await;
         self.fence_checks.confirm().await;
         Ok(Receipt {

@@ -134,7 +134,7 @@ fn deliveries() -> Vec<(&'static str, EventKind)> {
 }
 
 fn redaction() -> MessageRedacted {
-    MessageRedacted { seq: SEQ, ranges: vec![CharRange { start: 2, end: 9 }] }
+    MessageRedacted::new(SEQ, vec![CharRange { start: 2, end: 9 }])
 }
 
 pub(super) fn events() -> Vec<(&'static str, Event)> {

@@ -1,19 +1,38 @@
 //! Removes text from stored events. A journal's rows never change (protocol rule 7), so everything that reads
 //! them applies the conversation's redactions, and archiving stores the result.
 
+mod copies;
+mod fields;
+
 use std::sync::Arc;
 
+pub use self::copies::{CopyFinder, Planned};
 use crate::session::Session;
-use crate::session::event::{Event, EventKind, MessageRedacted};
+use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
 use crate::types::Seq;
 
 /// Ranges in one redaction.
 pub const RANGES_MAX: usize = 16;
 /// Redactions in one journal. They are part of its state.
 pub(crate) const REDACTIONS_MAX: usize = 100;
+/// Further redactions that name a field, as those of copies do.
+pub(crate) const FIELD_REDACTIONS_MAX: usize = 400;
+/// The storage level that a redaction of a field requires.
+pub const FIELD_LEVEL: u32 = 4;
+/// The field with the text of a message, edit or note.
+pub const TEXT: &str = "text";
+/// The field that stands for the structured part of a message, which is dropped as a whole.
+pub const CONTENT: &str = "content";
+
+/// Whether `shown` is `text` with any number of its characters replaced by `*`.
+pub(crate) fn may_hide(shown: &str, text: &str) -> bool {
+    let mut hidden = text.chars();
+    shown.chars().all(|shown| hidden.next().is_some_and(|own| own == shown || shown == '*'))
+        && hidden.next().is_none()
+}
 
 impl EventKind {
-    /// The text of a message, edit or note; `None` for an event that cannot be redacted.
+    /// The text of a message, edit or note; `None` for any other event.
     #[must_use]
     pub fn redactable_text(&self) -> Option<&str> {
         match self {
@@ -25,24 +44,48 @@ impl EventKind {
 }
 
 impl MessageRedacted {
+    /// The redaction of a message, edit or note.
+    #[must_use]
+    pub const fn new(seq: Seq, ranges: Vec<CharRange>) -> Self {
+        Self { seq, ranges, field: None, state: Vec::new() }
+    }
+
     /// Redacts the event if it is the one named. The number of characters stays, so the ranges of other
     /// redactions remain valid, and repeating one changes nothing.
     pub fn apply(&self, event: &mut Event) {
         if event.seq != self.seq {
             return;
         }
-        let text = match &mut event.what {
-            EventKind::Message { text, rich, .. } => {
-                *rich = None;
-                text
-            }
-            EventKind::Note { text } => text,
-            EventKind::MessageEdited(edit) => &mut edit.text,
-            _ => return,
-        };
-        *text = text.chars().zip(0..).map(|(shown, at)| if self.hides(at) { '*' } else { shown }).collect();
-        // This tells a retry of the original request that texts cannot be compared.
+        if let EventKind::Message { rich, .. } = &mut event.what
+            && self.drops_content()
+        {
+            *rich = None;
+        }
+        match event.what.text_fields_mut().into_iter().find(|(name, _)| name == self.field_name()) {
+            Some((_, text)) => self.hide(text),
+            None if self.field_name() == CONTENT => {}
+            None => return,
+        }
+        // This tells a retry of the original request that a `*` may stand for any character.
         event.masked = event.masked.max(1);
+    }
+
+    /// Whether it removes everything that `other` does, as a repetition or a redaction of the whole text.
+    pub(crate) fn includes(&self, other: &Self) -> bool {
+        (self.seq, &self.field) == (other.seq, &other.field)
+            && (self.ranges.is_empty() || self.ranges == other.ranges)
+    }
+
+    fn field_name(&self) -> &str {
+        self.field.as_deref().unwrap_or(TEXT)
+    }
+
+    fn drops_content(&self) -> bool {
+        self.field.as_deref().is_none_or(|field| field == CONTENT)
+    }
+
+    fn hide(&self, text: &mut String) {
+        *text = text.chars().zip(0..).map(|(shown, at)| if self.hides(at) { '*' } else { shown }).collect();
     }
 
     fn hides(&self, at: u32) -> bool {
@@ -96,6 +139,16 @@ impl Session {
     #[must_use]
     pub fn redactions(&self) -> Redactions {
         Redactions(self.messaging.moderation.redactions.clone())
+    }
+
+    /// Redacts the state's copies. Returns whether the redaction concerns any.
+    pub(crate) fn redact_state(&mut self, redaction: &MessageRedacted) -> bool {
+        for (name, text) in self.text_fields_mut() {
+            if redaction.state.contains(&name) {
+                redaction.hide(text);
+            }
+        }
+        (redaction.drops_content() && self.forget_question(redaction.seq)) || !redaction.state.is_empty()
     }
 
     /// Drops the state's copy of the choices of message `seq`. Returns whether it had one.

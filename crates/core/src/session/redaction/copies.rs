@@ -1,0 +1,238 @@
+//! Finds the copies that programs made of a text: in userdata, in a flow's requests, and in what flows and bots
+//! wrote. Nothing records how a template or a bot used a value, so copies are found by their content.
+
+use std::collections::BTreeSet;
+
+use super::{CONTENT, FIELD_REDACTIONS_MAX, RANGES_MAX, may_hide};
+use crate::masking::decoded_characters;
+use crate::session::Session;
+use crate::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
+use crate::types::{Audience, PartyId, Role, Time};
+
+/// Shorter texts would match by chance, and are removed only from a saved answer.
+const SECRET_CHARS_MIN: usize = 3;
+/// Shorter texts match only as whole words.
+const INSIDE_WORDS_FROM: usize = 8;
+/// The most texts that one redaction searches for.
+const SECRETS_MAX: usize = 64;
+
+/// A redaction, and who is notified of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Planned {
+    pub redaction: MessageRedacted,
+    pub audience: Audience,
+}
+
+impl Planned {
+    /// The redaction of a field of an event, and of the state's copies of its text.
+    #[must_use]
+    pub fn of_field(
+        state: &Session,
+        event: &Event,
+        (field, text): (&str, &str),
+        ranges: Vec<CharRange>,
+    ) -> Self {
+        // Customers receive some events without their internal keys, and must not learn those from a redaction.
+        let is_internal = field.contains('.') && !field.starts_with("data.customer.");
+        let audience =
+            if is_internal && event.audience == Audience::All { Audience::Staff } else { event.audience };
+        let (state, field) = (state.fields_holding(field, text), Some(field.to_owned()));
+        Self { redaction: MessageRedacted { seq: event.seq, ranges, field, state }, audience }
+    }
+}
+
+/// Visits all events of a conversation in order, and collects the copies of what some redactions of one event
+/// remove.
+pub struct CopyFinder<'a> {
+    state: &'a Session,
+    originals: &'a [Planned],
+    /// The parties of flows and bots.
+    programs: BTreeSet<PartyId>,
+    /// The removed texts, in lower case.
+    secrets: BTreeSet<String>,
+    /// The redacted message and its time, while the next event may be a question saving it.
+    answer: Option<(String, Time)>,
+    /// Whether no person has written since the redacted message.
+    is_same_turn: bool,
+    copies: Vec<Planned>,
+}
+
+impl<'a> CopyFinder<'a> {
+    /// `state` is the conversation's latest.
+    #[must_use]
+    pub const fn new(state: &'a Session, originals: &'a [Planned]) -> Self {
+        let (programs, secrets) = (BTreeSet::new(), BTreeSet::new());
+        Self { state, originals, programs, secrets, answer: None, is_same_turn: false, copies: Vec::new() }
+    }
+
+    /// Takes the next event.
+    pub fn visit(&mut self, event: &Event) {
+        if let EventKind::Joined(party) = &event.what
+            && matches!(party.role, Role::Flow | Role::Bot)
+        {
+            self.programs.insert(party.id);
+        }
+        if self.originals.first().is_some_and(|original| original.redaction.seq == event.seq) {
+            return self.read_original(event);
+        }
+        let is_program = matches!(event.by, Actor::Party(party) if self.programs.contains(&party));
+        self.answer.take_if(|(_, at)| {
+            event.id.is_some() || event.at != *at || matches!(event.what, EventKind::Step { .. })
+        });
+        match &event.what {
+            EventKind::Data { .. } => self.search_userdata(event),
+            EventKind::Step { .. } => self.search(event),
+            EventKind::Message { .. } | EventKind::Notice(_) | EventKind::Note { .. } if is_program => {
+                self.search(event)
+            }
+            EventKind::Message { .. } => self.is_same_turn = false,
+            _ => {}
+        }
+    }
+
+    /// The copies, newest first, so that a retry after an interruption still finds the text that led to the
+    /// remaining ones. The flag is false if there were too many to list.
+    #[must_use]
+    pub fn finish(mut self) -> (Vec<Planned>, bool) {
+        let is_complete = self.copies.len() <= FIELD_REDACTIONS_MAX;
+        self.copies.reverse();
+        (self.copies, is_complete)
+    }
+
+    fn read_original(&mut self, event: &Event) {
+        let (originals, mut others) = (self.originals, Vec::new());
+        for (name, text) in event.what.text_fields() {
+            match originals.iter().find(|original| original.redaction.field_name() == name) {
+                Some(original) => self.learn_ranges(&text, &original.redaction.ranges),
+                None => others.push((name, text)),
+            }
+        }
+        others.iter().for_each(|(name, text)| self.search_field(event, name, text));
+        if let EventKind::Message { text, rich, .. } = &event.what {
+            (self.answer, self.is_same_turn) = (Some((text.clone(), event.at)), true);
+            let is_whole = originals.iter().any(|original| original.redaction.ranges.is_empty());
+            if let Some(form) = rich.as_ref().and_then(|rich| rich.answer()).filter(|_| is_whole) {
+                form.values.iter().for_each(|(_, value)| self.learn(value));
+            }
+        }
+    }
+
+    fn learn_ranges(&mut self, text: &str, ranges: &[CharRange]) {
+        if ranges.is_empty() {
+            self.learn(text);
+        }
+        for range in ranges {
+            self.learn(&text.chars().take(range.end as usize).skip(range.start as usize).collect::<String>());
+        }
+    }
+
+    fn learn(&mut self, text: &str) {
+        if let Some(secret) = secret(text).filter(|_| self.secrets.len() < SECRETS_MAX) {
+            // The form that it has inside a JSON string.
+            self.secrets.insert(secret.replace('\\', "\\\\").replace('"', "\\\""));
+            self.secrets.insert(secret);
+        }
+    }
+
+    fn search_userdata(&mut self, event: &Event) {
+        let (answer, originals) = (self.answer.take(), self.originals);
+        for (name, value) in event.what.text_fields() {
+            // This also finds the answer of a message that was redacted without its copies.
+            let is_saved = answer.as_ref().is_some_and(|(text, _)| may_hide(text, &value));
+            if let Some(Planned { redaction, .. }) = originals.first().filter(|_| is_saved) {
+                self.learn_ranges(&value, &redaction.ranges);
+                if value.chars().zip(0..).any(|(shown, at)| shown != '*' && redaction.hides(at)) {
+                    self.add(event, (&name, &value), redaction.ranges.clone());
+                }
+                continue;
+            }
+            if self.is_same_turn && self.is_extracted(&value) {
+                self.learn(&value);
+            }
+            self.search_field(event, &name, &value);
+        }
+    }
+
+    /// Whether a question or a bot took this value, such as an email address, out of the removed text.
+    fn is_extracted(&self, value: &str) -> bool {
+        secret(value)
+            .is_some_and(|part| self.secrets.iter().any(|known| matches(known, &part).next().is_some()))
+    }
+
+    fn search(&mut self, event: &Event) {
+        if self.secrets.is_empty() {
+            return;
+        }
+        event.what.text_fields().iter().for_each(|(name, text)| self.search_field(event, name, text));
+        if let EventKind::Message { rich: Some(rich), .. } = &event.what {
+            let mut has_copy = false;
+            rich.clone().texts(|text| has_copy |= !self.occurrences(text).is_empty());
+            if has_copy {
+                self.add(event, (CONTENT, ""), Vec::new());
+            }
+        }
+    }
+
+    fn search_field(&mut self, event: &Event, name: &str, text: &str) {
+        for ranges in self.occurrences(text).chunks(RANGES_MAX) {
+            self.add(event, (name, text), ranges.to_vec());
+        }
+    }
+
+    fn add(&mut self, event: &Event, field: (&str, &str), ranges: Vec<CharRange>) {
+        if self.copies.len() <= FIELD_REDACTIONS_MAX {
+            self.copies.push(Planned::of_field(self.state, event, field, ranges));
+        }
+    }
+
+    /// Where the text has a secret, as written or behind percent encoding and backslash escapes.
+    fn occurrences(&self, text: &str) -> Vec<CharRange> {
+        let literal = Folded::new(text.chars().map(|c| (1, c)));
+        let decoded =
+            Folded::new(decoded_characters(text).map(|(bytes, c)| (text[bytes].chars().count(), c)));
+        let mut found = BTreeSet::new();
+        for Folded { text, positions } in [literal, decoded] {
+            for secret in &self.secrets {
+                found.extend(matches(&text, secret).map(|at| (positions[at], positions[at + secret.len()])));
+            }
+        }
+        found.into_iter().map(|(start, end)| CharRange { start, end }).collect()
+    }
+}
+
+/// A text in lower case.
+struct Folded {
+    text: String,
+    /// For each byte and for the end: the position of its character in the original.
+    positions: Vec<u32>,
+}
+
+impl Folded {
+    /// Each character comes with the number of characters that encode it in the original.
+    fn new(characters: impl Iterator<Item = (usize, char)>) -> Self {
+        let (mut text, mut positions, mut at) = (String::new(), Vec::new(), 0);
+        for (width, character) in characters {
+            text.extend(character.to_lowercase());
+            positions.resize(text.len(), at);
+            at += width as u32;
+        }
+        positions.push(at);
+        Self { text, positions }
+    }
+}
+
+/// The form in which a text is searched for; `None` if too little of it is readable.
+fn secret(text: &str) -> Option<String> {
+    let readable = text.chars().filter(|c| *c != '*' && !c.is_whitespace()).count();
+    (readable >= SECRET_CHARS_MIN).then(|| text.trim().chars().flat_map(char::to_lowercase).collect())
+}
+
+/// The byte offsets of a secret in a text. Only ASCII continues a word, because some scripts use no spaces.
+fn matches<'a>(text: &'a str, secret: &'a str) -> impl Iterator<Item = usize> + 'a {
+    let is_long = secret.chars().count() >= INSIDE_WORDS_FROM;
+    let is_word = |c: char| c.is_ascii_alphanumeric();
+    let starts = text.match_indices(secret).map(|(at, _)| at);
+    starts.filter(move |at| {
+        is_long || !(text[..*at].ends_with(is_word) || text[at + secret.len()..].starts_with(is_word))
+    })
+}

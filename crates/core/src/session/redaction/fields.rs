@@ -1,0 +1,118 @@
+//! The names of the texts in events and in a session's state. Redactions store them, so they never change.
+
+use std::collections::BTreeMap;
+
+use super::TEXT;
+use crate::session::Session;
+use crate::session::event::{EventKind, Notice, StepState};
+
+type Fields<'a> = Vec<(String, &'a mut String)>;
+
+fn one<'a>(name: &str, text: &'a mut String) -> (String, &'a mut String) {
+    (name.to_owned(), text)
+}
+
+fn values<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a> {
+    map.iter_mut().map(|(key, value)| (format!("{prefix}.{key}"), value)).collect()
+}
+
+fn owned(fields: Fields<'_>) -> Vec<(String, String)> {
+    fields.into_iter().map(|(name, text)| (name, std::mem::take(text))).collect()
+}
+
+impl EventKind {
+    /// The name and value of each text that can be redacted.
+    #[must_use]
+    pub fn text_fields(&self) -> Vec<(String, String)> {
+        owned(self.clone().text_fields_mut())
+    }
+
+    pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
+        match self {
+            Self::Message { text, .. } | Self::Note { text } => vec![one(TEXT, text)],
+            Self::MessageEdited(edit) => vec![one(TEXT, &mut edit.text)],
+            Self::Created(birth) => values("contact", &mut birth.contact)
+                .into_iter()
+                .chain(values("data", &mut birth.data))
+                .collect(),
+            Self::Data { set, .. } => values("data", set),
+            Self::Joined(party) => vec![one("nick", &mut party.nick)],
+            Self::Notice(Notice::Nick(nick)) => vec![one("nick", nick)],
+            Self::Notice(Notice::Url(url)) => vec![one("url", url)],
+            Self::Notice(Notice::Custom { name, data }) => vec![one("data", data), one("name", name)],
+            Self::Notice(Notice::File { name, .. }) => vec![one("name", name)],
+            Self::AttachmentPending(pending) => {
+                pending.media.name.iter_mut().map(|name| one("name", name)).collect()
+            }
+            Self::ConsultRequested(consult) => {
+                consult.note.iter_mut().map(|note| one("note", note)).collect()
+            }
+            Self::Disposition { code } => vec![one("code", code)],
+            Self::Step { state: StepState::Entered(entered), .. } => values("request", &mut entered.request),
+            Self::Notice(Notice::Read(_))
+            | Self::Left { .. }
+            | Self::Away { .. }
+            | Self::Step { .. }
+            | Self::Queued { .. }
+            | Self::Offered { .. }
+            | Self::OfferEnded { .. }
+            | Self::Assigned { .. }
+            | Self::Concluded { .. }
+            | Self::IdleAlert { .. }
+            | Self::Closed { .. }
+            | Self::Stopped { .. }
+            | Self::Settled { .. }
+            | Self::FileGone { .. }
+            | Self::Back(_)
+            | Self::Transferred(_)
+            | Self::Identified(_)
+            | Self::ConsultOffered(_)
+            | Self::ConsultOfferEnded(_)
+            | Self::ConsultAccepted(_)
+            | Self::ConsultEnded(_)
+            | Self::Parked(_)
+            | Self::Unparked(_)
+            | Self::TagsChanged(_)
+            | Self::ReplyDeadlineMissed(_)
+            | Self::DeliveryTargetAdded(_)
+            | Self::DeliveryTargetRemoved(_)
+            | Self::DeliveryRecorded(_)
+            | Self::DeliveryStatus(_)
+            | Self::ResendRequested(_)
+            | Self::AttachmentFailed(_)
+            | Self::Reaction(_)
+            | Self::MessageDeleted(_)
+            | Self::MessageRedacted(_)
+            | Self::OptOutChanged(_)
+            | Self::Unknown(_)
+            | Self::Superseded => Vec::new(),
+        }
+    }
+}
+
+impl Session {
+    /// The state's fields that still hold the text which an event has in `field`.
+    #[must_use]
+    pub fn fields_holding(&self, field: &str, text: &str) -> Vec<String> {
+        let is_same_kind = |name: &str| name == field || field == "nick" && name.starts_with("nick.");
+        let fields = owned(self.clone().text_fields_mut()).into_iter();
+        fields.filter(|(name, own)| is_same_kind(name) && own == text).map(|(name, _)| name).collect()
+    }
+
+    pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
+        let mut fields = values("data", &mut self.data);
+        if let Some(birth) = &mut self.birth {
+            fields.extend(values("contact", &mut birth.contact));
+        }
+        if let Some(step) = self.flow.as_mut().and_then(|flow| flow.own.as_deref_mut()) {
+            fields.extend(values("request", &mut step.request));
+            fields.push(one("nick.flow", &mut step.nick));
+        }
+        for here in &mut self.present {
+            fields.push((format!("nick.{}", here.party.id.0), &mut here.party.nick));
+        }
+        fields.extend(self.park.current.iter_mut().map(|parking| one("nick.parked", &mut parking.nick)));
+        fields.extend(self.tally.disposition.iter_mut().map(|code| one("code", code)));
+        fields
+    }
+}
