@@ -174,6 +174,15 @@ impl Masks {
         self.rules.is_empty()
     }
 
+    /// Whether both have the same rules, and so store any text alike.
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
+            (Rule::Own(a), Rule::Own(b)) => a == b,
+            _ => a.name == b.name,
+        };
+        self.rules.len() == other.rules.len() && self.rules.iter().zip(&other.rules).all(is_same)
+    }
+
     /// The name of a rule that hit.
     #[must_use]
     pub fn name(&self, rule: usize) -> &str {

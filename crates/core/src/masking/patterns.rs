@@ -45,6 +45,12 @@ pub(super) struct Compiled {
     keep: bool,
 }
 
+impl PartialEq for Compiled {
+    fn eq(&self, other: &Self) -> bool {
+        (self.regex.as_str(), &self.replace, self.keep) == (other.regex.as_str(), &other.replace, other.keep)
+    }
+}
+
 impl Compiled {
     pub(super) fn new(pattern: &Pattern) -> Result<Self, BadPattern> {
         let regex =

@@ -6,6 +6,7 @@ pub(super) mod mask;
 mod messaging;
 mod normalize;
 mod page;
+mod retry;
 pub(super) mod validate;
 
 use std::collections::BTreeMap;

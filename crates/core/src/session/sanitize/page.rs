@@ -4,7 +4,7 @@
 use crate::session::input::Act;
 
 /// The userdata key.
-const PAGE: &str = "customer.page";
+pub(super) const PAGE: &str = "customer.page";
 const PAGE_CHARACTERS_MAX: usize = 512;
 
 impl Act {

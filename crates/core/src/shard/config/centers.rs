@@ -8,6 +8,7 @@ use arc_swap::ArcSwap;
 use parking_lot::Mutex;
 
 use super::former::{Former, Wanted};
+use super::mask_history::MaskHistory;
 use super::passwords::{self, Overrides};
 use super::secrets::SecretDirectory;
 use crate::center::messaging::Messaging;
@@ -52,6 +53,7 @@ struct Known {
     secret_errors: Arc<BTreeMap<String, String>>,
     /// The masks of each service of the active version.
     masks: Arc<BTreeMap<String, Arc<ServiceMasks>>>,
+    mask_history: Arc<MaskHistory>,
     former: Arc<Former>,
     people: Arc<BTreeMap<AgentId, Person>>,
     /// The newest change of people that is among them.
@@ -199,10 +201,19 @@ impl Centers {
                 former.unread_below = center.version;
             }
             (known.declared, known.masks) = (Arc::new(center), masks);
+            let services = known.masks.iter().map(|(name, masks)| (name, &masks.all));
+            Arc::make_mut(&mut known.mask_history).add(known.declared.version, services);
             known.secret_files = Arc::new(secret_files);
             known.settle();
             true
         })
+    }
+
+    /// All masks that may have been applied to an event of a conversation that began under `version`; `None` if
+    /// some are unknown. `is_own` says that this process decided the event.
+    #[must_use]
+    pub fn masks_since(&self, service: &str, version: u64, is_own: bool) -> Option<Vec<Masks>> {
+        self.known.load().mask_history.since(service, version, is_own)
     }
 
     /// If an earlier version that is not read yet may have what is wanted: the bound below which to read

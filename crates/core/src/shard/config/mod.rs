@@ -6,6 +6,7 @@ pub mod centers;
 mod centers_tests;
 pub mod former;
 pub mod levels;
+mod mask_history;
 pub mod passwords;
 pub mod people;
 pub mod responses;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use crate::masking::Masks;
 use crate::session::content::{Rich, Template};
 use crate::session::event::{
     Actor, Consult, Event, EventKind, Notice, OfferEnd, SessionInit, StartOnChannel, TagChange,
@@ -16,7 +17,32 @@ use crate::text::normalize::{fold, line, lines};
 use crate::types::file::FileId;
 use crate::types::{Audience, PartyId, ReservationId, Seq, Via};
 
-/// The original result, or an error if the content differs.
+/// The events after an input's first one that are read to count its masked values.
+pub const LATER_EVENTS: usize = 32;
+
+/// The result for a request whose id `event` has. `later` are the events after it, and `masks` all that may
+/// have been applied to it. If those are unknown, masked texts are not compared, so that no retry is rejected.
+///
+/// # Errors
+/// As [`answer`].
+pub fn result(
+    request: &ActRequest,
+    event: &Event,
+    later: impl Iterator<Item = Arc<Event>>,
+    masks: Option<&[Masks]>,
+) -> Result<Receipt, Refusal> {
+    let receipt = answer(request, event)?;
+    if event.masked > 0 && masks.is_some_and(|masks| !request.could_become(&event.what, masks)) {
+        return Err(reused(request));
+    }
+    Ok(with_masked_of(receipt, later))
+}
+
+const fn reused(request: &ActRequest) -> Refusal {
+    if matches!(request.act, Act::Create { .. }) { Refusal::AlreadyCreated } else { Refusal::IdReused }
+}
+
+/// The original result, or an error if the content differs. It compares no text of a masked event.
 ///
 /// # Errors
 /// [`Refusal::IdReused`] or, for a create, [`Refusal::AlreadyCreated`].
@@ -26,8 +52,7 @@ pub fn answer(request: &ActRequest, event: &Event) -> Result<Receipt, Refusal> {
             return Err(Refusal::InvitationUsed);
         }
     } else if !same_content(&request.act, event) {
-        let created = matches!(request.act, Act::Create { .. });
-        return Err(if created { Refusal::AlreadyCreated } else { Refusal::IdReused });
+        return Err(reused(request));
     }
     let by_customer =
         matches!(&event.what, EventKind::Created(init) if matches!(init.creator, Actor::Party(_)));

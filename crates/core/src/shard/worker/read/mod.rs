@@ -353,20 +353,7 @@ impl Worker {
             ) => {
                 self.serve_channel_event(session, parts, Incoming { by, id, event, reply });
             }
-            ToSession::Act(who, request, reply) => self.wait(async move {
-                let authors = senders::authors(&session, &who.by, &request.by);
-                let wanted = reading::Wanted { ask: &request, authors: &authors };
-                let found = reading::find_recorded(&*rows, &id, parts, &wanted).await;
-                let result = match found {
-                    Err(_) => Err(RequestError::Unknown),
-                    Ok(Some(event)) if in_units(&session, &who) => {
-                        idempotency::answer(&request, &event).map_err(RequestError::from)
-                    }
-                    Ok(_) => Err(Refusal::Stopped.into()),
-                };
-                reply.give(result);
-                Completion::Nothing
-            }),
+            ToSession::Act(who, request, reply) => self.serve_retry(session, parts, (who, request, reply)),
             ToSession::Agent(agent, message) => self.deny_archived(&agent, &message),
             ToSession::Detach(_) => {}
         }

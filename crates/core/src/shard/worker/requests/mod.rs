@@ -4,6 +4,7 @@
 mod agent;
 pub(super) mod channel;
 mod level;
+mod recorded;
 pub(super) mod senders;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -19,6 +20,7 @@ use crate::agent::event::AgentInput;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
+use crate::session::redaction::Redactions;
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 use crate::shard::api::messages::{Reply, ToAgent, ToSession};
 use crate::shard::api::{Principal, Receipt, RequestError};
@@ -38,7 +40,8 @@ pub(super) struct IdSearch {
     who: Principal,
     request: ActRequest,
     reply: Reply,
-    found: Result<Option<Arc<Event>>, String>,
+    /// The event with the id, if any, and the next ones.
+    found: Result<Vec<Arc<Event>>, String>,
 }
 
 /// Looks up a request's ids among those in memory.
@@ -144,7 +147,7 @@ impl Worker {
         match known(journal, session, &request, request.after) {
             IdLookup::New => self.decide_new(journal, request, reply),
             IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
-                Some(event) => self.decide_known(journal, (who, request, reply), Some(event)),
+                Some(event) => self.decide_known(journal, (who, request, reply), vec![event]),
                 None => self.search(journal, (who, request, reply), Seq(seq.0 - 1), seq),
             },
             IdLookup::Before(after) => {
@@ -168,10 +171,19 @@ impl Worker {
         let Machine::Session(session, _) = &journal.machine else { return };
         let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
         let (key, authors) = (journal.key(), authors(session, &who.by, &request.by));
+        let published = journal.window.published();
         journal.searching = true;
         self.wait(async move {
             let wanted = reading::Wanted { ask: &request, authors: &authors };
-            let found = reading::find_id(&*rows, &id, &chain, (after, last), &wanted).await;
+            let found = match reading::find_id(&*rows, &id, &chain, (after, last), &wanted).await {
+                Ok(Some(event)) if event.seq < published => {
+                    let (range, limit) = ((event.seq, published), idempotency::LATER_EVENTS);
+                    let later =
+                        reading::events(&*rows, &id, (&chain, &Redactions::default()), range, limit).await;
+                    later.map(|later| [vec![event], later].concat())
+                }
+                found => found.map(Vec::from_iter),
+            };
             Completion::IdSearch(IdSearch {
                 key,
                 who,
@@ -198,13 +210,13 @@ impl Worker {
         self.after_change(journal);
     }
 
-    /// `event` may have the request's id. Returns the original result, rejects different content, or decides
-    /// the request if the id is another sender's.
+    /// The first of `events` may have the request's id. Returns the original result, rejects different content,
+    /// or decides the request if the id is another sender's.
     fn decide_known(
         &mut self,
         journal: &mut OpenJournal,
         (who, request, reply): Request,
-        event: Option<Arc<Event>>,
+        events: Vec<Arc<Event>>,
     ) {
         let Machine::Session(session, _) = &journal.machine else { return };
         let authors = authors(session, &who.by, &request.by);
@@ -212,12 +224,17 @@ impl Worker {
         let known = known(journal, session, &request, None);
         let same_sender =
             |event: &Event| authors.contains(&event.by) || known == IdLookup::Perhaps(event.seq);
-        match event.filter(|event| request.is_of(event) && same_sender(event)) {
+        let mut events = events.into_iter();
+        match events.next().filter(|event| request.is_of(event) && same_sender(event)) {
             None => self.decide_new(journal, request, reply),
             Some(event) => {
-                let later = (event.seq.0 + 1..).map_while(|seq| Self::event_at(journal, Seq(seq)));
-                let result = idempotency::answer(&request, &event).map_err(RequestError::from);
-                let result = result.map(|receipt| idempotency::with_masked_of(receipt, later));
+                let unread = event.seq.0 + 1 + events.len() as u64;
+                let later = events.chain((unread..).map_while(|seq| Self::event_at(journal, Seq(seq))));
+                let is_own =
+                    journal.chain.iter().all(|(epoch, last)| *epoch == self.epoch || *last < event.seq);
+                let masks = self.shared.centers.masks_since(session.service(), session.config(), is_own);
+                let result = idempotency::result(&request, &event, later, masks.as_deref())
+                    .map_err(RequestError::from);
                 let at = event.seq.max(journal.window.published());
                 let due = AfterPublish::Reply(reply, result);
                 if event.seq > journal.window.published() {

@@ -1,0 +1,78 @@
+//! Compares a request with a masked or redacted event. Only the stored text takes part: a digest of the original
+//! would let a reader of the store, or a sender, guess the hidden value.
+
+use std::collections::BTreeMap;
+
+use super::{mask, validate};
+use crate::masking::Masks;
+use crate::session::content::Rich;
+use crate::session::event::{EventKind, Notice};
+use crate::session::input::{Act, ActRequest};
+use crate::session::redaction::may_hide;
+
+impl ActRequest {
+    /// Whether the request, as it is or under one of the masks, has the readable parts of the event.
+    pub(crate) fn could_become(&self, stored: &EventKind, masks: &[Masks]) -> bool {
+        let request = Self { act: self.act.clone().normalized(), ..self.clone() };
+        let Ok(request) = validate::bounded(&request) else { return false };
+        agrees(&request.act, stored)
+            || masks.iter().any(|masks| agrees(&mask::apply(&request, masks).0.act, stored))
+    }
+}
+
+/// Compares the texts that are also compared for an event without hidden values.
+#[expect(clippy::wildcard_enum_match_arm, reason = "no text of another act is compared")]
+fn agrees(act: &Act, stored: &EventKind) -> bool {
+    match act {
+        Act::Send { text, rich, .. } => same_message(text, rich.as_deref(), stored),
+        Act::StartOnChannel(start) => same_message(&start.text, start.rich.as_deref(), stored),
+        Act::Note { text } => same_fields(&EventKind::Note { text: text.clone() }, stored),
+        Act::Notice { notice, .. } => same_notice(notice, stored),
+        Act::Data { set, .. } => {
+            matches!(stored, EventKind::Data { set: stored, .. } if has_values(set, stored))
+        }
+        Act::Create { birth, .. } => matches!(stored, EventKind::Created(stored)
+            if has_values(&birth.contact, &stored.contact) && has_values(&birth.data, &stored.data)),
+        Act::Consult(consult) => stored
+            .text_fields()
+            .iter()
+            .all(|(_, shown)| may_hide(shown, consult.note.as_deref().unwrap_or_default())),
+        _ => true,
+    }
+}
+
+fn same_message(text: &str, rich: Option<&Rich>, stored: &EventKind) -> bool {
+    let EventKind::Message { text: shown, rich: stored_rich, .. } = stored else { return false };
+    match (rich, stored_rich.as_deref()) {
+        // The session wrote the text, and replaced empty values by their defaults.
+        (Some(Rich::Template(asked)), Some(Rich::Template(stored))) => {
+            let is_same = |(own, shown): (&String, &String)| own.is_empty() || may_hide(shown, own);
+            asked.key == stored.key && asked.values.iter().zip(&stored.values).all(is_same)
+        }
+        // A redaction drops the structured part.
+        (Some(Rich::Template(_)), None) => true,
+        (Some(rich), Some(stored)) => may_hide(shown, text) && rich == stored,
+        (None, _) | (_, None) => may_hide(shown, text),
+    }
+}
+
+fn same_notice(notice: &Notice, stored: &EventKind) -> bool {
+    if let (Notice::File { bytes, .. }, EventKind::Notice(Notice::File { bytes: stored, .. })) =
+        (notice, stored)
+        && bytes != stored
+    {
+        return false;
+    }
+    same_fields(&EventKind::Notice(notice.clone()), stored)
+}
+
+fn same_fields(asked: &EventKind, stored: &EventKind) -> bool {
+    asked.text_fields().iter().zip(stored.text_fields()).all(|((_, own), (_, shown))| may_hide(&shown, own))
+}
+
+/// An event lists only the values that changed. The page is trimmed under a setting that may have changed.
+fn has_values(asked: &BTreeMap<String, String>, stored: &BTreeMap<String, String>) -> bool {
+    stored.iter().all(|(key, shown)| {
+        asked.get(key).is_some_and(|own| key == super::page::PAGE || may_hide(shown, own))
+    })
+}
