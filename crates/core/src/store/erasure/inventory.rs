@@ -9,13 +9,14 @@ use super::{ERASED, Marker};
 use crate::limits;
 use crate::session::event::{EventKind, Notice};
 use crate::session::{Head, Session};
+use crate::store::addresses::is_channel_id;
 use crate::store::codec::{decode_event, decode_head, decode_session};
 use crate::store::journal::keys;
 use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::row::Stored;
 use crate::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 use crate::types::file::FileId;
-use crate::types::{JournalId, Seq};
+use crate::types::{JournalId, MessageId, Seq, Time};
 
 /// What is stored of one journal.
 #[derive(Debug)]
@@ -30,6 +31,8 @@ pub struct Inventory {
     pub heads: Vec<Head>,
     /// The keys of the stored files that any event names, including ghosts.
     pub files: BTreeSet<u128>,
+    /// The ids that are derived from a provider's, with the times of their events.
+    pub channel_ids: Vec<(MessageId, Time)>,
     /// The keys of the record's stored parts, and of those that part 0 counts.
     parts: BTreeSet<Bytes>,
     /// The first empty segment after the last known event.
@@ -50,6 +53,7 @@ impl Inventory {
             recorded: None,
             heads: Vec::new(),
             files: BTreeSet::new(),
+            channel_ids: Vec::new(),
             parts: BTreeSet::from([part_key(1)]),
             last_segment: 0,
             leftovers: BTreeSet::new(),
@@ -90,7 +94,7 @@ impl Inventory {
         if row.clustering != part_key(0) {
             self.parts.insert(row.clustering.clone());
             for (seq, body) in read_part(&row.value).unwrap_or_default() {
-                self.note_file(seq, &body);
+                self.note_event(seq, &body);
             }
         } else if let Ok(record) = RecordHead::read(&row.value) {
             self.parts.extend((1..=record.parts).map(part_key));
@@ -117,7 +121,7 @@ impl Inventory {
         let (Ok((_, seq)), Ok(stored)) = (keys::parse_event(&row.clustering), Stored::read(row.value)) else {
             return;
         };
-        self.note_file(seq, &stored.body);
+        self.note_event(seq, &stored.body);
         if let (JournalId::Session(id), Seq(1)) = (&self.id, seq)
             && let Ok(created) = decode_event(seq, &stored.body)
         {
@@ -127,13 +131,13 @@ impl Inventory {
         }
     }
 
-    fn note_file(&mut self, seq: Seq, body: &[u8]) {
-        if let JournalId::Session(_) = self.id
-            && let Ok(event) = decode_event(seq, body)
-            && let EventKind::Notice(Notice::File { file, .. }) = &event.what
-        {
+    fn note_event(&mut self, seq: Seq, body: &[u8]) {
+        let JournalId::Session(_) = self.id else { return };
+        let Ok(event) = decode_event(seq, body) else { return };
+        if let EventKind::Notice(Notice::File { file, .. }) = &event.what {
             self.files.extend(FileId::parse(file).map(|id| id.key));
         }
+        self.channel_ids.extend(event.id.filter(is_channel_id).map(|id| (id, event.at)));
     }
 
     /// The deletes of the journal and the record, to be stored one after the other. Segments go from the last

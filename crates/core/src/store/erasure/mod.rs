@@ -2,6 +2,7 @@
 //! place of a conversation's head. `docs/protocol.md` gives the rules.
 
 mod inventory;
+pub mod message_ids;
 mod stub;
 
 use bytes::Bytes;

@@ -14,6 +14,7 @@ use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, RequestError};
 use crate::shard::history::threads::successor;
 use crate::store::addresses::{AddressRows, Latest};
+use crate::store::erasure::message_ids;
 use crate::types::{MessageId, SessionId};
 
 /// Requests for one event in one direction. `latest` is rarely more than one conversation behind.
@@ -93,7 +94,12 @@ impl Inbox {
         mut message: Submission,
         addresses: &[String],
     ) -> Result<Acknowledged, RequestError> {
-        for _ in 0..STEPS_MAX {
+        for step in 0..STEPS_MAX {
+            // An open conversation that takes a message with a time at once has ruled out its predecessors.
+            let may_be_erased = cursor.at.position > 0 && (step > 0 || message.event.sent_at.is_none());
+            if may_be_erased && self.was_erased(cursor.at.thread, &message.id).await? {
+                return Ok(Acknowledged::Dropped(DropReason::Erased));
+            }
             message.event.birth = self.birth(cursor, &message.event.address, addresses);
             match self.submit(cursor.at.session, &message).await? {
                 Step::Done(acknowledged) => return Ok(acknowledged),
@@ -114,6 +120,11 @@ impl Inbox {
             message.event.is_checked = true;
         }
         Err(RequestError::Unknown)
+    }
+
+    async fn was_erased(&self, thread: SessionId, id: &MessageId) -> Result<bool, RequestError> {
+        let found = message_ids::contains(&*self.node.rows, thread, id, self.node.runtime.now()).await;
+        found.map_err(|_| RequestError::Unknown)
     }
 
     /// Whether the thread has an open conversation, at which the cursor then stands. Otherwise, if the last

@@ -12,11 +12,14 @@ use crate::shard::history::{threads, workbins};
 use crate::shard::worker::WorkerServices;
 use crate::shard::worker::archive::store;
 use crate::store::changes::{self, Change, ChangeState, Subject};
-use crate::store::erasure::{Inventory, Marker, Stub};
+use crate::store::erasure::{Inventory, Marker, Stub, message_ids};
 use crate::store::journal::record;
 use crate::store::reading;
 use crate::store::rows::{Mutation, ReadError};
 use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
+
+/// The most rows of message ids in one write.
+const IDS_PER_WRITE: usize = 64;
 
 /// An erasure whose marker is not stored yet.
 pub(super) struct Erasure {
@@ -45,8 +48,20 @@ impl Erasure {
         let inventory = self.inventory(is_quarantined).await.map_err(|error| unavailable(&error))?;
         let inventory = inventory.ok_or(Refusal::SessionOpen)?;
         let marker = inventory.marker.or(inventory.recorded).or(self.request.marker).unwrap_or_default();
+        self.keep_message_ids(&inventory).await;
         self.store(vec![marker.put(id)]).await;
         Ok(Prepared { erasure: self, marker, inventory })
+    }
+
+    /// Precedes the marker, after which the conversation recognizes no redelivery itself (rule E8).
+    async fn keep_message_ids(&self, inventory: &Inventory) {
+        let has_level = self.shared.centers.current().level >= message_ids::LEVEL;
+        let Some(head) = inventory.heads.first().filter(|_| has_level) else { return };
+        let (thread, now) = (head.thread.unwrap_or(head.id), self.shared.runtime.now());
+        for ids in inventory.channel_ids.chunks(IDS_PER_WRITE) {
+            let rows = ids.iter().filter_map(|id| message_ids::put(thread, id, now)).collect();
+            self.store(rows).await;
+        }
     }
 
     /// What is stored; `None` if the journal may not be erased yet. The record is read last (rule 5).
