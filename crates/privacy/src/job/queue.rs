@@ -6,6 +6,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_core::contact::EntryId;
 use holdfast_core::metrics;
+use holdfast_core::store::rows::Refused;
 
 use super::request::Checked;
 use super::{Job, Retry, TICK};
@@ -158,7 +159,9 @@ impl Job {
         let noted = if error == PrivacyError::NoErasure && now >= seen.since + ABANDONED_AFTER {
             self.replace_entry(&seen.entry, None).await
         } else {
-            let text: String = error.to_string().chars().take(ERROR_CHARS).collect();
+            let is_full = self.privacy.source.rows().admits() == Some(Refused::Full);
+            let cause = if is_full { "the store is full; " } else { "" };
+            let text: String = format!("{cause}{error}").chars().take(ERROR_CHARS).collect();
             let note = |request: &mut Request| {
                 // A successor may have completed the request since, and nothing would clear the error.
                 if request.status != Status::Complete || request.needs_audit || seen.entry.is_recheck {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
-use holdfast_core::runtime::{Runtime, mpsc, oneshot};
+use holdfast_core::runtime::{Runtime, mpsc, oneshot, watch};
 use holdfast_core::types::JournalId;
 
 /// The most requests that wait for the task.
@@ -19,6 +19,19 @@ const PATIENCE: Duration = Duration::from_secs(30);
 pub(super) struct Request {
     pub journals: Vec<JournalId>,
     pub response: oneshot::Sender<BTreeSet<JournalId>>,
+    /// Counts in [`Waiting`] until the request is dropped.
+    _waiting: watch::Receiver<()>,
+}
+
+/// Tells whether an erasure waits for the task.
+#[derive(Clone, Default)]
+pub(super) struct Waiting(watch::Sender<()>);
+
+impl Waiting {
+    /// Whether a request is queued or being served.
+    pub fn any(&self) -> bool {
+        self.0.receiver_count() > 0
+    }
 }
 
 /// Sends requests to this node's [`super::MaintenanceTask`].
@@ -26,12 +39,13 @@ pub(super) struct Request {
 pub struct Finalizer {
     requests: mpsc::Sender<Request>,
     runtime: Arc<dyn Runtime>,
+    pub(super) waiting: Waiting,
 }
 
 impl Finalizer {
     pub(super) fn new(runtime: Arc<dyn Runtime>) -> (Self, mpsc::Receiver<Request>) {
         let (requests, receiver) = mpsc::channel(WAITING_MAX);
-        (Self { requests, runtime }, receiver)
+        (Self { requests, runtime, waiting: Waiting::default() }, receiver)
     }
 
     /// Has the task store the rows of archived journals, even if the feed or the backfill has not reached
@@ -39,7 +53,8 @@ impl Finalizer {
     /// read.
     pub async fn finalize(self, journals: Vec<JournalId>) -> BTreeSet<JournalId> {
         let (response, finalized) = oneshot::channel();
-        if journals.is_empty() || self.requests.try_send(Request { journals, response }).is_err() {
+        let request = Request { journals, response, _waiting: self.waiting.0.subscribe() };
+        if request.journals.is_empty() || self.requests.try_send(request).is_err() {
             return BTreeSet::new();
         }
         match select(pin!(finalized), self.runtime.sleep(PATIENCE)).await {

@@ -8,10 +8,11 @@ use std::time::Duration;
 use futures_util::{StreamExt, stream};
 use holdfast_core::runtime::Runtime;
 use holdfast_core::shard::api::background::Lease;
-use holdfast_core::store::rows::{Batch, Mutation, Pending, Rows};
+use holdfast_core::store::rows::{Batch, Mutation, Pending, Refused, Rows};
 use holdfast_reports::{Day, Quarter};
 
 use super::derive::Update;
+use super::finalize::Waiting;
 use super::names;
 use super::walk::day_of;
 use crate::progress::{self, Progress};
@@ -63,14 +64,20 @@ pub(super) struct Writer {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
     lease: Arc<dyn Lease>,
+    erasures: Waiting,
     /// The stored rollups of the current day, which nearly every pass changes.
     today: Option<(Day, DayRollups)>,
 }
 
 impl Writer {
     /// The writer of one lease. It assumes that nothing else changes rollups.
-    pub fn new(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, lease: Arc<dyn Lease>) -> Self {
-        Self { rows, runtime, lease, today: None }
+    pub fn new(
+        rows: Arc<dyn Rows>,
+        runtime: Arc<dyn Runtime>,
+        lease: Arc<dyn Lease>,
+        erasures: Waiting,
+    ) -> Self {
+        Self { rows, runtime, lease, erasures, today: None }
     }
 
     /// Stores the pass and then the progress. It retries until it succeeds, because interval rows must not be
@@ -149,10 +156,12 @@ impl Writer {
     }
 
     /// Retries with the same bytes. It waits while the store rejects new input, whose reserve is for journals.
+    /// An erasure frees space, so the writes that it waits for may use the reserve.
     async fn write(&self, batch: Batch) {
         let mut backoff = Backoff::new();
         loop {
-            let result = match self.rows.admits() {
+            let refused = self.rows.admits().filter(|why| *why != Refused::Full || !self.erasures.any());
+            let result = match refused {
                 Some(refused) => Err(refused.to_string()),
                 None => self.rows.write(batch.clone()).await.map_err(|error| error.to_string()),
             };

@@ -21,7 +21,7 @@ use jiff::tz::TimeZone;
 use tokio::sync::Mutex;
 
 use super::derive::{CONCURRENT_JOURNALS, Deriver, Reason, Target, Update};
-use super::finalize::{Finalizer, Request};
+use super::finalize::{Finalizer, Request, Waiting};
 use super::pass::{Backoff, Pass, Writer};
 use super::walk::{Days, Position, Purpose, Walk, Work, day_of};
 use super::{names, rebuild};
@@ -73,13 +73,14 @@ impl MaintenanceTask {
 impl MaintenanceJob for MaintenanceTask {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
         let (source, runtime, requests) = (self.source.clone(), self.source.runtime(), self.requests.clone());
+        let erasures = self.finalizer.waiting.clone();
         Box::pin(async move {
             while source.center().level < changes::LEVEL {
                 runtime.sleep(TICK).await;
             }
             let lag = Lag(AtomicU64::new(runtime.now().0));
             let mut requests = requests.lock().await;
-            let work = async { Task::resume(source, lease).await.run(&lag, &mut requests).await };
+            let work = async { Task::resume(source, lease, erasures).await.run(&lag, &mut requests).await };
             select(pin!(work), pin!(lag.report(&*runtime))).await;
         })
     }
@@ -119,7 +120,7 @@ struct Task {
 }
 
 impl Task {
-    async fn resume(source: Arc<dyn JournalSource>, lease: Arc<dyn Lease>) -> Self {
+    async fn resume(source: Arc<dyn JournalSource>, lease: Arc<dyn Lease>, erasures: Waiting) -> Self {
         let (rows, runtime, mut backoff) = (source.rows(), source.runtime(), Backoff::new());
         let progress = loop {
             match Progress::read(&*rows).await {
@@ -130,7 +131,7 @@ impl Task {
         let first_stamp = lease.stamp().await;
         Self {
             deriver: Deriver::new(source.clone()),
-            writer: Writer::new(rows.clone(), runtime.clone(), lease),
+            writer: Writer::new(rows.clone(), runtime.clone(), lease, erasures),
             reader: FeedReader::new(progress.cursor),
             source,
             rows,
@@ -269,7 +270,8 @@ impl Task {
         if self.progress.walk.is_none() {
             self.progress.walk = self.next_walk().await?;
         }
-        while let Some(walk) = self.progress.walk.clone() {
+        // A walk must not use the reserve that a waiting erasure opens.
+        while let Some(walk) = self.progress.walk.clone().filter(|_| self.rows.admits().is_none()) {
             let began = self.clock();
             self.step(&walk).await?;
             if self.runtime.now().since(self.last_change) < TRAFFIC_LASTS {
