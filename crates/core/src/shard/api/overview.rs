@@ -142,6 +142,8 @@ pub struct Overviews {
     shards: Box<[Mutex<Part>]>,
     seen: watch::Sender<Seen>,
     wanted: Notify,
+    /// Counts the calls of [`Self::expire`].
+    expiries: Mutex<u64>,
 }
 
 /// The records of one shard's worker.
@@ -157,7 +159,12 @@ impl Overviews {
     #[must_use]
     pub fn new(shards: u16) -> Arc<Self> {
         let shards = (0..shards).map(|_| Mutex::default()).collect();
-        Arc::new(Self { shards, seen: watch::channel(Seen::default()).0, wanted: Notify::new() })
+        Arc::new(Self {
+            shards,
+            seen: watch::channel(Seen::default()).0,
+            wanted: Notify::new(),
+            expiries: Mutex::new(0),
+        })
     }
 
     /// Starts recording a shard, and discards the records of an earlier epoch.
@@ -239,6 +246,27 @@ impl Overviews {
     pub async fn wanted(&self) {
         while self.seen.receiver_count() == 0 {
             self.wanted.notified().await;
+        }
+    }
+
+    /// After an erasure: drops the names of the latest overview, and makes new readers wait for the next one.
+    pub fn expire(&self) {
+        let mut expiries = self.expiries.lock();
+        *expiries += 1;
+        self.seen.send_if_modified(|seen| {
+            seen.at = Time(0);
+            Arc::make_mut(&mut seen.overview).sessions.iter_mut().for_each(|line| line.nick = None);
+            false
+        });
+    }
+
+    /// Collects an overview and publishes it, unless it has expired meanwhile.
+    pub async fn refresh(&self, collect: impl Future<Output = (Time, Overview)>) {
+        let before = *self.expiries.lock();
+        let (at, found) = collect.await;
+        let expiries = self.expiries.lock();
+        if *expiries == before {
+            self.tell(at, found);
         }
     }
 

@@ -137,6 +137,7 @@ impl PeerServer {
     }
 
     async fn purge_search(&self) -> Answer {
+        self.services.overviews.expire();
         let Some(ports) = self.services.erasure_ports.get() else {
             return Answer(Err(RequestError::Closing.into()));
         };

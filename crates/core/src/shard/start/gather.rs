@@ -23,11 +23,14 @@ const WITHIN: Duration = Duration::from_millis(700);
 pub async fn keep_overview(services: NodeServices, search: Option<OwnerSearch>) {
     loop {
         services.overviews.wanted().await;
-        let mut all = services.overviews.here();
-        if let Some(search) = &search {
-            all = all.with(elsewhere(search).await);
-        }
-        services.overviews.tell(services.runtime.now(), all.in_order());
+        let collect = async {
+            let mut all = services.overviews.here();
+            if let Some(search) = &search {
+                all = all.with(elsewhere(search).await);
+            }
+            (services.runtime.now(), all.in_order())
+        };
+        services.overviews.refresh(collect).await;
         services.runtime.sleep(EVERY).await;
     }
 }

@@ -81,6 +81,7 @@ pub trait Eraser: Send + Sync + 'static {
     -> Wait<Result<bool, ReadError>>;
 
     /// Has the search indexer of every reachable node process all erasures so far and rewrite its segments.
+    /// Each node also drops its cached board.
     fn purge_search(&self) -> Wait<SearchPurged>;
 }
 

@@ -121,6 +121,7 @@ impl NodeEraser {
     }
 
     async fn purge_here(&self) -> (String, bool) {
+        self.services.overviews.expire();
         let Some(ports) = self.services.erasure_ports.get() else { return ("this node".to_owned(), false) };
         let finished = select(ports.index.purge(), self.services.runtime.sleep(PURGE_WAIT)).await;
         (ports.node.clone(), matches!(finished, Either::Left(_)))
