@@ -12,7 +12,7 @@ use crate::Restored;
 #[derive(Clone, Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewLegalHold {
-    /// A conversation.
+    /// A conversation, with its whole thread.
     pub session: Option<String>,
     /// A contact, with every contact that is merged with it and all their conversations.
     pub contact_id: Option<String>,
@@ -78,6 +78,9 @@ pub struct NewErasure {
 pub struct ErasurePreview {
     /// The contact and those merged with it. Empty if the request names a conversation.
     pub contacts: Vec<String>,
+    /// Other contacts that may be the same person, because they share an identifier or a thread with this one.
+    /// The request does not cover them.
+    pub duplicates: Vec<String>,
     /// Whether a legal hold protects the contact's profile.
     pub contact_held: bool,
     /// Newest first, including the excluded ones.

@@ -1,6 +1,7 @@
 //! Legal holds: placing and releasing them, and what they cover.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use holdfast_core::contact::Contact;
 use holdfast_core::session::Head;
@@ -9,9 +10,11 @@ use holdfast_core::shard::api::background::erasure::Holds;
 use holdfast_core::store::erasure::{self, Marker};
 use holdfast_core::store::rows::ReadError;
 use holdfast_core::types::{ContactId, JournalId, SessionId};
+use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 use crate::rows::{Hold, HoldTarget, Rule, Scope, State, Subject};
+use crate::threads::{End, Member, thread_of};
 use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
 
 /// The most active holds.
@@ -128,7 +131,7 @@ impl Privacy {
 
     /// What the hold covers of the batch in `state`, and its own target if that was erased in the meantime.
     async fn too_late(&self, hold: &Hold, state: &State) -> Result<Vec<String>> {
-        let coverage = Coverage { privacy: self, holds: std::slice::from_ref(hold) };
+        let coverage = Coverage::new(self, std::slice::from_ref(hold));
         let checks = state.batch.iter().map(|entry| coverage.covers(&entry.subject)).collect();
         let covered =
             state.batch.iter().zip(try_concurrently(checks).await?).filter(|(_, is_covered)| *is_covered);
@@ -184,8 +187,7 @@ impl Holds for Privacy {
         Box::pin(async move {
             let is_held = async {
                 let holds = privacy.state().await?.holds;
-                let is_covered =
-                    Coverage { privacy: &privacy, holds: &holds }.covers_session(session).await?;
+                let is_covered = Coverage::new(&privacy, &holds).covers_session(session).await?;
                 Ok(is_covered && privacy.marker(session).await?.is_none())
             };
             is_held.await.map_err(|error: PrivacyError| ReadError(error.to_string()))
@@ -194,15 +196,21 @@ impl Holds for Privacy {
 }
 
 /// Decides what some holds cover. It reads only what their kinds need.
-#[derive(Clone, Copy)]
 pub(crate) struct Coverage<'a> {
-    pub privacy: &'a Privacy,
-    pub holds: &'a [Hold],
+    privacy: &'a Privacy,
+    holds: &'a [Hold],
+    /// Whether each thread is covered, so that it is read once for all its conversations.
+    threads: Mutex<BTreeMap<SessionId, Arc<OnceCell<bool>>>>,
 }
 
-impl Coverage<'_> {
+impl<'a> Coverage<'a> {
+    /// For one batch of checks: it does not notice later links.
+    pub fn new(privacy: &'a Privacy, holds: &'a [Hold]) -> Self {
+        Self { privacy, holds, threads: Mutex::default() }
+    }
+
     /// No hold covers an agent's day.
-    pub async fn covers(self, subject: &Subject) -> Result<bool> {
+    pub async fn covers(&self, subject: &Subject) -> Result<bool> {
         match subject {
             Subject::Conversation { session } => self.covers_session(*session).await,
             Subject::Contact { contact, .. } => self.covers_contact(*contact).await,
@@ -210,21 +218,43 @@ impl Coverage<'_> {
         }
     }
 
-    /// Whether a hold names the conversation, its service, or any member of its contact.
-    pub async fn covers_session(self, session: SessionId) -> Result<bool> {
+    /// Whether a hold names the conversation's service, a conversation of its thread, or the contact of one.
+    pub async fn covers_session(&self, session: SessionId) -> Result<bool> {
+        if self.holds.is_empty() {
+            return Ok(false);
+        }
         if self.names(&HoldTarget::Session { session }) {
             return Ok(true);
         }
-        if self.holds.iter().all(|hold| matches!(hold.target, HoldTarget::Session { .. })) {
-            return Ok(false);
-        }
-        let head = self.privacy.find_head(session).await?;
-        if head
-            .as_ref()
-            .is_some_and(|head| self.names(&HoldTarget::Service { service: head.service.clone() }))
+        let Some(head) = self.privacy.find_head(session).await? else {
+            return self.covers_contact_of(session, None).await;
+        };
+        if self.names(&HoldTarget::Service { service: head.service.clone() })
+            || self.covers_contact_of(session, Some(&head)).await?
         {
             return Ok(true);
         }
+        if self.holds.iter().all(|hold| matches!(hold.target, HoldTarget::Service { .. })) {
+            return Ok(false);
+        }
+        let thread = self.threads.lock().await.entry(thread_of(&head)).or_default().clone();
+        thread.get_or_try_init(|| self.covers_rest_of_thread(&head)).await.copied()
+    }
+
+    async fn covers_rest_of_thread(&self, checked: &Head) -> Result<bool> {
+        for Member { head, .. } in self.privacy.thread_members(checked, End::Stored).await? {
+            let session = head.id;
+            if session != checked.id
+                && (self.names(&HoldTarget::Session { session })
+                    || self.covers_contact_of(session, Some(&head)).await?)
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    async fn covers_contact_of(&self, session: SessionId, head: Option<&Head>) -> Result<bool> {
         if !self.has_contact_holds() {
             return Ok(false);
         }
@@ -234,7 +264,7 @@ impl Coverage<'_> {
         }
         let linked = match self.privacy.contacts().link(session).await? {
             Some(link) => Some(link.contact),
-            None => self.unlinked_contact(session, head.as_ref()).await?,
+            None => self.unlinked_contact(session, head).await?,
         };
         match linked {
             Some(contact) => self.covers_contact(contact).await,
@@ -244,14 +274,14 @@ impl Coverage<'_> {
 
     /// The lack of a link proves nothing until the backfill has finished, and it may have added one
     /// meanwhile.
-    async fn unlinked_contact(self, session: SessionId, head: Option<&Head>) -> Result<Option<ContactId>> {
+    async fn unlinked_contact(&self, session: SessionId, head: Option<&Head>) -> Result<Option<ContactId>> {
         self.privacy.require_backfill().await?;
         let link = self.privacy.contacts().link(session).await?;
         Ok(link.map(|link| link.contact).or(head.and_then(|head| head.contact_id)))
     }
 
     /// Whether a hold names the contact or one that is merged with it.
-    pub async fn covers_contact(self, contact: ContactId) -> Result<bool> {
+    pub async fn covers_contact(&self, contact: ContactId) -> Result<bool> {
         let is_named = |contact| self.names(&HoldTarget::Contact { contact });
         if !self.has_contact_holds() || is_named(contact) {
             return Ok(is_named(contact));
@@ -260,11 +290,11 @@ impl Coverage<'_> {
         Ok(found.iter().flat_map(Contact::profiles).any(|profile| is_named(profile.id)))
     }
 
-    fn names(self, target: &HoldTarget) -> bool {
+    fn names(&self, target: &HoldTarget) -> bool {
         self.holds.iter().any(|hold| hold.target == *target)
     }
 
-    fn has_contact_holds(self) -> bool {
+    fn has_contact_holds(&self) -> bool {
         self.holds.iter().any(|hold| matches!(hold.target, HoldTarget::Contact { .. }))
     }
 }

@@ -8,6 +8,8 @@
 //! | `api` | The JSON of the routes |
 //! | `rows` | The rows of the table `privacy` |
 //! | `holds` | Places and releases holds, and decides what they cover |
+//! | `contact_holds` | The changes to contacts that a hold forbids |
+//! | `threads` | Reads the conversations of a thread |
 //! | `requests` | Previews, accepts and lists erasure requests; exports and restores them |
 //! | `retention` | When a period takes effect; status and estimates |
 //! | `certificate` | Signs and verifies certificates |
@@ -16,6 +18,7 @@
 
 pub mod api;
 pub mod certificate;
+mod contact_holds;
 mod error;
 pub mod export_file;
 mod holds;
@@ -24,6 +27,7 @@ mod requests;
 mod retention;
 mod rows;
 mod text;
+mod threads;
 
 use std::sync::Arc;
 
@@ -34,6 +38,7 @@ use holdfast_core::shard::api::background::JournalSource;
 use holdfast_core::store::contacts::{ContactReader, Hasher};
 use holdfast_core::types::Time;
 
+pub use contact_holds::ContactHolds;
 pub use error::PrivacyError;
 pub use job::{JobEvent, JobPorts, PrivacyJob};
 pub use requests::{Restore, Restored};

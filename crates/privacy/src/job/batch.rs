@@ -66,7 +66,9 @@ impl Turn<'_> {
         let privacy = &self.job.privacy;
         for _ in 0..COMMIT_ATTEMPTS {
             let seen = privacy.state().await?;
-            let checks = subjects.iter().map(|subject| self.admit(&seen, subject, cause)).collect();
+            let coverage = Coverage::new(privacy, &seen.holds);
+            let checks =
+                subjects.iter().map(|subject| self.admit(&seen, &coverage, subject, cause)).collect();
             let entries: Vec<BatchEntry> = try_concurrently(checks).await?.into_iter().flatten().collect();
             if entries.is_empty() {
                 return Ok(entries);
@@ -82,7 +84,13 @@ impl Turn<'_> {
     }
 
     /// `None` if a hold covers the subject. A hold cannot bring back what is committed or erased.
-    async fn admit(&self, state: &State, subject: &Subject, cause: Cause) -> Result<Option<BatchEntry>> {
+    async fn admit(
+        &self,
+        state: &State,
+        coverage: &Coverage<'_>,
+        subject: &Subject,
+        cause: Cause,
+    ) -> Result<Option<BatchEntry>> {
         let privacy = &self.job.privacy;
         if let Some(entry) = state.batch.iter().find(|entry| entry.subject == *subject) {
             return Ok(Some(entry.clone()));
@@ -96,7 +104,7 @@ impl Turn<'_> {
         };
         let entry =
             BatchEntry { subject: subject.clone(), cause: if is_erased { Cause::Repair } else { cause } };
-        let is_held = !is_erased && Coverage { privacy, holds: &state.holds }.covers(subject).await?;
+        let is_held = !is_erased && coverage.covers(subject).await?;
         Ok((!is_held).then_some(entry))
     }
 

@@ -134,7 +134,9 @@ impl<'a> Walk<'a> {
                     return Ok(());
                 }
                 let state = privacy.state().await?;
-                let judge = |session: &SessionId| job.judge_conversation(&state, *session, service, cutoff);
+                let coverage = Coverage::new(privacy, &state.holds);
+                let judge =
+                    |session: &SessionId| job.judge_conversation(&coverage, *session, service, cutoff);
                 let verdicts = concurrently(page.iter().map(judge).collect()).await;
                 self.apply(scope, verdicts).await?;
                 has_rows = true;
@@ -208,7 +210,7 @@ impl Job {
 
     async fn judge_conversation(
         &self,
-        state: &State,
+        coverage: &Coverage<'_>,
         id: SessionId,
         service: &str,
         cutoff: Time,
@@ -228,7 +230,7 @@ impl Job {
         {
             return Ok(Verdict::Kept);
         }
-        let is_held = Coverage { privacy, holds: &state.holds }.covers_session(id).await?;
+        let is_held = coverage.covers_session(id).await?;
         Ok(if is_held {
             Verdict::Held
         } else {
@@ -248,7 +250,7 @@ impl Job {
         if !history.entries.is_empty() {
             return Ok(Verdict::Kept);
         }
-        if (Coverage { privacy, holds: &state.holds }).covers_contact(id).await? {
+        if Coverage::new(privacy, &state.holds).covers_contact(id).await? {
             return Ok(Verdict::Held);
         }
         let subject = Subject::Contact { contact: id, keep: Vec::new(), unused_since: Some(cutoff) };

@@ -121,7 +121,9 @@ impl Job {
 
     async fn inspect(&self, sessions: &[SessionId]) -> Result<Tally> {
         let state = self.privacy.state().await?;
-        let reads = sessions.iter().map(|session| self.find_conversation(&state, *session)).collect();
+        let coverage = Coverage::new(&self.privacy, &state.holds);
+        let reads =
+            sessions.iter().map(|session| self.find_conversation(&state, &coverage, *session)).collect();
         let mut tally = Tally::default();
         for (found, &session) in try_concurrently(reads).await?.into_iter().zip(sessions) {
             match found {
@@ -137,11 +139,15 @@ impl Job {
         Ok(tally)
     }
 
-    async fn find_conversation(&self, state: &State, session: SessionId) -> Result<Found> {
+    async fn find_conversation(
+        &self,
+        state: &State,
+        coverage: &Coverage<'_>,
+        session: SessionId,
+    ) -> Result<Found> {
         if state.batch.iter().any(|entry| entry.subject == Subject::Conversation { session }) {
             return Ok(Found::Remaining);
         }
-        let coverage = Coverage { privacy: &self.privacy, holds: &state.holds };
         Ok(match self.privacy.marker(session).await? {
             Some(marker) if self.eraser.remnants(JournalId::Session(session)).await?.is_empty() => {
                 Found::Erased(marker)
@@ -198,7 +204,7 @@ impl Job {
             Some(_) if !request.are_contacts_erased => {}
             Some(_) | None => return Ok(Found::Erased(Marker::default())),
         }
-        if (Coverage { privacy: &self.privacy, holds: &state.holds }).covers_contact(contact).await? {
+        if Coverage::new(&self.privacy, &state.holds).covers_contact(contact).await? {
             return Ok(Found::Held);
         }
         // The directory erases all members, and the requester has confirmed only some of them.

@@ -16,7 +16,7 @@ use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
 /// The most requests that are running or partial.
 pub(crate) const OPEN_MAX: usize = 1_000;
 /// The most conversations of one request.
-const CONVERSATIONS_MAX: usize = 10_000;
+pub(crate) const CONVERSATIONS_MAX: usize = 10_000;
 /// Requests per page.
 const PAGE: usize = 50;
 

@@ -7,13 +7,13 @@ use holdfast_core::center::Center;
 use holdfast_core::center::flow::steps::StepAction;
 use holdfast_core::contact::{Contact, limits};
 use holdfast_core::session::{Head, RecordState};
-use holdfast_core::shard::thread_successor;
-use holdfast_core::store::contacts::{Hasher, HistoryEntry, HistoryQuery};
+use holdfast_core::store::contacts::{HistoryEntry, HistoryQuery};
 use holdfast_core::types::{ContactId, SessionId};
 
 use super::{CONVERSATIONS_MAX, RequestTarget};
 use crate::api::{ErasureCandidate, ErasurePreview, NewErasure};
 use crate::holds::Coverage;
+use crate::threads::{End, Member, thread_of};
 use crate::{Privacy, PrivacyError, Result, text, try_concurrently};
 
 /// The most integrations that a certificate names.
@@ -36,6 +36,8 @@ type Candidates = BTreeMap<SessionId, Candidate>;
 pub(super) struct Selection {
     pub contacts: Vec<ContactId>,
     candidates: Candidates,
+    /// The other contacts that have a conversation in one of the threads.
+    in_threads: BTreeSet<ContactId>,
 }
 
 impl Selection {
@@ -60,8 +62,9 @@ impl Privacy {
         self.require_level()?;
         let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
         let selection = self.select(target, &text::sessions("exclude", &new.exclude)?).await?;
+        let duplicates = self.duplicates(&selection).await?;
         let holds = self.state().await?.holds;
-        let coverage = Coverage { privacy: self, holds: &holds };
+        let coverage = Coverage::new(self, &holds);
         let mut candidates: Vec<&Candidate> = selection.candidates.values().collect();
         candidates.sort_by_key(|candidate| Reverse(candidate.head.started));
         let checks = candidates.iter().map(|candidate| coverage.covers_session(candidate.head.id)).collect();
@@ -83,6 +86,7 @@ impl Privacy {
             };
         Ok(ErasurePreview {
             contacts: selection.contacts.iter().map(ContactId::to_string).collect(),
+            duplicates,
             contact_held,
             count: selection.heads().count() as u64,
             conversations: candidates.into_iter().zip(held).map(describe).collect(),
@@ -101,12 +105,16 @@ impl Privacy {
                 (members, self.history(&contact).await?)
             }
         };
+        let in_threads = match target {
+            RequestTarget::Session { .. } => BTreeSet::new(),
+            RequestTarget::Contact { .. } => self.complete_threads(&mut candidates).await?,
+        };
         for session in excluded {
             let problem =
                 || PrivacyError::invalid("exclude", format!("names {session}, which is not in the preview"));
             candidates.get_mut(session).ok_or_else(problem)?.is_excluded = true;
         }
-        let mut selection = Selection { contacts, candidates };
+        let mut selection = Selection { contacts, candidates, in_threads };
         if !selection.contacts.is_empty() {
             self.add_abandoned_profiles(&mut selection).await?;
         }
@@ -149,27 +157,51 @@ impl Privacy {
         }
     }
 
-    /// The conversations of a thread that are not erased yet. It also walks on from the named conversation,
-    /// because a restored backup can lack an earlier one.
+    /// The conversations of a thread that are not erased yet.
     async fn thread(&self, session: SessionId) -> Result<Candidates> {
-        let named = self.require_head(session).await?;
-        let (hasher, reader) = (Hasher::new(&self.secret), self.contacts());
-        let (mut found, mut visited) = (Candidates::new(), BTreeSet::new());
-        for mut next in [named.thread.unwrap_or(session), session] {
-            while visited.insert(next) {
-                if visited.len() > CONVERSATIONS_MAX {
-                    return Err(TOO_LARGE);
-                }
-                let is_erased = self.marker(next).await?.is_some();
-                let Some(head) = self.find_head(next).await? else { break };
-                if !is_erased {
-                    let is_verified = reader.link(next).await?.is_some_and(|link| link.verified);
-                    found.insert(next, Candidate { head, is_verified, is_excluded: false });
-                }
-                next = thread_successor(&hasher, next);
+        let mut found = Candidates::new();
+        for Member { head, link } in
+            self.thread_members(&self.require_head(session).await?, End::Newest).await?
+        {
+            if self.marker(head.id).await?.is_none() {
+                let is_verified = link.is_some_and(|link| link.verified);
+                found.insert(head.id, Candidate { head, is_verified, is_excluded: false });
             }
         }
         Ok(found)
+    }
+
+    /// Adds the other conversations of the candidates' threads, except those of another contact, who may be
+    /// another person. Returns the contacts that any of them is linked to.
+    async fn complete_threads(&self, found: &mut Candidates) -> Result<BTreeSet<ContactId>> {
+        let threads: BTreeMap<SessionId, &Head> =
+            found.values().map(|candidate| (thread_of(&candidate.head), &candidate.head)).collect();
+        let reads = threads.into_values().map(|head| self.thread_members(head, End::Stored)).collect();
+        let mut members: Vec<Member> = try_concurrently(reads).await?.into_iter().flatten().collect();
+        members.retain(|member| !found.contains_key(&member.head.id));
+        let (reader, mut others) = (self.contacts(), BTreeSet::new());
+        for Member { head, link } in members {
+            let other = match link {
+                Some(link) => reader.stored_contact(link.contact).await?.map(|contact| contact.id()),
+                None => None,
+            };
+            others.extend(other);
+            if other.is_none_or(|other| other == ContactId::from(head.id)) {
+                found.insert(head.id, Candidate { head, is_verified: false, is_excluded: false });
+            }
+        }
+        if found.len() > CONVERSATIONS_MAX { Err(TOO_LARGE) } else { Ok(others) }
+    }
+
+    /// The contacts outside the selection that share an identifier or a thread with it.
+    async fn duplicates(&self, selection: &Selection) -> Result<Vec<String>> {
+        let (reader, mut found) = (self.contacts(), selection.in_threads.clone());
+        if let Some(id) = selection.contacts.first()
+            && let Some(contact) = reader.contact(*id).await?
+        {
+            found.extend(reader.holders(&contact.identifiers()).await?.iter().map(Contact::id));
+        }
+        Ok(found.iter().filter(|id| !selection.contacts.contains(id)).map(ContactId::to_string).collect())
     }
 
     /// The integrations that were configured for the conversations when they began, or are now.

@@ -13,6 +13,7 @@ use crate::contact::{Change, ChangeRequest, Contact, LEVEL, Written};
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
+use crate::edge::staff::admin::privacy::privacy;
 use crate::edge::staff::records::related_sessions::{held_summary, through_session};
 use crate::edge::staff::require_writer;
 use crate::json::errors::{Code, Problem};
@@ -35,7 +36,7 @@ pub struct ContactPath(pub ContactId);
 /// A contact that the caller may change.
 pub struct Editable {
     pub contact: Contact,
-    /// The id to send to the directory. A retry gets the same one, even after a merge.
+    /// The id to send to the directory, unless a legal hold forbids it. A retry gets the same one, even after a merge.
     pub id: ContactId,
     /// The caller's units that know the contact, starting with that of the `through` conversation.
     pub units: Vec<String>,
@@ -206,6 +207,9 @@ impl ContactUser {
 
     /// Sends a change to the directory.
     pub async fn change(&self, id: MessageId, change: Change) -> Result<Written, Problem> {
+        if privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
+            return Err(Code::OnHold.into());
+        }
         self.router
             .change_contact(ChangeRequest { author: self.staff.name(), id, change })
             .await

@@ -44,7 +44,7 @@ async fn merge_contacts(
 #[utoipa::path(post, path = "/v1/contacts/{contact}/split", tag = "contacts", request_body = SplitContact,
     params(("through" = Option<String>, Query)),
     responses((status = 200, body = ContactWritten), (status = 404, description = "no_contact"),
-        (status = 409, description = "not_merged")))]
+        (status = 409, description = "not_merged, on_hold")))]
 async fn split_contact(
     user: ContactUser,
     ContactPath(contact): ContactPath,

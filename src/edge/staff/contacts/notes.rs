@@ -70,7 +70,7 @@ async fn add_contact_note(
 #[utoipa::path(delete, path = "/v1/contacts/{contact}/notes/{note}", tag = "contacts",
     params(("through" = Option<String>, Query)),
     responses((status = 204, description = "Deleted"), (status = 403, description = "not_allowed"),
-        (status = 404, description = "no_contact")))]
+        (status = 404, description = "no_contact"), (status = 409, description = "on_hold")))]
 async fn delete_contact_note(
     user: ContactUser,
     ContactPath(contact): ContactPath,

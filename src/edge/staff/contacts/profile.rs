@@ -124,6 +124,7 @@ async fn get_contact(
 #[utoipa::path(patch, path = "/v1/contacts/{contact}", tag = "contacts", request_body = EditContact,
     params(("through" = Option<String>, Query), ("If-Match" = String, Header)),
     responses((status = 200, body = ContactWritten), (status = 404, description = "no_contact"),
+        (status = 409, description = "on_hold"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field, no_tag")))]
 async fn edit_contact(
     user: ContactUser,

@@ -34,7 +34,7 @@ pub(super) fn routes() -> Routes {
 /// hold, and supervisors any conversation of their units, also an archived one.
 #[utoipa::path(post, path = "/v1/sessions/{session}/identify", tag = "contacts", request_body = IdentifySession,
     responses((status = 200, body = ContactWritten), (status = 404, description = "no_session, no_contact"),
-        (status = 422, description = "malformed_field")))]
+        (status = 409, description = "on_hold"), (status = 422, description = "malformed_field")))]
 async fn identify_session(
     user: ContactUser,
     Session(session): Session,

@@ -43,7 +43,10 @@ fn imported_list(first: SessionId) -> String {
 }
 
 /// The id of the next conversation of a thread, which may be an imported one.
-async fn following(rows: &dyn Rows, hasher: &Hasher, head: &Head) -> Result<SessionId, ReadError> {
+///
+/// # Errors
+/// The store does not respond.
+pub async fn following(rows: &dyn Rows, hasher: &Hasher, head: &Head) -> Result<SessionId, ReadError> {
     let slice = Slice {
         table: Table::RecordIndex,
         partition: record::index_partition(&imported_list(head.thread.unwrap_or(head.id)), ""),

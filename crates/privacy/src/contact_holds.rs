@@ -1,0 +1,98 @@
+//! The changes that a contact's hold forbids: those that delete its data, or take data out of the hold.
+
+use std::collections::BTreeMap;
+
+use holdfast_core::contact::{Change, Contact, Identifier};
+use holdfast_core::types::{ContactId, SessionId};
+
+use crate::rows::HoldTarget;
+use crate::{Privacy, Result};
+
+/// The contacts that holds named at one moment.
+pub struct ContactHolds {
+    privacy: Privacy,
+    named: Vec<ContactId>,
+}
+
+impl Privacy {
+    /// Reads the holds once, for any number of changes.
+    pub async fn contact_holds(&self) -> Result<ContactHolds> {
+        let named = self.state().await?.holds.into_iter().filter_map(|hold| match hold.target {
+            HoldTarget::Contact { contact } => Some(contact),
+            HoldTarget::Session { .. } | HoldTarget::Service { .. } => None,
+        });
+        Ok(ContactHolds { privacy: self.clone(), named: named.collect() })
+    }
+}
+
+impl ContactHolds {
+    /// Whether a hold forbids the change. One that is already applied is not forbidden, so a retry succeeds.
+    pub async fn forbids(&self, change: &Change) -> Result<bool> {
+        if self.named.is_empty() {
+            return Ok(false);
+        }
+        Ok(match change {
+            Change::DeleteNote { contact, .. } => self.held(*contact).await?.is_some(),
+            Change::Edit { contact, edit, .. } => self.held(*contact).await?.is_some_and(|held| {
+                let (attributes, identifiers) = (held.attributes(), held.identifiers());
+                let is_stored = |removed: &Identifier| {
+                    held.holds(removed)
+                        || identifiers
+                            .iter()
+                            .any(|own| (own.kind, &own.value) == (removed.kind, &removed.value))
+                };
+                overwrites(&held, &edit.set)
+                    || edit.remove.iter().any(|key| attributes.contains_key(key))
+                    || edit.remove_identifiers.iter().any(is_stored)
+            }),
+            Change::Split { contact, member } => self.held(*contact).await?.is_some_and(|held| {
+                let both_stay_held = self.named.contains(member) && self.named.contains(&held.id());
+                *member != held.id() && held.profile(*member).is_some() && !both_stay_held
+            }),
+            Change::Relink { conversation, contact, identifiers } => {
+                self.leaves_hold(conversation.session, *contact, identifiers).await?
+            }
+            Change::ImportRow(row) => {
+                let holders = self.privacy.contacts().holders(&row.identifiers).await?;
+                matches!(row.find(&holders), Ok(Some(found)) if self.covers(found) && overwrites(found, &row.attributes))
+            }
+            // A merge keeps both profiles, and extends the hold.
+            Change::FindOrCreate { .. }
+            | Change::AddNote { .. }
+            | Change::Merge { .. }
+            | Change::AddItem { .. }
+            | Change::Block { .. } => false,
+        })
+    }
+
+    /// Whether a new link may take a conversation from its held contact.
+    async fn leaves_hold(
+        &self,
+        session: SessionId,
+        target: Option<ContactId>,
+        identifiers: &[Identifier],
+    ) -> Result<bool> {
+        let reader = self.privacy.contacts();
+        // The hold of a conversation's own contact covers it under any link.
+        let Some(link) = reader.link(session).await? else { return Ok(false) };
+        let Some(held) = self.held(link.contact).await? else { return Ok(false) };
+        if let Some(target) = target {
+            return Ok(held.profile(target).is_none());
+        }
+        let holders = reader.holders(identifiers).await?;
+        let is_only_match = holders.iter().all(|holder| holder.id() == held.id());
+        Ok(!(is_only_match && identifiers.first().is_some_and(|strongest| held.holds(strongest))))
+    }
+
+    async fn held(&self, id: ContactId) -> Result<Option<Contact>> {
+        Ok(self.privacy.contacts().contact(id).await?.filter(|contact| self.covers(contact)))
+    }
+
+    fn covers(&self, contact: &Contact) -> bool {
+        contact.profiles().iter().any(|profile| self.named.contains(&profile.id))
+    }
+}
+
+fn overwrites(contact: &Contact, values: &BTreeMap<String, String>) -> bool {
+    contact.attributes().iter().any(|(key, stored)| values.get(key).is_some_and(|value| value != stored))
+}
