@@ -24,15 +24,15 @@ service = { "Customer Support" = "support" }
 /// Every text that the tests redact contains it.
 const CANARY: &str = "canary";
 
-async fn post(caller: &Agent, session: &str, below: &str, body: Value) -> Answer {
+pub(super) async fn post(caller: &Agent, session: &str, below: &str, body: Value) -> Answer {
     caller.ask("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send().await
 }
 
-async fn redact(caller: &Agent, session: &str, seq: &Value, body: Value) -> Answer {
+pub(super) async fn redact(caller: &Agent, session: &str, seq: &Value, body: Value) -> Answer {
     post(caller, session, &format!("messages/{seq}/redact"), body).await
 }
 
-fn range(start: u32, end: u32) -> Value {
+pub(super) fn range(start: u32, end: u32) -> Value {
     json!({"ranges": [{"start": start, "end": end}]})
 }
 

@@ -4,6 +4,7 @@ mod center;
 mod config;
 mod deploy;
 mod documents;
+mod masked_retries;
 mod masks;
 mod secrets;
 mod versions;

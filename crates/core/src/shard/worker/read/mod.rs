@@ -14,7 +14,6 @@ use self::authors::{Published, Storage};
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
 use super::publish::CallerAhead;
 use super::requests::channel::Incoming;
-use super::requests::senders;
 use super::{BUSY, Completion, Worker};
 use crate::center::Center;
 use crate::center::StaffRole;
@@ -28,7 +27,6 @@ use crate::shard::api::staffing::Staffing;
 use crate::shard::api::{
     AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary,
 };
-use crate::shard::history::{idempotency, reading};
 use crate::store::rows::ReadError;
 use crate::types::{JournalId, Seq};
 

@@ -1,0 +1,164 @@
+//! Redaction of texts other than messages, and of the copies that a flow made.
+
+use serde_json::{Value, json};
+
+use super::redaction::{post, range, redact};
+use super::support::{admin, start};
+use crate::support::customer::texts;
+use crate::support::node::{KEY, Plan};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+const FLOW: &str = r#"
+[service.asking]
+unit = "demo"
+queue = "support"
+flow = "asking"
+[flow]
+asking = [
+  { step = "code", ask = "Your code?", save = "customer.code" },
+  { step = "age", ask = "Your age?", save = "customer.age" },
+  { step = "mail", ask = "Your email?", expect = "email", save = "customer.copy_to" },
+  { step = "echo", say = "Got {{ customer.code }} from {{ customer.copy_to }}, ticket 42" },
+  { step = "link", url = "https://a.example/?q={{ customer.code }}" },
+  { step = "wait", queue = "support" },
+]
+"#;
+
+/// Everything that staff can read of the conversation, in lower case.
+async fn everything(node: &Node, session: &str) -> String {
+    let mut all = String::new();
+    for path in
+        ["sessions/{}", "sessions/{}/events", "records/{}/transcript?format=xml", "records/{}", "records"]
+    {
+        let read = admin(node, "GET", &format!("/v1/{}", path.replace("{}", session))).send().await;
+        assert_eq!(read.status, 200, "{path}: {}", read.text);
+        all += &read.text.to_lowercase();
+    }
+    all
+}
+
+async fn archive(node: &Node, session: &str) {
+    post(&Agent::with_token(node, KEY), session, "close", json!({})).await;
+    until("the record", || async {
+        let record = admin(node, "GET", &format!("/v1/records/{session}")).send().await.json();
+        (record["state"] == "closed").then_some(())
+    })
+    .await;
+}
+
+/// A conversation that has answered all questions, and the seq of each answer.
+async fn answered(node: &Node) -> (Customer, Vec<Value>) {
+    let (customer, mut seqs) = (Customer::create(node, "asking").await, Vec::new());
+    for (id, text) in [("a", "😀 Canary é&1 ok"), ("b", "42"), ("c", "It is canary@example.com, thanks")] {
+        seqs.push(customer.send(id, text).await.good()["seq"].clone());
+    }
+    (customer, seqs)
+}
+
+async fn redact_answers(node: &Node, session: &str, seqs: &[Value]) {
+    for (seq, body) in seqs.iter().zip([range(2, 12), json!({}), json!({})]) {
+        redact(&Agent::with_token(node, KEY), session, seq, body).await.good();
+    }
+}
+
+async fn expect_no_copies(node: &Node, session: &str) {
+    let all = everything(node, session).await;
+    assert!(
+        !all.contains("canary") && all.contains("got 😀 ********** ok from ******************, ticket 42"),
+        "{all}"
+    );
+    let data = admin(node, "GET", &format!("/v1/sessions/{session}")).send().await.good()["data"].take();
+    assert_eq!((&data["customer.code"], &data["customer.age"]), (&json!("😀 ********** ok"), &json!("**")));
+}
+
+#[tokio::test]
+async fn an_answer_is_redacted_with_the_copies_that_a_flow_made() {
+    let mut node = start(FLOW).await;
+    let ((open, open_seqs), (archived, archived_seqs)) = (answered(&node).await, answered(&node).await);
+    archive(&node, &archived.session).await;
+    for (customer, seqs) in [(&open, &open_seqs), (&archived, &archived_seqs)] {
+        redact_answers(&node, &customer.session, seqs).await;
+        expect_no_copies(&node, &customer.session).await;
+        let events = customer.events().await;
+        redact_answers(&node, &customer.session, seqs).await;
+        assert_eq!(customer.events().await, events, "a repetition changes nothing");
+    }
+    node.kill();
+    node.start_again().await;
+    expect_no_copies(&node, &open.session).await;
+    archive(&node, &open.session).await;
+    expect_no_copies(&node, &open.session).await;
+}
+
+#[tokio::test]
+async fn a_repeated_import_carries_over_the_redaction_of_copies() {
+    let (source, target) = (start(FLOW).await, start(FLOW).await);
+    let (customer, seqs) = answered(&source).await;
+    archive(&source, &customer.session).await;
+    for name in ["before", "after"] {
+        let path = source.scratch().join(name).display().to_string();
+        for (node, command) in [(&source, "export"), (&target, "import")] {
+            let output = node.command_line(&["records", command, &path]).await;
+            assert!(output.status.success(), "{output:?}");
+        }
+        redact_answers(&source, &customer.session, &seqs).await;
+    }
+    expect_no_copies(&target, &customer.session).await;
+}
+
+#[tokio::test]
+async fn every_kind_of_typed_text_can_be_redacted() {
+    let node = start("").await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    for is_archived in [false, true] {
+        let contact = json!({"order": "canary0", "town": "canary1", "country": "kept"});
+        let body = json!({"service": "support", "nick": "canary2", "contact": contact});
+        let customer = Customer::create_with(&node, &body).await;
+        let session = &customer.session;
+        post(&sue, session, "pull", json!({})).await.good();
+        let write = async |path: &str, body: Value| customer.ask("POST", path).json(&body).send().await;
+        let written = [
+            post(
+                &sue,
+                session,
+                "consults",
+                json!({"queue": "support", "mode": "consult", "note": "canary3"}),
+            )
+            .await,
+            write("/notices", json!({"kind": "url", "url": "https://a.example/canary4"})).await,
+            write("/notices", json!({"kind": "custom", "name": "canary5", "data": "canary6"})).await,
+            write("/data", json!({"set": {"customer.a": "canary7", "customer.b": "canary8"}})).await,
+            customer.ask("POST", "/files?name=canary9.txt").text("text").send().await,
+        ];
+        let seqs = written.map(|answer| answer.good()["seq"].clone());
+        if is_archived {
+            post(&sue, session, "conclude", json!({})).await.good();
+            archive(&node, session).await;
+        }
+        assert_eq!(redact(&sue, session, &seqs[3], range(0, 1)).await.code(), "malformed_field");
+        assert_eq!(
+            redact(&sue, session, &seqs[3], json!({"field": "data.other"})).await.code(),
+            "no_message"
+        );
+        for field in ["contact.order", "contact.town"] {
+            redact(&sue, session, &json!(1), json!({"field": field})).await.good();
+        }
+        for seq in seqs.iter().chain([&json!(2)]) {
+            redact(&sue, session, seq, json!({})).await.good();
+        }
+        let all = everything(&node, session).await;
+        assert!(!all.contains("canary") && all.contains("kept"), "{all}");
+        assert!(!json!(customer.events().await).to_string().contains("contact.order"));
+    }
+}
+
+#[tokio::test]
+async fn below_level_4_only_messages_are_redacted() {
+    let node = Plan::new().at_level_3().start().await;
+    let (customer, key) = (Customer::create(&node, "support").await, Agent::with_token(&node, KEY));
+    let seq = customer.send("m", "pin").await.good()["seq"].clone();
+    redact(&key, &customer.session, &seq, json!({})).await.good();
+    assert!(texts(&customer.events().await).contains(&"***".to_owned()));
+    assert_eq!(redact(&key, &customer.session, &json!(2), json!({})).await.code(), "level_too_low");
+}
