@@ -19,15 +19,13 @@ use crate::edge::staff::admin::{require_level, unavailable};
 use crate::json::bodies::TextRange;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
+use crate::session::Refusal;
 use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
 use crate::session::input::{Act, ActRequest};
 use crate::session::redaction::{CopyFinder, FIELD_LEVEL, Planned, RANGES_MAX, TEXT};
-use crate::session::{Head, Refusal};
 use crate::shard::api::background::erasure::Holds as _;
 use crate::shard::api::{Principal, Receipt, RequestError, StaffRouter};
-use crate::shard::erase_attribute_rows;
-use crate::store::contacts::Hasher;
-use crate::store::rows::Batch;
+use crate::shard::unlist_redacted;
 use crate::types::{MessageId, Seq, SessionId};
 
 /// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
@@ -183,9 +181,6 @@ impl Redactor<'_> {
         visits.await.map_err(unavailable)?;
         let (mut steps, mut is_complete) = finder.finish();
         steps.extend(originals);
-        if !is_id_used {
-            self.unlist(scan.state.head(), &steps).await?;
-        }
         let last = steps.pop().ok_or(Code::Internal)?;
         // Under a known id, the request is either finished or about to be rejected.
         for step in steps.into_iter().filter(|_| !is_id_used).collect::<Vec<_>>() {
@@ -200,25 +195,13 @@ impl Redactor<'_> {
         if is_complete { Ok(receipt) } else { Err(Problem::field(Code::TooLarge, "redactions", detail)) }
     }
 
-    /// Deletes the rows that list the record under a redacted attribute. An erasure could not find them later.
-    async fn unlist(&self, mut head: Head, steps: &[Planned]) -> Result<(), Problem> {
-        head.contact.retain(|key, _| {
-            steps.iter().any(|step| step.redaction.state.contains(&format!("contact.{key}")))
-        });
-        if head.contact.is_empty() {
-            return Ok(());
-        }
-        let (rows, hasher) = (self.router.journals().rows(), Hasher::new(&self.router.secret()));
-        let mutations = erase_attribute_rows(&*rows, &head, &hasher).await.map_err(unavailable)?;
-        rows.write(Batch { mutations }).await.map_err(unavailable)
-    }
-
     /// A journal that is ready for archiving takes no more events, and its record can be rewritten a moment later.
     async fn submit(
         &self,
         Planned { redaction, audience }: Planned,
         id: MessageId,
     ) -> Result<Receipt, Problem> {
+        unlist_redacted(self.router, self.session, &redaction).await?;
         let request =
             ActRequest { by: self.who.by.clone(), id, after: None, act: Act::Redact { redaction, audience } };
         for pause in ARCHIVING_PAUSES {

@@ -3,11 +3,15 @@
 use bytes::Bytes;
 
 use super::reading::record_part;
+use super::records::erase_attribute_rows;
+use crate::session::event::MessageRedacted;
 use crate::session::redaction::Redactions;
+use crate::shard::api::{RequestError, StaffRouter};
 use crate::store::codec;
+use crate::store::contacts::Hasher;
 use crate::store::journal::record::{RecordHead, rewrite_part};
-use crate::store::rows::{Mutation, ReadError, Rows};
-use crate::types::{JournalId, Seq};
+use crate::store::rows::{Batch, Mutation, ReadError, Rows};
+use crate::types::{JournalId, Seq, SessionId};
 
 /// The bytes of event `seq` in a record.
 #[must_use]
@@ -43,4 +47,25 @@ pub async fn rewritten_part(
         }
     }
     Ok(None)
+}
+
+/// Deletes the rows that list a conversation under an attribute which is about to be redacted. An erasure could
+/// not find them afterward.
+///
+/// # Errors
+/// The store does not respond.
+pub async fn unlist_redacted(
+    router: &dyn StaffRouter,
+    session: SessionId,
+    redaction: &MessageRedacted,
+) -> Result<(), RequestError> {
+    let Some(redacted) = redaction.state.iter().find_map(|name| name.strip_prefix("contact.")) else {
+        return Ok(());
+    };
+    let head = router.contacts().head(session).await.map_err(|_| RequestError::Unknown)?;
+    let mut head = head.ok_or(RequestError::Unknown)?;
+    head.contact.retain(|key, _| key == redacted);
+    let (rows, hasher) = (router.journals().rows(), Hasher::new(&router.secret()));
+    let mutations = erase_attribute_rows(&*rows, &head, &hasher).await.map_err(|_| RequestError::Unknown)?;
+    rows.write(Batch { mutations }).await.map_err(|_| RequestError::Unknown)
 }

@@ -215,6 +215,7 @@ impl Import<'_> {
     async fn redact(&self, session: SessionId, redaction: MessageRedacted) -> Result<(), Failure> {
         let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
         let id = MessageId(format!("import-{}", redaction.seq));
+        holdfast_core::shard::unlist_redacted(&*self.records.router, session, &redaction).await?;
         let act = Act::Redact { redaction, audience: Audience::Nobody };
         self.records.router.ask(who, session, ActRequest { by: Actor::System, id, after: None, act }).await?;
         Ok(())

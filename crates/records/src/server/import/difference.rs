@@ -3,11 +3,13 @@
 //! The events themselves are compared, and no digest of them is stored: a digest would let a reader of the store
 //! guess a masked or redacted number.
 
+use std::cell::LazyCell;
 use std::mem::discriminant;
 
+use holdfast_core::session::Session;
 use holdfast_core::session::event::{CharRange, Event, EventKind, MessageRedacted};
-use holdfast_core::session::redaction::RANGES_MAX;
-use holdfast_core::types::Seq;
+use holdfast_core::session::redaction::{CONTENT, RANGES_MAX, TEXT};
+use holdfast_core::types::{Seq, SessionId};
 
 /// How two copies of one conversation differ.
 #[derive(Debug, Default)]
@@ -20,7 +22,7 @@ pub(super) struct Difference {
 
 /// Fails with the first event that differs in another way.
 pub(super) fn between(archived: &[Event], stored: &[Event]) -> Result<Difference, Seq> {
-    let mut difference = Difference::default();
+    let (mut difference, state) = (Difference::default(), LazyCell::new(|| final_state(stored)));
     for (archived, stored) in archived.iter().zip(stored) {
         if archived == stored || is_same_creation(archived, stored) {
             continue;
@@ -29,19 +31,51 @@ pub(super) fn between(archived: &[Event], stored: &[Event]) -> Result<Difference
         if outline(archived) != outline(stored) {
             return Err(archived.seq);
         }
-        match hidden_ranges(archived, stored) {
-            Some(ranges) if !ranges.is_empty() && archived.masked > 0 => {
-                let redaction =
-                    |ranges: &[CharRange]| MessageRedacted { seq: archived.seq, ranges: ranges.to_vec() };
-                difference.redactions.extend(ranges.chunks(RANGES_MAX).map(redaction));
+        match missing_redactions(archived, stored, &state) {
+            Some(missing) if !missing.is_empty() && archived.masked > 0 => {
+                difference.redactions.extend(missing)
             }
-            Some(ranges) if ranges.is_empty() && stored.masked > 0 => difference.is_masked = true,
+            Some(missing) if missing.is_empty() && stored.masked > 0 => difference.is_masked = true,
             None if stored.masked > archived.masked => difference.is_masked = true,
             Some(_) | None => return Err(archived.seq),
         }
     }
     let shorter = archived.len().min(stored.len());
-    if archived.len() == stored.len() { Ok(difference) } else { Err(Seq(shorter as u64 + 1)) }
+    if archived.len() != stored.len() {
+        return Err(Seq(shorter as u64 + 1));
+    }
+    Ok(difference)
+}
+
+fn final_state(events: &[Event]) -> Session {
+    let mut state = Session::new(SessionId([0; 16]));
+    events.iter().for_each(|event| state.apply(event));
+    state
+}
+
+/// The redactions that hide what only the archive hides; `None` unless the readable texts are equal.
+fn missing_redactions(archived: &Event, stored: &Event, state: &Session) -> Option<Vec<MessageRedacted>> {
+    let (theirs, ours) = (archived.what.text_fields(), stored.what.text_fields());
+    if ours.is_empty() || !theirs.iter().map(|(name, _)| name).eq(ours.iter().map(|(name, _)| name)) {
+        return None;
+    }
+    let has_content = |event: &Event| matches!(event.what, EventKind::Message { rich: Some(_), .. });
+    let mut redactions = Vec::new();
+    for ((name, shown), (_, text)) in theirs.iter().zip(&ours) {
+        redactions.extend(hidden_ranges(shown, text)?.chunks(RANGES_MAX).map(|ranges| MessageRedacted {
+            seq: stored.seq,
+            ranges: ranges.to_vec(),
+            field: (name != TEXT || has_content(archived)).then(|| name.clone()),
+            state: state.fields_holding(name, text),
+        }));
+    }
+    if redactions.is_empty() && has_content(stored) && !has_content(archived) {
+        redactions.push(MessageRedacted {
+            field: Some(CONTENT.to_owned()),
+            ..MessageRedacted::new(stored.seq, Vec::new())
+        });
+    }
+    Some(redactions)
 }
 
 /// An import sets the configuration version, and the unit if it is empty.
@@ -58,8 +92,7 @@ fn is_same_creation(archived: &Event, stored: &Event) -> bool {
 }
 
 /// Where only the archive has a `*`; `None` unless the texts are equal wherever neither has one.
-fn hidden_ranges(archived: &Event, stored: &Event) -> Option<Vec<CharRange>> {
-    let (archived, stored) = (archived.what.redactable_text()?, stored.what.redactable_text()?);
+fn hidden_ranges(archived: &str, stored: &str) -> Option<Vec<CharRange>> {
     if archived.chars().count() != stored.chars().count() {
         return None;
     }

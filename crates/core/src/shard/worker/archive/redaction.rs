@@ -6,7 +6,7 @@ use super::store;
 use crate::runtime::Runtime;
 use crate::session::event::{MESSAGING_LEVEL, MessageRedacted};
 use crate::session::input::{Act, ActRequest};
-use crate::session::redaction::Redactions;
+use crate::session::redaction::{FIELD_LEVEL, Redactions};
 use crate::session::{Refusal, Session};
 use crate::shard::api::messages::{Reply, ToSession};
 use crate::shard::api::{Principal, Receipt, RequestError};
@@ -75,6 +75,9 @@ impl Worker {
             return Err(Refusal::NoSession.into());
         }
         redaction.check(&who.by)?;
+        if redaction.field.is_some() && self.center.level < FIELD_LEVEL {
+            return Err(Refusal::LevelTooLow { required: FIELD_LEVEL }.into());
+        }
         self.has_space()?;
         let id = JournalId::Session(session.id());
         let change = self.change(&id, (head.last, ChangeState::Redacted), session.unit());
