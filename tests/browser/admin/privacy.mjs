@@ -45,6 +45,45 @@ async function redactOpen(kim, sue) {
   await sue.sees("Born in Bonn");
 }
 
+/** A request to the staff API as Sue. */
+async function api(method, path, body, more = {}) {
+  const send = async (method, path, body, headers) => {
+    const options = { method, body: JSON.stringify(body), headers: { "content-type": "application/json", ...headers } };
+    const response = await fetch(`${node.staff}/v1/${path}`, options);
+    assert.ok(response.ok, `${path}: ${await response.clone().text()}`);
+    return response.json();
+  };
+  api.token ??= (await send("POST", "agent/login", { agent: "sue", password: PASSWORD })).token;
+  return send(method, path, body, { authorization: `Bearer ${api.token}`, ...more });
+}
+
+async function redactOtherTexts(kim, { page }) {
+  console.log("privacy: a link is redacted with its copy in userdata, and so is a consult's note");
+  const session = `sessions/${(await api("GET", "records")).records[0].session}`;
+  const url = "https://example.com/reset/opensesame";
+  await api("POST", `${session}/notices`, { kind: "url", url });
+  await api("POST", `${session}/data`, { set: { "customer.link": url, "customer.pet": "Rexford" } });
+  await api("POST", `${session}/consults`, { queue: "support", mode: "consult", note: "Code swordfish" });
+  await page.getByText("opensesame").nth(1).waitFor();
+  for (const secret of ["opensesame", "swordfish"]) {
+    await redactButton(page, secret).click();
+    await button(page, "Redact whole text").click();
+    for (const shown of [page, kim.page]) await shown.getByText(secret).first().waitFor({ state: "detached" });
+  }
+  await look(page, "privacy-other-texts");
+}
+
+async function showDuplicate({ page }) {
+  console.log("privacy: the preview names a contact with the same address");
+  const created = { identifiers: [{ kind: "customer", value: "C-1077" }], attributes: { name: "K. Twin" } };
+  const { contact_id, version } = await api("POST", "contacts", created);
+  const edit = { add_identifiers: [{ kind: "email", value: "kim@example.com" }] };
+  await api("PATCH", `contacts/${contact_id}`, edit, { "if-match": String(version) });
+  await page.reload();
+  await page.getByRole("button", { name: /K\. Twin/ }).waitFor();
+  await look(page, "privacy-duplicates");
+}
+
 async function redactArchived(sue) {
   console.log("privacy: a whole message is redacted in the history");
   const { page } = sue;
@@ -55,7 +94,11 @@ async function redactArchived(sue) {
   await page.locator(".sheet").getByText("************", { exact: true }).waitFor();
   await page.reload();
   await page.locator(".sheet").getByText("************", { exact: true }).waitFor();
+  await button(page, "Redact customer data").click();
   await look(page, "privacy-history");
+  await page.getByRole("button", { name: /Rexford/ }).click();
+  await button(page, "Redact whole text").click();
+  await page.getByText("Rexford").first().waitFor({ state: "detached" });
 }
 
 async function holdAndExport(history) {
@@ -122,6 +165,7 @@ async function story(person) {
   await button(kim.page, "Start chat").click();
   await sue.accept();
   await redactOpen(kim, sue);
+  await redactOtherTexts(kim, sue);
   await kim.end();
   await sue.phase("wrap-up");
   await sue
@@ -132,6 +176,7 @@ async function story(person) {
   await sue.phase("done");
   await redactArchived(sue);
   const admin = await holdAndExport(sue.page);
+  await showDuplicate(admin);
   await erase(admin, sue.page);
   assert.deepEqual([...kim.errors, ...sue.errors, ...admin.errors], []);
 }

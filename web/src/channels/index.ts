@@ -12,3 +12,4 @@ export { redactionCount } from "./redaction/RedactDialog.tsx";
 export { readChannel, useObstacle, useSessionChannel } from "./session.ts";
 export { Quote } from "./timeline/Quote.tsx";
 export { describeMessageWrite, StaffTimeline } from "./timeline/StaffTimeline.tsx";
+export { RedactDataMenu } from "./redaction/RedactDataMenu.tsx";

@@ -6,7 +6,7 @@
 import { batch, signal } from "@preact/signals";
 import type { Answer, Event, EventOf, Frame, OriginalText, Party, SendOp, TypingIndicator, Write } from "../api/index.ts";
 import { dispatch, type OutboxEntry, type Store, Thread } from "../transport/index.ts";
-import { messageText, redactText } from "./events.ts";
+import { messageText, redactEvent } from "./events.ts";
 import { Files } from "./files/files.ts";
 
 export interface ModelOptions {
@@ -153,21 +153,28 @@ export class ConversationModel {
     this.thread.dispose();
   }
 
-  protected redact({ of, ranges }: EventOf<"message_redacted">): void {
-    this.eventList = this.eventList.map((event) => {
-      if (event.seq !== of || !("text" in event)) return event;
-      const { content, answer, template, attributes, ...kept } = event as EventOf<"message">;
-      this.answerMap = new Map([...this.answerMap].filter(([, given]) => given !== answer));
-      return { ...kept, text: redactText(kept.text, ranges) };
-    });
+  /** All events so far, including those that `events` does not have yet. */
+  get received(): readonly Event[] {
+    return this.eventList;
+  }
+
+  protected redact(redaction: EventOf<"message_redacted">): void {
+    this.eventList = this.eventList.map((event) => (event.seq === redaction.of ? redactEvent(event, redaction) : event));
+    this.answerMap = new Map();
+    for (const event of this.eventList) this.derive(event);
+  }
+
+  /** Updates the parties, read marks and answers. */
+  private derive(event: Event): void {
+    if (event.type === "joined") this.addParty(event.party);
+    if (event.type === "notice") this.applyNotice(event);
+    if (event.type === "message" && event.answer) this.answerMap = new Map(this.answerMap).set(event.answer.to, event.answer);
   }
 
   private apply(event: Event): void {
     if (event.type === "message_redacted") this.redact(event);
-    if (event.type === "joined") this.addParty(event.party);
-    if (event.type === "notice") this.applyNotice(event);
+    this.derive(event);
     if (messageText(event) !== null && event.by !== undefined) this.setTyping({ party: event.by, on: false });
-    if (event.type === "message" && event.answer) this.answerMap = new Map(this.answerMap).set(event.answer.to, event.answer);
     this.eventList.push(event);
     this.options.onEvent?.(event);
     this.scheduleFlush();

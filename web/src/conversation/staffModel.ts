@@ -17,7 +17,7 @@ export class StaffConversationModel extends ConversationModel {
   }
 
   /** Shows a redaction that this page requested. A conversation that has ended sends no event for it. */
-  showRedaction(redaction: Pick<EventOf<"message_redacted">, "of" | "ranges">): void {
+  showRedaction(redaction: Pick<EventOf<"message_redacted">, "of" | "ranges" | "field">): void {
     const event = { ...redaction, type: "message_redacted", seq: 0, at: "", audience: "staff" } as const;
     this.redact(event);
     this.options.onEvent?.(event satisfies Event);

@@ -6,7 +6,8 @@ import { callStaff } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import { tPrivacy as t } from "./i18n.ts";
 import { dateTime, ReadError, SessionLink, Table } from "./parts.tsx";
-import type { Subject } from "./Subject.tsx";
+import { Notice } from "../parts/Notice.tsx";
+import { ContactChoice, type Subject } from "./Subject.tsx";
 
 /** A contact can have thousands of conversations, each of which is read. */
 const PREVIEW_TIMEOUT_MS = 60_000;
@@ -39,6 +40,12 @@ export function Preview({ preview: { resource, excluded, toggle } }: { preview: 
   return (
     <>
       {value.contacts.length > 1 && <p>{t("preview.merged", { count: value.contacts.length })}</p>}
+      {value.duplicates?.length > 0 && <Notice kind="warning">{t("preview.duplicates")}</Notice>}
+      {value.duplicates?.map((id) => (
+        <div key={id}>
+          <ContactChoice id={id} />
+        </div>
+      ))}
       <p class="soft">{t(value.conversations.length ? "preview.hint" : "preview.none")}</p>
       {value.conversations.length > 0 && (
         <Table label={t("preview.title")} columns={columns}>

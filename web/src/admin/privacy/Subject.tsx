@@ -62,6 +62,16 @@ function Chosen({ subject }: { subject: Subject }) {
   );
 }
 
+/** Chooses another contact. */
+export function ContactChoice({ id }: { id: string }) {
+  const contact = useResource(() => findContacts(id), id).data.value?.[0];
+  return (
+    <Button small onClick={() => choose({ contact: id })}>
+      <bdi>{contact ? contactName(contact) : id}</bdi> {contact && <span class="soft">{contactDetail(contact)}</span>}
+    </Button>
+  );
+}
+
 function Finder({ kinds }: { kinds: Kind[] }) {
   const kind = useSignal<Kind>("contact");
   const query = useSignal("");

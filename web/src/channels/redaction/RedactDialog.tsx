@@ -4,23 +4,25 @@ import { signal, useSignal } from "@preact/signals";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import type { TextRange } from "../../api/index.ts";
 import { redactText } from "../../conversation/events.ts";
-import type { StaffConversationModel } from "../../conversation/staffModel.ts";
-import { callStaff } from "../../staff/me.ts";
+import type { ConversationModel } from "../../conversation/model.ts";
+import { hasLevel3 } from "../../staff/choices.ts";
+import { StaffConversationModel } from "../../conversation/staffModel.ts";
+import { callStaff, isAdmin, isSupervisor } from "../../staff/me.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { tChannel } from "../i18n.ts";
 import { locate, type Selected, toRanges } from "./ranges.ts";
+import type { Target } from "./targets.ts";
 
 import "./redaction.css";
 
 /** Counts this page's redactions, so that lists can reload their previews. */
 export const redactionCount = signal(0);
 
-export interface Redactable {
-  /** The `seq` of the message and of each edit, oldest first. */
-  versions: number[];
-  /** The text of the last version. */
-  text: string;
+export const mayRedact = (model: ConversationModel): model is StaffConversationModel =>
+  model instanceof StaffConversationModel && hasLevel3() && (isSupervisor.value || isAdmin.value);
+
+export interface Redactable extends Target {
   selected: Selected | null;
 }
 
@@ -38,13 +40,14 @@ export function selectedIn(row: Element | null): Selected | null {
 }
 
 /** Repeating a redaction changes nothing, so the user can retry after any error. */
-async function redact(model: StaffConversationModel, versions: number[], selected: TextRange[]): Promise<void> {
+async function redact(model: StaffConversationModel, { versions, field }: Redactable, selected: TextRange[]): Promise<void> {
+  const named = field ? { field } : {};
   for (const seq of versions) {
     // The positions apply only to the last version, and an earlier one probably has the same secret.
     const ranges = seq === versions.at(-1) ? selected : [];
     const path = { session: model.session, seq };
-    await callStaff("POST /v1/sessions/{session}/messages/{seq}/redact", { path, body: ranges.length ? { ranges } : {} });
-    model.showRedaction({ of: seq, ranges });
+    await callStaff("POST /v1/sessions/{session}/messages/{seq}/redact", { path, body: ranges.length ? { ...named, ranges } : named });
+    model.showRedaction({ ...named, of: seq, ranges });
     redactionCount.value += 1;
   }
 }
@@ -55,7 +58,8 @@ interface RedactDialogProps {
   onClose: () => void;
 }
 
-export function RedactDialog({ model, message: { versions, text, selected }, onClose }: RedactDialogProps) {
+export function RedactDialog({ model, message, onClose }: RedactDialogProps) {
+  const { versions, text, selected } = message;
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const span = useSignal(locate(text, selected));
@@ -72,11 +76,11 @@ export function RedactDialog({ model, message: { versions, text, selected }, onC
   const ranges = toRanges(text, span.value);
   return (
     <FormDialog
-      title={tChannel("redact.title")}
-      action={tChannel(ranges.length ? "redact.selection" : "redact.whole")}
+      title={tChannel(message.field ? "redact.titleField" : "redact.title")}
+      action={tChannel(ranges.length ? "redact.selection" : message.field ? "redact.wholeField" : "redact.whole")}
       disabled={busy.value}
       error={error.value}
-      onSubmit={() => void run(() => redact(model, versions, ranges).then(onClose))}
+      onSubmit={() => void run(() => redact(model, message, ranges).then(onClose))}
       onClose={onClose}
     >
       <div class="labelled">
@@ -107,7 +111,7 @@ export function RedactDialog({ model, message: { versions, text, selected }, onC
           {redactText(text, ranges)}
         </p>
       </div>
-      {versions.length > 1 && <p>{tChannel("redact.versions")}</p>}
+      {versions.length > 1 && !message.field && <p>{tChannel("redact.versions")}</p>}
       <p class="soft">{tChannel("redact.warning")}</p>
     </FormDialog>
   );

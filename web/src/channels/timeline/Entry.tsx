@@ -15,6 +15,7 @@ import { clock } from "../../transport/index.ts";
 import { Button, EyeOffIcon, ReplyIcon } from "../../ui/index.tsx";
 import { tChannel } from "../i18n.ts";
 import { type Redactable, selectedIn } from "../redaction/RedactDialog.tsx";
+import { targetOf } from "../redaction/targets.ts";
 import type { Amendment } from "./amendments.ts";
 import { authorOrApp } from "./describe.ts";
 import { PendingFile, Player } from "./Files.tsx";
@@ -38,7 +39,7 @@ export function Entry(props: RowProps) {
   const { row, model } = props;
   const options = useContext(EntryContext);
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
-  if (!("event" in row) || (row.kind === "line" && !isPlaceholder)) return <TimelineRow {...props} />;
+  if (!("event" in row) || (row.kind === "line" && !isPlaceholder && !(options.onRedact && targetOf(row.event)))) return <TimelineRow {...props} />;
   const { event } = row;
   const { amendments, deliveries, channel } = viewOf(model).value;
   const isUnsent = event.type === "message_deleted";
@@ -59,7 +60,7 @@ export function Entry(props: RowProps) {
       <div class="entry-row">
         {file ? (
           <StoredFile file={file} model={model} isGone={amendment.isGone === true} />
-        ) : row.kind === "line" ? (
+        ) : isPlaceholder ? (
           <Placeholder event={event} model={model} amendment={amendment} />
         ) : (
           <TimelineRow {...props} />
@@ -173,10 +174,8 @@ function Notes({ event, amendment: { reactions, isEdited, isRetracted } }: { eve
 }
 
 function Redact({ event, amendment, onRedact }: { event: Event; amendment: Amendment; onRedact: (message: Redactable) => void }) {
-  const own = event.type === "message" || event.type === "note" ? event : undefined;
-  const text = own?.text ?? amendment.caption;
-  if (!text) return null;
-  const versions = [...(own ? [own.seq] : []), ...(amendment.edits ?? [])];
+  const target = targetOf(event, amendment);
+  if (!target) return null;
   return (
     <Button
       bare
@@ -186,7 +185,7 @@ function Redact({ event, amendment, onRedact }: { event: Event; amendment: Amend
       iconLabel={tChannel("message.redact")}
       // Keeps the selection.
       onMouseDown={(press) => press.preventDefault()}
-      onClick={({ currentTarget }) => onRedact({ versions, text, selected: selectedIn(currentTarget.closest(".entry")) })}
+      onClick={({ currentTarget }) => onRedact({ ...target, selected: selectedIn(currentTarget.closest(".entry")) })}
     />
   );
 }

@@ -7,13 +7,11 @@ import { type ConversationModel, type DescribeEvent, Timeline } from "../../conv
 import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { displayTitle } from "../../i18n/names.ts";
-import { hasLevel3 } from "../../staff/choices.ts";
 import { describeWithNames } from "../../staff/describe.ts";
-import { isAdmin, isSupervisor } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import type { OutboxEntry } from "../../transport/index.ts";
 import { tChannel } from "../i18n.ts";
-import { type Redactable, RedactDialog } from "../redaction/RedactDialog.tsx";
+import { mayRedact, type Redactable, RedactDialog } from "../redaction/RedactDialog.tsx";
 import { readChannel } from "../session.ts";
 import { authorOrApp, describeMessaging } from "./describe.ts";
 import { Entry, EntryContext, type EntryOptions } from "./Entry.tsx";
@@ -45,8 +43,7 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
   const { data } = useResource(async () => (channel ? readChannel(session) : null), `${session} ${channel}`);
   const lacksReceipts = data.value?.capabilities != null && !data.value.receipts;
   const redacting = useSignal<{ model: StaffConversationModel; message: Redactable } | null>(null);
-  const mayRedact = model instanceof StaffConversationModel && hasLevel3() && (isSupervisor.value || isAdmin.value);
-  const onRedact = mayRedact ? (message: Redactable) => (redacting.value = { model, message }) : undefined;
+  const onRedact = mayRedact(model) ? (message: Redactable) => (redacting.value = { model, message }) : undefined;
   return (
     <EntryContext.Provider value={{ canWrite, onQuote, lacksReceipts, onRedact }}>
       <Timeline

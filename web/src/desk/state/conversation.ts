@@ -36,7 +36,9 @@ export class Conversation {
     this.model = desk.socket.open(session, {
       serverStarts,
       onEvent: (event) => {
-        this.next = follow(this.next, event, desk.agent);
+        // A redacted field can be the source of any fact, and `created` starts them again.
+        const events = event.type === "message_redacted" && event.field ? this.model.received : [event];
+        this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);
       },
     });
     // Updates in the same batches as the model's events.

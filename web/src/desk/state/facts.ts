@@ -106,7 +106,7 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "message_deleted":
       return withLastText(facts, event.of, "");
     case "message_redacted":
-      return redacted(facts, event);
+      return event.field ? facts : redacted(facts, event);
     case "reaction":
       return event.emoji ? { ...facts, last: { seq: event.seq, text: event.emoji, at: event.at, by: event.by ?? 0 } } : facts;
     case "data":

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
-import { ChannelBadge, StaffTimeline } from "../../channels/index.ts";
+import { ChannelBadge, RedactDataMenu, redactionCount, StaffTimeline } from "../../channels/index.ts";
 import { PrivacyMenu } from "../../contacts/index.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
@@ -26,6 +26,8 @@ interface Read {
   head: RecordHead;
   model: ConversationModel;
   at: number;
+  /** Unchanged by the reload that shows the copies of a redacted text, which keeps the scroll position. */
+  key: string;
 }
 
 export function Sheet({ session }: { session: string }) {
@@ -39,7 +41,7 @@ export function Sheet({ session }: { session: string }) {
     if (isWanted) {
       Promise.all([callStaff("GET /v1/records/{session}", { path: { session } }), readRecord(session)]).then(
         ([head, model]) => {
-          if (isWanted) read.value = { head, model, at: Date.now() };
+          if (isWanted) read.value = { head, model, at: Date.now(), key: `${session} ${turn.peek()}` };
         },
         (problem) => {
           const isSilent = !(problem instanceof Problem) || problem.retryable;
@@ -52,13 +54,13 @@ export function Sheet({ session }: { session: string }) {
     return () => {
       isWanted = false;
     };
-  }, [session, turn.value]);
+  }, [session, turn.value, redactionCount.value]);
   const again = () => (turn.value += 1);
   const { value } = read;
   return (
     <section class="sheet" aria-label={tHistory("sheet.title")}>
       {value ? (
-        <Transcript key={value.at} read={value} onAgain={again} />
+        <Transcript key={value.key} read={value} onAgain={again} />
       ) : (
         <div class="empty" role="status">
           {session && (
@@ -93,6 +95,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
         <span class="soft cut grow">{[place, day(started), time(started)].join(", ")}</span>
         {isSample(model.events.value) && <span class="chip sample">{tHistory("sample")}</span>}
         {hasLevel3() && isSupervisor.value && <ContactButton head={head} name={name} />}
+        <RedactDataMenu model={model} />
         <PrivacyMenu of={{ session }} />
         <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
           {(["json", "xml"] as const).map((kind) => (

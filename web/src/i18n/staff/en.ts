@@ -117,7 +117,7 @@ const en = {
   "refused.alreadySent": "A message to a channel cannot be retracted.",
   "refused.retractExpired": "It is too late to retract this message.",
   "refused.noIdentifier": "This visitor cannot be blocked, because they gave no email address, phone number or customer number.",
-  "refused.onHold": "A legal hold protects this conversation.",
+  "refused.onHold": "A legal hold protects this data. An admin must release it first.",
   "refused.erased": "This conversation was erased.",
   "refused.levelTooLow": "This feature is not enabled on the server.",
 };

@@ -28,6 +28,7 @@ export default {
     "Schließen Sie Gespräche anderer Personen aus. Bei unbestätigten Gesprächen kann jeder die Adresse eingegeben haben.",
   "preview.none": "Es gibt keine Gespräche.",
   "preview.merged": "Das umfasst {count} zusammengeführte Kontakte.",
+  "preview.duplicates": "Diese Kontakte könnten dieselbe Person sein und sind nicht enthalten. Führen Sie sie zuerst zusammen, oder bearbeiten Sie jeden einzeln.",
   "preview.include": "Einbeziehen",
   "preview.includeOne": "Gespräch vom {time} einbeziehen",
   "preview.started": "Beginn",
@@ -74,7 +75,7 @@ export default {
   "export.interrupted": "Der Export wurde unterbrochen, und nichts wurde gespeichert. Versuchen Sie es noch einmal.",
   "holds.title": "Löschsperre setzen",
   "holds.intro":
-    "Eine Löschsperre verhindert Löschaufträge, das Löschen nach Fristablauf, Schwärzungen und das Löschen von Dateien.",
+    "Eine Löschsperre verhindert Löschaufträge, das Löschen nach Fristablauf, Schwärzungen und das Löschen von Dateien und Kontaktdaten. Sie gilt für den ganzen Gesprächsverlauf.",
   "holds.place": "Sperre setzen",
   "holds.tooLate": "Die Sperre ist aktiv, aber hier hatte die Löschung schon begonnen: {ids}",
   "holds.active": "Aktive Sperren",
