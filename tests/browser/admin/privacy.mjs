@@ -53,7 +53,7 @@ async function api(method, path, body, more = {}) {
     assert.ok(response.ok, `${path}: ${await response.clone().text()}`);
     return response.json();
   };
-  api.token ??= (await send("POST", "agent/login", { agent: "sue", password: PASSWORD })).token;
+  api.token ??= (await send("POST", "sign-in", { device: "api", agent: "sue", password: PASSWORD })).token;
   return send(method, path, body, { authorization: `Bearer ${api.token}`, ...more });
 }
 
