@@ -116,3 +116,18 @@ async fn placeholders_and_reformatted_numbers_are_reported() {
         assert_eq!(find(&node, query).await.len(), 1, "{query}");
     }
 }
+
+#[tokio::test]
+async fn an_import_replaces_no_value_of_a_held_contact() {
+    let node = start("").await;
+    import(&node, "a", "email,name\nkim@example.com,Kim\nlou@example.com,Lou\n").await;
+    let found = admin(&node, "GET", "/v1/contacts?email=kim@example.com").send().await.good();
+    let hold = json!({"contact_id": found["contacts"][0]["contact_id"], "reference": "LIT-1"});
+    admin(&node, "POST", "/v1/admin/holds").json(&hold).send().await.good();
+    let (preview, _) = import(&node, "b", "email,name\nkim@example.com,Max\nlou@example.com,Louis\n").await;
+    assert!(preview["rows"][0].to_string().contains("legal hold"), "{preview}");
+    assert_eq!(statuses(&preview)[1], "3 changed");
+    let rows = json!({"rows": [{"row": 2, "values": {"email": "kim@example.com", "name": "Max", "unit": "demo"}}]});
+    let applied = apply(&node, "contacts", (&preview, "c"), &rows).await.good();
+    assert!(applied["rejected"].to_string().contains("legal hold"), "{applied}");
+}

@@ -60,7 +60,7 @@ pub struct CopyFinder<'a> {
 impl<'a> CopyFinder<'a> {
     /// `state` is the conversation's latest.
     #[must_use]
-    pub const fn new(state: &'a Session, originals: &'a [Planned]) -> Self {
+    pub fn new(state: &'a Session, originals: &'a [Planned]) -> Self {
         let (programs, secrets) = (BTreeSet::new(), BTreeSet::new());
         Self { state, originals, programs, secrets, answer: None, is_same_turn: false, copies: Vec::new() }
     }

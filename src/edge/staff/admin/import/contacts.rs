@@ -15,6 +15,7 @@ use crate::contact::{
     limits,
 };
 use crate::edge::http::json_limits::JsonLimits;
+use crate::edge::staff::admin::privacy::privacy;
 use crate::edge::staff::admin::{audit, unavailable};
 use crate::edge::staff::contacts::input::Sanitizer;
 use crate::json::errors::{Code, Problem};
@@ -154,6 +155,7 @@ fn compare(
 pub(super) async fn preview(import: &Import, rows: Vec<Planned>, unit: &str) -> Result<Plan, Problem> {
     let (center, unit) = (import.shared.router.center(), unit.to_owned());
     let (mut plan, contacts) = import.compute(move || check(&center, rows, &unit)).await?;
+    let contacts = without_held(import, &mut plan, contacts).await?;
     let reader = Arc::new(import.router.contacts());
     let look_up = |(index, row): (usize, ContactRow)| {
         let reader = reader.clone();
@@ -194,6 +196,30 @@ pub(super) async fn apply(import: &Import, rows: Vec<Row>, key: &str) -> Result<
     Ok(ImportResult { imported: counts.new + counts.unchanged, rejected, ..ImportResult::default() })
 }
 
+/// Rejects the rows that would overwrite a value on legal hold, and returns the others.
+async fn without_held(
+    import: &Import,
+    plan: &mut Plan,
+    contacts: Vec<(usize, ContactRow)>,
+) -> Result<Vec<(usize, ContactRow)>, Problem> {
+    let holds = Arc::new(privacy(&*import.router).contact_holds().await?);
+    let check = |(index, row): (usize, ContactRow)| {
+        let holds = holds.clone();
+        async move { holds.forbids(&Change::ImportRow(row.clone())).await.map(|is_held| (index, row, is_held)) }
+    };
+    let (mut checked, mut allowed) = (stream::iter(contacts).map(check).buffered(IN_FLIGHT), Vec::new());
+    while let Some((index, row, is_held)) = checked.try_next().await? {
+        if is_held {
+            plan.rows[index]
+                .reject(None, "the contact is on legal hold, so its values cannot be replaced".to_owned());
+        } else {
+            allowed.push((index, row));
+        }
+        tokio::task::coop::consume_budget().await;
+    }
+    Ok(allowed)
+}
+
 fn with_unit(mut row: Row) -> Planned {
     if row.get("unit").is_none() {
         row.reject(RowProblem::new(Some("unit"), Cause::Required, ""));
@@ -207,6 +233,7 @@ async fn store(
     contacts: Vec<(usize, ContactRow)>,
     key: &str,
 ) -> Result<(), Problem> {
+    let contacts = without_held(import, plan, contacts).await?;
     let (batch, author) = (import.shared.signer.derive("contact import", &[key]), import.caller.name());
     let send = |(index, row): (usize, ContactRow)| {
         let id = MessageId(format!("import-{batch:032x}-{index}"));
