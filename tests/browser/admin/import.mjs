@@ -91,7 +91,7 @@ async function germanTemplates(ann, cluster) {
 }
 
 test("spreadsheet import", async ({ startCluster, person }) => {
-  const cluster = await startCluster(`${SHOP}${account("ann", "admin")}[privacy]\n`);
+  const cluster = await startCluster(`${SHOP}${account("ann", "admin")}[contacts]\nphone_region = "DE"\n`);
   const ann = await Admin.open(await person(), cluster.staff, "ann");
   await ann.go("Import");
   await agents(ann, cluster);

@@ -19,7 +19,7 @@ async fn run(node: &Node, command: &str, code: i32, expected: &str) -> String {
 
 #[tokio::test]
 async fn every_kind_is_imported_from_a_workbook() {
-    let node = start("").await;
+    let node = start("[contacts]\nphone_region = 'DE'").await;
     fs::write(node.scratch().join("a.xlsx"), WORKBOOK).unwrap();
     for (command, code, expected) in [
         ("import contacts a.xlsx --dry-run --column C=", 0, "column C (Name): ignored"),

@@ -82,7 +82,7 @@ async fn every_address_of_an_address_book_finds_its_contact() {
         Jo,Kurz,,,Mobile,0171 3920022 ::: 0171 3920023,030 23125000\nNils,Ohne,,,Work,ask Ida,\n";
     let (shown, _) = import(&node, "a", file).await;
     assert_eq!(statuses(&shown), ["2 new", "3 new", "4 invalid F invalid"]);
-    assert_warns(&shown, &["row 2: a value of `phone.1` is ignored", "rows 2, 3: a phone number that other"]);
+    assert_warns(&shown, &["row 2: a value of `phone.1` is ignored", "rows 2, 3: a phone number or email"]);
     for (query, name) in [
         ("email=lang@example.org", "Ida Lang"),
         ("phone=%2B491713920021", "Ida Lang"),
@@ -93,6 +93,11 @@ async fn every_address_of_an_address_book_finds_its_contact() {
     assert_eq!(statuses(&preview(&node, "contacts", file).await)[..2], ["2 unchanged", "3 unchanged"]);
     let more = preview(&node, "contacts", "Primary Email\nida@example.com ::: new@example.com\n").await;
     assert_eq!(more["rows"][0]["changed"], json!(["email.1"]));
+
+    let file = "First Name,Middle Name,Email,Secondary Email\nAl,NULL,al@example.com,info@example.com\n\
+        Bo,,bo@example.com,info@example.com\n";
+    assert_eq!(import(&node, "b", file).await.1["imported"], 2);
+    assert_eq!(find(&node, "email=al@example.com").await[0]["attributes"]["name"], "Al");
 }
 
 #[tokio::test]

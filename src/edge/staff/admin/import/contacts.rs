@@ -12,7 +12,7 @@ use super::{Import, identifiers};
 use crate::center::Center;
 use crate::contact::{
     Change, ChangeRequest, Contact, ContactError, ContactRow, Identifier, IdentifierKind, NAME_ATTRIBUTE,
-    limits,
+    is_placeholder, limits,
 };
 use crate::edge::http::json_limits::JsonLimits;
 use crate::edge::staff::admin::privacy::privacy;
@@ -59,7 +59,7 @@ fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked
         }
     }
     identifiers::warn_of_shared_numbers(&rows, &contacts, &mut warnings);
-    identifiers::drop_shared_phones(&mut rows, &mut contacts, &mut warnings);
+    identifiers::drop_shared_addresses(&mut rows, &mut contacts, &mut warnings);
     reject_same_person(&mut rows, &contacts);
     contacts.retain(|(index, _)| rows[*index].row.is_valid());
     (Plan { version: center.version, rows, warnings: warnings.finish(), errors: Vec::new() }, contacts)
@@ -67,8 +67,9 @@ fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked
 
 /// A display name counts last, because address books also put "Lind, Ada" or an email address there.
 fn attributes(row: &Row) -> BTreeMap<String, String> {
+    let middle = row.get("middle_name").filter(|name| !is_placeholder(name));
     let parts: Vec<&str> =
-        ["first_name", "middle_name", "last_name"].into_iter().filter_map(|field| row.get(field)).collect();
+        [row.get("first_name"), middle, row.get("last_name")].into_iter().flatten().collect();
     let joined = (!parts.is_empty()).then(|| parts.join(" "));
     let name = row.get("name").or(joined.as_deref()).or(row.get("display_name"));
     let all = row.family("attribute.").chain(name.map(|name| (NAME_ATTRIBUTE, name)));

@@ -1,12 +1,12 @@
 //! The identifiers of imported contacts: one row's cells, and what several rows have in common.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use holdfast_spreadsheet::{ADDRESS_SEPARATOR, Cause, Kind, Row, RowProblem, addresses, shorten};
 
 use super::plan::{Planned, Warnings};
 use crate::contact::{
-    ContactRow, Identifier, IdentifierKind, InvalidIdentifier, Reading, SharedNumbers, limits,
+    ContactRow, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading, SharedNumbers, limits,
 };
 use crate::edge::staff::contacts::input::Sanitizer;
 
@@ -49,7 +49,7 @@ pub(super) fn read(
                     format!("`{field}` is ignored, because it is a placeholder such as n/a"),
                 );
             }
-            Err(why) if field.contains('.') => skipped.push((field, typed, why)),
+            Err(why) if is_further(field) => skipped.push((field, typed, why)),
             Err(why) => row.reject(problem(field, typed, why)),
         }
     }
@@ -120,40 +120,51 @@ pub(super) fn warn_of_shared_numbers(
     }
 }
 
-/// Drops a further phone number, such as a switchboard, that would make colleagues one person because one of
-/// them has nothing but phone numbers. A row keeps its last identifier.
-pub(super) fn drop_shared_phones(
+/// The addresses of people with different names, of whom one has no stronger identifier to keep them apart.
+fn shared_addresses(contacts: &[(usize, ContactRow)]) -> HashSet<String> {
+    let mut holders = HashMap::new();
+    for (_, contact) in contacts {
+        let name = contact.attributes.get(NAME_ATTRIBUTE);
+        for one in contact.identifiers.iter().filter(|one| one.kind != IdentifierKind::Customer) {
+            let (first, names_differ, is_strongest) =
+                holders.entry(&one.value).or_insert((name, false, false));
+            *names_differ |= *first != name;
+            *is_strongest |= contact.identifiers[0].kind == one.kind;
+        }
+    }
+    let shared = holders.into_iter().filter(|(_, found)| matches!(found, (_, true, true)));
+    shared.map(|(value, _)| value.clone()).collect()
+}
+
+/// Drops a further address, such as a switchboard, that would make colleagues one person. A row that has no
+/// other identifier keeps it.
+pub(super) fn drop_shared_addresses(
     rows: &mut [Planned],
     contacts: &mut [(usize, ContactRow)],
     warnings: &mut Warnings,
 ) {
-    let mut holders: HashMap<String, (usize, bool)> = HashMap::new();
-    for (_, contact) in &*contacts {
-        for phone in values(contact, IdentifierKind::Phone) {
-            let (count, is_ambiguous) = holders.entry(phone.to_owned()).or_default();
-            *count += 1;
-            *is_ambiguous |= contact.identifiers.iter().all(|one| one.kind == IdentifierKind::Phone);
-        }
-    }
+    let shared = shared_addresses(contacts);
     for (index, ContactRow { identifiers, .. }) in contacts {
         let row = &mut rows[*index].row;
-        let main =
-            [row.get("phone"), row.get("mobile")].map(Option::unwrap_or_default).join(ADDRESS_SEPARATOR);
-        let is_dropped = |phone: &str| {
-            matches!(holders.get(phone), Some((2.., true))) && !addresses(&main).any(|own| own == phone)
-        };
-        let is_kept = |one: &Identifier| one.kind != IdentifierKind::Phone || !is_dropped(&one.value);
+        let main: Vec<_> = entries(row).into_iter().filter(|(field, ..)| !is_further(field)).collect();
+        let is_kept =
+            |one: &Identifier| !shared.contains(&one.value) || main.iter().any(|(.., own)| *own == one.value);
         if identifiers.iter().all(is_kept) || !identifiers.iter().any(is_kept) {
             continue;
         }
         identifiers.retain(is_kept);
-        for (_, cell) in row.values.iter_mut().filter(|(field, _)| field.starts_with("phone.")) {
+        for (_, cell) in row.values.iter_mut().filter(|(field, _)| is_further(field)) {
             *cell = addresses(cell)
-                .filter(|phone| !is_dropped(phone))
+                .filter(|one| !shared.contains(*one))
                 .collect::<Vec<_>>()
                 .join(ADDRESS_SEPARATOR);
         }
         row.values.retain(|_, cell| !cell.is_empty());
-        warnings.add(row.number, "a phone number that other rows share is ignored".to_owned());
+        warnings
+            .add(row.number, "a phone number or email address that other people share is ignored".to_owned());
     }
+}
+
+fn is_further(field: &str) -> bool {
+    field.starts_with("email.") || field.starts_with("phone.")
 }
