@@ -7,6 +7,7 @@ use utoipa::ToSchema;
 
 use crate::cell::{self, clean, shorten};
 use crate::fields::without_remark;
+use crate::values::VALUE_BYTES;
 use crate::{
     Cause, Encoding, Kind, Reader, Record, Row, RowProblem, SheetError, Worksheet, addresses, is_workbook,
 };
@@ -227,7 +228,7 @@ impl Sheet {
             return Some(RowProblem { column: Some(letter(index)), ..problem });
         }
         let mut filled = record.cells.iter().filter(|cell| !cell.is_empty());
-        let first = filled.next()?;
+        let first = filled.next().filter(|cell| cell.len() <= VALUE_BYTES)?;
         let words = first.split(' ').filter(|word| word.contains(char::is_alphabetic)).count();
         let is_prose = (words > 1 || first.contains(": ")) && addresses(first).nth(1).is_none();
         let is_rule = !first.contains(char::is_alphanumeric);

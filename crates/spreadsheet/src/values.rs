@@ -11,7 +11,7 @@ use crate::{ADDRESS_SEPARATOR, Cause, Kind, RowProblem};
 const YES: [&str; 12] = ["true", "yes", "y", "x", "1", "wahr", "ja", "j", "vrai", "oui", "verdadero", "si"];
 const NO: [&str; 9] = ["false", "no", "n", "0", "falsch", "nein", "faux", "non", "falso"];
 /// Bytes of a value, except the text of a response. No field stores as much.
-const VALUE_BYTES: usize = 64 << 10;
+pub(crate) const VALUE_BYTES: usize = 64 << 10;
 /// Roles as other help desks name them, in lower case.
 const ROLE_NAMES: [(&str, &[&str]); 3] = [
     ("admin", &["administrator", "account administrator", "account admin", "account owner", "owner"]),

@@ -10,6 +10,8 @@ use crate::contact::{
 };
 use crate::edge::staff::contacts::input::Sanitizer;
 
+/// Values that are read in one row; some may be duplicates or placeholders.
+const ENTRIES_MAX: usize = 2 * limits::IDENTIFIERS;
 /// Fields, and families of further addresses.
 const FIELDS: [(&str, IdentifierKind); 6] = [
     ("customer", IdentifierKind::Customer),
@@ -29,7 +31,7 @@ pub(super) fn read(
     warnings: &mut Warnings,
 ) -> Vec<Identifier> {
     let entries = entries(usable);
-    if entries.len() > 2 * limits::IDENTIFIERS {
+    if entries.len() > ENTRIES_MAX {
         row.reject(RowProblem::invalid(None, "", too_many()));
         return Vec::new();
     }
@@ -82,7 +84,8 @@ fn entries(row: &Row) -> Vec<(&str, IdentifierKind, &str)> {
             if kind == IdentifierKind::Customer {
                 entries.push((field.as_str(), kind, cell.as_str()));
             } else {
-                entries.extend(addresses(cell).map(|typed| (field.as_str(), kind, typed)));
+                entries
+                    .extend(addresses(cell).take(ENTRIES_MAX + 1).map(|typed| (field.as_str(), kind, typed)));
             }
         }
     }
