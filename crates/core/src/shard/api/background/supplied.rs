@@ -19,10 +19,10 @@ pub async fn supplied_by(
     if let Some(Supplied { identifiers, name }) = link.supplied {
         return Ok(Conversation { identifiers, name, ..recorded });
     }
-    match source.conversation(head.id).await {
-        Ok(Some(journal)) => {
+    match source.scan(head.id).await {
+        Ok(Some(scan)) => {
             let mut session = Session::new(head.id);
-            journal.events.iter().for_each(|event| apply_until_linked(&mut session, event));
+            scan.for_each(|event| apply_until_linked(&mut session, event)).await?;
             Ok(session.identify_request(&source.center()).conversation)
         }
         Ok(None) | Err(SourceError::Unreadable(_)) => Ok(recorded),
