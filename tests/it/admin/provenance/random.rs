@@ -147,14 +147,17 @@ impl World {
         let body =
             json!({"contact_id": contact, "exclude": self.foreign(person, contact).await, "internal": true});
         let entries = export(&self.node, &body).await;
-        let (all, tags) = (text(&entries, "", ""), text(&entries, "internal/contact.json", ""));
+        let all = text(&entries, "", "");
         assert!(all.contains(&person.values()[0]), "{person:?} is missing from their export");
         for other in self.people.iter().chain(&self.erased).filter(|other| **other != person) {
             let email = (!self.typed.contains(&(person, *other))).then(|| other.email());
             for value in other.values().into_iter().chain(email) {
                 assert!(!all.contains(&value), "the export of {person:?} has {value}");
             }
-            assert!(other.tag() == person.tag() || !tags.contains(other.tag()), "{person:?} has {tags}");
+            assert!(
+                other.tag() == person.tag() || !all.contains(other.tag()),
+                "{person:?} has the tag of {other:?}"
+            );
         }
     }
 

@@ -51,6 +51,18 @@ async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
 }
 
 #[tokio::test]
+async fn a_number_that_an_unverified_customer_tells_the_agent_moves_with_the_conversation() {
+    let node = plan().start().await;
+    cora(&node).await;
+    let stranger = chat(&node, "Stanley", Value::Null, json!({"email": "cora@example.com"})).await;
+    let path = format!("/v1/contacts/{}?through={}", stranger.contact, stranger.session);
+    let body = json!({"add_identifiers": [{"kind": "phone", "value": PHONE}]});
+    admin(&node, "PATCH", &path).header("If-Match", "1").json(&body).send().await.good();
+    assert_excluded(&node, &stranger).await;
+    assert_moves(&node, &stranger).await;
+}
+
+#[tokio::test]
 async fn a_value_stays_until_its_last_conversation_is_erased() {
     let node = plan().start().await;
     import(&node, "c-1,Cora,cora@example.com,").await;

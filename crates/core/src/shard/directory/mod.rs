@@ -9,7 +9,7 @@
 //! | `selection` | Finds or creates the contact for a set of identifiers |
 //! | `links` | Identifies a conversation |
 //! | `departures` | Moves a conversation to another contact, or withdraws its values |
-//! | `tags` | Tags and their sources |
+//! | `tags` | Tags and edits, with their sources |
 //! | `changes` | Edits, notes, merges, splits and items |
 //! | `import` | Contacts and links from another store |
 //! | `erasure` | Unlinks erased conversations, and erases contacts |

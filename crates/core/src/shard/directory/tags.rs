@@ -1,8 +1,8 @@
-//! Changes a contact's tags, and records whom each one describes.
+//! Applies edits and a flow's tags, and records whom the new values describe.
 
 use super::{Attempt, Directory};
 use crate::contact::disclosure::TagSource;
-use crate::contact::provenance::Visit;
+use crate::contact::provenance::{Supplied, Visit};
 use crate::contact::{Contact, ContactTags, Edit, edit};
 use crate::types::{ContactId, SessionId};
 
@@ -34,16 +34,21 @@ impl Directory {
         if !self.tracks_sources() {
             return Ok(validated);
         }
-        let mut after = edit::apply(before, version, &Edit { add_tags: Vec::new(), ..change.clone() })?;
-        after.enter(&change.add_identifiers);
-        if change.add_tags.is_empty() {
-            return Ok(after);
-        }
-        if let Some(session) = change.through
-            && let Some((profile, visit)) = self.services.contacts().visit(before, session).await?
-        {
+        let through = match change.through {
+            Some(session) => self.services.contacts().visit(before, session).await?,
+            None => None,
+        };
+        let mut rest = Edit { add_tags: Vec::new(), ..change.clone() };
+        // What an unverified customer tells an agent is no more certain than what they type.
+        let is_unverified = through.as_ref().is_some_and(|(_, visit)| !visit.verified);
+        let told = if is_unverified { std::mem::take(&mut rest.add_identifiers) } else { Vec::new() };
+        let mut after = edit::apply(before, version, &rest)?;
+        after.enter(&rest.add_identifiers);
+        if let Some((profile, visit)) = through {
             change.add_tags.iter().for_each(|tag| after.add_tag(profile, TagSource::of_visit(tag, &visit)));
-        } else {
+            let told = Visit { supplied: Supplied { identifiers: told, name: None }, ..visit };
+            after.update(profile, |profile| profile.contribute(&told));
+        } else if !change.add_tags.is_empty() {
             let doubt = self.doubt(&after, &[]).await?;
             change
                 .add_tags

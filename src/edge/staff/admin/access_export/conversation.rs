@@ -9,7 +9,7 @@ use super::archive::safe_name;
 use crate::json::event::EventJson;
 use crate::json::time::Moment;
 use crate::session::amendments::Amendments;
-use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::event::{Actor, Event, EventKind, Identified, Notice};
 use crate::session::{Reader, Session};
 use crate::types::file::FileId;
 use crate::types::{PartyId, Role, Seq};
@@ -99,6 +99,13 @@ fn customer_reader(session: &Session, parties: &BTreeMap<PartyId, (Role, String)
     reader.unwrap_or_else(|| session.webhook_reader(false))
 }
 
+/// An `identified` event without its copy of the contact's data, which may be another person's.
+fn without_contact_data(event: &Event) -> Option<Event> {
+    let EventKind::Identified(link) = &event.what else { return None };
+    let link = Identified { previous: None, tags: Vec::new(), ..link.clone() };
+    Some(Event { what: EventKind::Identified(link), ..event.clone() })
+}
+
 fn uploaded(event: &Event) -> Option<(Seq, UploadedFile)> {
     let EventKind::Notice(Notice::File { file, name, bytes, .. }) = &event.what else { return None };
     let path = format!("files/{}-{}", event.seq, safe_name(name));
@@ -129,6 +136,8 @@ impl Transcript {
 
     /// An element of the array `events`, on new lines.
     pub(super) fn json_event(&self, event: &Event) -> serde_json::Result<String> {
+        let cleared = without_contact_data(event);
+        let event = cleared.as_ref().unwrap_or(event);
         let json = serde_json::to_string_pretty(&EventJson::new(event, self.is_internal))?;
         Ok(json.lines().flat_map(|line| ["\n    ", line]).collect())
     }
