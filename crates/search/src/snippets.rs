@@ -111,6 +111,12 @@ fn words(found: &[Passage<'_>]) -> Vec<String> {
 fn matches(query: &Query, tokens: &Tokens, numbers: &[Number]) -> Vec<Match> {
     let mut matches = Vec::new();
     for (clause, Clause { phrases, phones, joined, .. }) in query.clauses.iter().enumerate() {
+        let same = numbers.iter().filter(|number| number.terms.iter().any(|term| phones.contains(term)));
+        let same: Vec<&Number> = same.collect();
+        let is_in_number = |source: &Range<usize>| {
+            let next = same.partition_point(|number| number.source.end < source.end);
+            same.get(next).is_some_and(|number| number.source.start <= source.start)
+        };
         let numbered = phrases.iter().enumerate().map(|(index, phrase)| (Some(index), phrase));
         for (index, phrase) in numbered.chain(joined.iter().map(|phrase| (None, phrase))) {
             let reference = Reference::of(phrase);
@@ -118,10 +124,14 @@ fn matches(query: &Query, tokens: &Tokens, numbers: &[Number]) -> Vec<Match> {
                 Some(reference) => reference.occurrence(tokens, first),
                 None => occurrence(phrase, tokens, first),
             });
+            let sources = sources.filter(|source| !is_in_number(source));
             matches.extend(sources.map(|source| Match { clause, phrase: index, source }));
         }
-        let same = numbers.iter().filter(|number| number.terms.iter().any(|term| phones.contains(term)));
-        matches.extend(same.map(|number| Match { clause, phrase: None, source: number.source.clone() }));
+        matches.extend(same.iter().map(|number| Match {
+            clause,
+            phrase: None,
+            source: number.source.clone(),
+        }));
     }
     matches.sort_by_key(|it| it.source.start);
     matches
