@@ -18,6 +18,16 @@ pub struct Match<'a> {
 /// and each contact is listed once.
 #[must_use]
 pub fn select<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Option<Match<'a>> {
+    select_in(&[], identifiers, candidates)
+}
+
+/// Like [`select`]. If several contacts hold the deciding identifier, those of these units go first, so that a
+/// duplicate in another unit does not take over a customer.
+pub(crate) fn select_in<'a>(
+    units: &[String],
+    identifiers: &[Identifier],
+    candidates: &'a [Contact],
+) -> Option<Match<'a>> {
     let (deciding, found) = identifiers.iter().enumerate().find_map(|(rank, identifier)| {
         let stronger: Vec<&Identifier> =
             identifiers[..rank].iter().filter(|other| other.kind != identifier.kind).collect();
@@ -26,13 +36,15 @@ pub fn select<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Opti
         (!found.is_empty()).then_some((identifier, found))
     })?;
     let is_origin = |profile: &Profile| profile.origin.as_ref().is_some_and(|origin| deciding.finds(origin));
-    let contact = match found[..] {
-        [single] => single,
+    let choose = |found: Vec<&'a Contact>| match found[..] {
+        [single] => Some(single),
         _ => {
             let created = found.into_iter().filter(|contact| contact.profiles().iter().any(is_origin));
-            created.min_by_key(|contact| contact.id())?
+            created.min_by_key(|contact| contact.id())
         }
     };
+    let local = found.iter().copied().filter(|contact| contact.is_visible_in(units)).collect();
+    let contact = choose(local).or_else(|| choose(found))?;
     let holders = contact.profiles().iter().flat_map(|profile| {
         let held = profile.identifiers.iter().filter(|held| deciding.finds(held));
         held.map(move |held| (profile, deciding.verified && held.verified))

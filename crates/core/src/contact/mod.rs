@@ -9,7 +9,7 @@
 //! | `names`, `search` | The stored form and the exact words of a name; which contacts a search term matches |
 //! | `profile` | The stored values: profile, link, note and item |
 //! | `view` | A [`Contact`]: a profile together with the profiles that were merged into it |
-//! | [`matching`] | Selects the contact for a set of identifiers |
+//! | [`matching`], [`scope`] | Selects the contact for a set of identifiers; the units in which a request looks |
 //! | [`provenance`], `withdrawal` | Where each value came from; what leaves a profile with a conversation |
 //! | [`signed`], [`disclosure`] | Identifiers in a signed identity; what a proof opens, and which tags a flow sees |
 //! | [`edit`], [`merge`] | Changes to profiles |
@@ -32,6 +32,7 @@ mod profile;
 pub mod provenance;
 mod reading;
 mod request;
+pub mod scope;
 mod search;
 pub mod signed;
 #[cfg(test)]

@@ -39,6 +39,9 @@ pub struct Identify {
     pub inherits: Option<SessionId>,
     #[peer(3)]
     pub tags: Option<ContactTags>,
+    /// The staff member or API key that created the conversation, as in [`ChangeRequest::author`].
+    #[peer(4)]
+    pub author: Option<String>,
 }
 
 /// A flow's or bot's change to the contact's tags. It is applied once, and only for a verified customer.

@@ -3,7 +3,7 @@
 use crate::center::Center;
 use crate::contact::{ContactTags, Identification, Identify, NAME_ATTRIBUTE, Policy, signed};
 use crate::session::Session;
-use crate::session::event::Identified;
+use crate::session::event::{Actor, Identified};
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
 use crate::types::Seq;
 
@@ -25,7 +25,13 @@ impl Session {
             let addresses = std::iter::once(&channel.address).chain(&channel.aliases);
             policy.add_addresses(&mut conversation.identifiers, &channel.name, addresses);
         }
+        let author = self.birth.as_ref().and_then(|birth| match &birth.creator {
+            Actor::Staff(agent) => Some(format!("agent:{}", agent.0)),
+            Actor::Integration(key) => Some(format!("key:{key}")),
+            Actor::Party(_) | Actor::System => None,
+        });
         Identify {
+            author,
             conversation,
             inherits: birth.and_then(|birth| birth.reopened.as_ref()).map(|reopened| reopened.reopens),
             tags: self.contact.pending_tags.as_ref().map(|tags| ContactTags {

@@ -168,7 +168,7 @@ impl Directory {
         };
         let conversation = reader.conversation(&head);
         let guard = self.lock_subjects(&[session.0], &conversation.identifiers).await;
-        self.ensure_link(&conversation, None).await?;
+        self.ensure_link(&conversation, None, None).await?;
         drop(guard);
         let (id, month) = (JournalId::Session(session), month(head.started));
         let (mut hashed, mut clear) = (Vec::new(), Vec::new());

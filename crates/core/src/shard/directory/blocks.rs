@@ -13,7 +13,7 @@ impl Directory {
         by: &str,
     ) -> Attempt<Written> {
         let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
-        let (link, _) = self.ensure_link(conversation, None).await?.ok_or(ContactError::NoContact)?;
+        let (link, _) = self.ensure_link(conversation, None, None).await?.ok_or(ContactError::NoContact)?;
         let (_guard, [before]) = self.lock_contacts([link.contact]).await?;
         let (mut after, now) = (before.clone(), self.services.runtime.now());
         match until {

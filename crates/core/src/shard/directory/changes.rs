@@ -7,6 +7,7 @@ use super::locks::Guard;
 use super::selection::Selection;
 use super::{Attempt, Directory};
 use crate::codec::{Peer, Writer};
+use crate::contact::scope::Scope;
 use crate::contact::{
     Applied, Change, ChangeRequest, Contact, ContactError, Edit, EntryId, Identifier, Item, NewItem, Note,
     Profile, Written, edit, limits, merge,
@@ -20,9 +21,10 @@ impl Directory {
         let now = self.services.runtime.now();
         request.change.validate(now)?;
         let applied = self.applied(request);
+        let scope = |unit| Scope::of_author(&self.services.centers.current(), &request.author, unit);
         match &request.change {
             Change::FindOrCreate { identifiers, attributes, unit } => {
-                self.find_or_create(identifiers, (attributes, unit), applied).await
+                self.find_or_create(identifiers, (attributes, &scope(unit)), applied).await
             }
             Change::Edit { contact, version, edit } => self.edit(*contact, (*version, edit), applied).await,
             Change::AddNote { contact, unit, text } => {
@@ -34,9 +36,11 @@ impl Directory {
             Change::Merge { contact, from, values } => self.merge([*contact, *from], values, applied).await,
             Change::Split { contact, member } => self.split([*contact, *member], applied).await,
             Change::Relink { conversation, contact, identifiers } => {
-                self.relink(conversation, (*contact, identifiers), applied).await
+                self.relink(&scope(&conversation.unit), conversation, (*contact, identifiers), applied).await
             }
-            Change::AddItem { identifiers, item } => self.add_item(identifiers, item, applied).await,
+            Change::AddItem { identifiers, item } => {
+                self.add_item(&scope(&item.unit), identifiers, item, applied).await
+            }
             Change::ImportRow(row) => self.import_row(row, applied).await,
             Change::Block { conversation, until } => self.block(conversation, *until, &request.author).await,
         }
@@ -66,17 +70,20 @@ impl Directory {
     async fn find_or_create(
         &self,
         identifiers: &[Identifier],
-        (attributes, unit): (&BTreeMap<String, String>, &str),
+        (attributes, scope): (&BTreeMap<String, String>, &Scope<'_>),
         request: Applied,
     ) -> Attempt<Written> {
         let _subjects = self.lock_subjects(&[], identifiers).await;
+        if let Some(contact) = self.read_only_match(scope, identifiers).await? {
+            return Ok(Written::of(&contact));
+        }
         let fill = |profile: &mut Profile, is_new: bool| {
-            profile.add_unit(unit);
+            profile.add_unit(scope.unit);
             if is_new {
                 edit::set_attributes(profile, attributes);
             }
         };
-        let Selection { contact, decision, .. } = self.select(identifiers, request, fill).await?;
+        let Selection { contact, decision, .. } = self.select(scope, identifiers, request, fill).await?;
         Ok(Written { created: decision.created, ..Written::of(&contact) })
     }
 
@@ -169,6 +176,7 @@ impl Directory {
 
     async fn add_item(
         &self,
+        scope: &Scope<'_>,
         identifiers: &[Identifier],
         new: &NewItem,
         request: Applied,
@@ -185,7 +193,8 @@ impl Directory {
                 let NewItem { unit, kind, at, title, text, url } = new.clone();
                 let at = at.unwrap_or_else(|| self.services.runtime.now());
                 let fill = |profile: &mut Profile, _: bool| profile.add_history(&unit, at);
-                let Selection { contact, profile, .. } = self.select(identifiers, request, fill).await?;
+                let Selection { contact, profile, .. } =
+                    self.select(scope, identifiers, request, fill).await?;
                 (
                     Item { id, contact: profile, unit, kind, at, title, text, url, content: request.content },
                     contact,

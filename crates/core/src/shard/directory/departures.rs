@@ -4,6 +4,7 @@ use super::locks::Guard;
 use super::selection::Selection;
 use super::{Attempt, Directory};
 use crate::contact::provenance::Supplied;
+use crate::contact::scope::Scope;
 use crate::contact::withdrawal::Withdrawn;
 use crate::contact::{
     Applied, Contact, ContactError, Conversation, Identifier, Link, Profile, Written, matching,
@@ -15,6 +16,7 @@ impl Directory {
     /// Sets a verified link to `target`, or else to the contact that the identifiers select.
     pub(super) async fn relink(
         &self,
+        scope: &Scope<'_>,
         conversation: &Conversation,
         (target, identifiers): (Option<ContactId>, &[Identifier]),
         request: Applied,
@@ -32,7 +34,7 @@ impl Directory {
             Some((_, known)) if known.content != request.content => return Err(ContactError::IdReused.into()),
             Some((link, _)) => self.confirm_link(conversation, link).await?,
             None => {
-                let profile = self.relink_target(conversation, (target, identifiers), request).await?;
+                let profile = self.relink_target(scope, conversation, (target, identifiers), request).await?;
                 self.replace_link(conversation, profile, request).await?
             }
         };
@@ -48,6 +50,7 @@ impl Directory {
     /// Stores the target's profile with the conversation's unit and year.
     async fn relink_target(
         &self,
+        scope: &Scope<'_>,
         conversation: &Conversation,
         (target, identifiers): (Option<ContactId>, &[Identifier]),
         request: Applied,
@@ -55,7 +58,7 @@ impl Directory {
         let fill =
             |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started);
         let Some(target) = target else {
-            let Selection { profile, .. } = self.select(identifiers, request, fill).await?;
+            let Selection { profile, .. } = self.select(scope, identifiers, request, fill).await?;
             return Ok(profile);
         };
         let (_guard, [before]) = self.lock_contacts([target]).await?;

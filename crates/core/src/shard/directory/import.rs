@@ -90,7 +90,7 @@ impl Directory {
             (Some(head), None) => reader.conversation(&head),
         };
         let _subjects = self.lock_subjects(&[session.0], &conversation.identifiers).await;
-        let link = self.ensure_link(&conversation, None).await?;
+        let link = self.ensure_link(&conversation, None, None).await?;
         Ok(link.map_or(ContactImported::Unchanged, |_| ContactImported::Added))
     }
 

@@ -3,6 +3,7 @@
 use super::selection::Selection;
 use super::{Attempt, Directory};
 use crate::contact::provenance::{Supplied, Visit};
+use crate::contact::scope::Scope;
 use crate::contact::{
     Applied, Contact, Conversation, Identification, Identify, Link, Profile, SharedNumbers, limits,
 };
@@ -20,7 +21,9 @@ impl Directory {
         let conversation = &request.conversation;
         let sessions = [conversation.session.0, request.inherits.unwrap_or(conversation.session).0];
         let guard = self.lock_subjects(&sessions, &conversation.identifiers).await;
-        let Some((link, mut contact)) = self.ensure_link(conversation, request.inherits).await? else {
+        let Some((link, mut contact)) =
+            self.ensure_link(conversation, request.inherits, request.author.as_deref()).await?
+        else {
             let contact = conversation.session.into();
             return Ok(Identification {
                 contact,
@@ -46,6 +49,7 @@ impl Directory {
         &self,
         conversation: &Conversation,
         inherits: Option<SessionId>,
+        author: Option<&str>,
     ) -> Attempt<Option<(Link, Contact)>> {
         let reader = self.services.contacts();
         let (head, link) = reader.stored_head_and_link(conversation.session).await?;
@@ -74,8 +78,14 @@ impl Directory {
             let fill = |profile: &mut Profile, _: bool| {
                 profile.add_history(&conversation.unit, conversation.started)
             };
+            let scope = match author {
+                Some(author) => {
+                    Scope::of_author(&self.services.centers.current(), author, &conversation.unit)
+                }
+                None => Scope::of_customer(&conversation.unit),
+            };
             let Selection { contact, profile, decision } =
-                self.select_for(Some(conversation), &conversation.identifiers, request, fill).await?;
+                self.select_for(&scope, Some(conversation), &conversation.identifiers, request, fill).await?;
             (contact, Link::new(profile, decision.verified, decision.position))
         };
         let link = Link { supplied: Some(Supplied::by(conversation)), ..link };

@@ -4,6 +4,7 @@ use futures_util::future::try_join_all;
 
 use super::{Attempt, Directory};
 use crate::contact::provenance::{Supplied, Visit};
+use crate::contact::scope::Scope;
 use crate::contact::{
     Applied, Contact, ContactError, Conversation, Decision, Identifier, Profile, disclosure, limits, matching,
 };
@@ -25,28 +26,31 @@ impl Directory {
     /// told whether the profile is new. The caller has locked the identifiers.
     pub(super) async fn select(
         &self,
+        scope: &Scope<'_>,
         identifiers: &[Identifier],
         request: Applied,
         fill: impl FnOnce(&mut Profile, bool) + Send,
     ) -> Attempt<Selection> {
-        self.select_for(None, identifiers, request, fill).await
+        self.select_for(scope, None, identifiers, request, fill).await
     }
 
     /// Like [`Self::select`]. If a conversation supplied the identifiers, its name is added too.
     pub(super) async fn select_for(
         &self,
+        scope: &Scope<'_>,
         conversation: Option<&Conversation>,
         identifiers: &[Identifier],
         request: Applied,
         fill: impl FnOnce(&mut Profile, bool) + Send,
     ) -> Attempt<Selection> {
-        let (_guard, candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
+        let (_guard, mut candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
         if let Some((before, profile, decision)) = earlier_attempt(&candidates, request)? {
             let mut after = before.clone();
             after.update(profile, |profile| fill(profile, false));
             return Ok(Selection { contact: self.store(Some(before), after).await?, profile, decision });
         }
-        let mut found = matching::select(identifiers, &candidates);
+        candidates.retain(|contact| scope.admits(contact));
+        let mut found = matching::select_in(&[scope.unit.to_owned()], identifiers, &candidates);
         if self.tracks_sources() && !found.is_some_and(|found| found.verified) {
             found = disclosure::opened(identifiers, &candidates).or(found);
         }
@@ -87,6 +91,26 @@ impl Directory {
         let metrics = crate::metrics::contacts();
         if decision.created { &metrics.created } else { &metrics.matched }.inc();
         Ok(Selection { contact, profile, decision })
+    }
+
+    /// The contact that the identifiers select among those that the author may only read, unless they select one
+    /// that the author may change.
+    pub(super) async fn read_only_match(
+        &self,
+        scope: &Scope<'_>,
+        identifiers: &[Identifier],
+    ) -> Attempt<Option<Contact>> {
+        let units = scope.read_only_units(&self.services.centers.current());
+        if units.is_empty() {
+            return Ok(None);
+        }
+        let (_guard, candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
+        let (own, mut others): (Vec<_>, Vec<_>) =
+            candidates.into_iter().partition(|contact| scope.admits(contact));
+        others.retain(|contact| contact.is_visible_in(&units));
+        let found =
+            matching::select(identifiers, &others).filter(|_| matching::select(identifiers, &own).is_none());
+        Ok(found.map(|found| found.contact.clone()))
     }
 
     /// The contacts that are listed under the identifiers. If an identifier has more than are read, those

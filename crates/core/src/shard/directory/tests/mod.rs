@@ -43,7 +43,7 @@ pub(in crate::shard) async fn identify(
 }
 
 fn plain(conversation: Conversation) -> Identify {
-    Identify { conversation, inherits: None, tags: None }
+    Identify { conversation, inherits: None, author: None, tags: None }
 }
 
 /// Polls until there is a value.

@@ -99,7 +99,7 @@ fn a_contact_is_erased_and_its_id_is_never_used_again() {
         let conversation = reader.conversation(&reader.head(*held).await.unwrap().unwrap());
         owner.stop_and_erase(*held).await.unwrap();
         assert_eq!(owner.eraser.has_contact_remnants(*contact, Vec::new()).await, Ok(false));
-        let late = Identify { conversation: conversation.clone(), inherits: None, tags: None };
+        let late = Identify { conversation: conversation.clone(), inherits: None, author: None, tags: None };
         assert_eq!(identify(&*owner.node.router, late).await.unwrap().stamp, 0);
         let relink = Change::Relink { conversation, contact: None, identifiers: vec![email(CANARY)] };
         assert_eq!(owner.change("relink", relink).await, Err(ContactError::NoContact.into()));

@@ -83,7 +83,7 @@ fn errors() -> Vec<(&'static str, ContactError)> {
 
 pub(super) fn requests() -> Vec<(&'static str, Request)> {
     let tags = Some(ContactTags { seq: Seq(7), add: vec!["a".into()], remove: vec!["b".into()] });
-    let identify = Identify { conversation: conversation(), inherits: Some(SESSION), tags };
+    let identify = Identify { conversation: conversation(), inherits: Some(SESSION), author: None, tags };
     let changes = changes().into_iter().map(|(name, change)| {
         (
             name,

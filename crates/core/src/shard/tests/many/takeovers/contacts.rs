@@ -35,8 +35,11 @@ async fn identified(router: &dyn StaffRouter, number: u64) -> ContactId {
     let (session, unit, identifiers) = (session(number), "demo".into(), identifiers(number));
     let conversation = Conversation { session, unit, started: Time(number), identifiers, name: None };
     loop {
-        match identify(router, Identify { conversation: conversation.clone(), inherits: None, tags: None })
-            .await
+        match identify(
+            router,
+            Identify { conversation: conversation.clone(), inherits: None, author: None, tags: None },
+        )
+        .await
         {
             Ok(result) => return result.contact,
             Err(DirectoryError::Request(_)) => tokio::task::yield_now().await,
