@@ -12,6 +12,7 @@ mod tidy {
     mod header;
     mod logs;
     mod phrases;
+    mod policy;
     mod sizes;
     mod tree;
     mod variables;

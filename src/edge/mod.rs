@@ -11,10 +11,13 @@
 //! | [`live`] | WebSocket connections and followers |
 //! | [`transcript`] | transcripts as JSON and XML, records as CSV |
 //! | [`auth`] | tokens, keys, passwords, identities |
+//! | [`policy`] | what a caller may do, and the only way to customer data |
 //! | [`responses`] | standard responses: parsing, search and rendering |
 //! | [`http`] | bodies, parameters, ids, layers |
 //! | [`resource`], [`mod@openapi`] | how routes are declared; the documents made from them |
 //! | [`pages`] | the built-in web pages |
+// The raw router and a caller's roles are deprecated, so that only `policy` can use them.
+#![deny(deprecated)]
 
 pub mod acts;
 pub mod api;
@@ -26,6 +29,7 @@ pub mod http;
 pub mod live;
 pub mod openapi;
 pub mod pages;
+pub mod policy;
 pub mod resource;
 pub mod responses;
 mod shared;
@@ -69,13 +73,13 @@ pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>, frame_ancestor
     let routes = routes.merge(pages::staff(frame_ancestors)).fallback(no_route);
     let routes =
         routes.layer(middleware::from_fn_with_state(Arc::clone(&shared), staff::admin::config::hide_if_off));
-    around(routes, Surface::Staff, shared).layer(Extension(router))
+    around(routes, Surface::Staff, shared).layer(Extension(policy::Backend::new(router)))
 }
 
 /// The admin API of the ops listener.
 pub fn admin(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
     let routes = authenticated(openapi::admin_on_ops(), &shared).fallback(no_route);
-    http::layers::around_ops(routes, shared).layer(Extension(router))
+    http::layers::around_ops(routes, shared).layer(Extension(policy::Backend::new(router)))
 }
 
 /// Authenticates the caller, and then requires the role admin for the admin API.

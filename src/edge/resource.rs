@@ -21,7 +21,8 @@ pub type Routes = OpenApiRouter<Arc<ApiState>>;
 /// Extracts the state that all handlers share.
 pub type SharedState = State<Arc<ApiState>>;
 
-/// Extracts the router for agents, records and configuration. Only the staff listener has it.
+/// Extracts the router for agents, records and configuration. The listeners do not provide it.
+#[deprecated(note = "bypasses the access policy; use a permit of `edge::policy`")]
 pub type StaffBackend = Extension<Arc<dyn StaffRouter>>;
 
 /// Raw bytes.

@@ -54,6 +54,7 @@ pub type Audit = Arc<dyn Fn(AuditLine) + Send + Sync>;
 /// What all handlers share.
 pub struct ApiState {
     /// The way to sessions.
+    #[deprecated(note = "bypasses the access policy; use `center()` or a permit of `edge::policy`")]
     pub router: Arc<dyn SessionRouter>,
     /// Clock and chance.
     pub runtime: Arc<dyn Runtime>,
@@ -103,6 +104,7 @@ impl std::fmt::Debug for ApiState {
 impl ApiState {
     /// Everything that the edges of one process need.
     #[must_use]
+    #[expect(deprecated, reason = "stores the router for the policy")]
     pub fn new(
         (router, signer): (Arc<dyn SessionRouter>, Signer),
         runtime: Arc<dyn Runtime>,

@@ -3,8 +3,15 @@
 use super::tree::{File, Tree, expect_none};
 
 /// Rooms whose whole behaviour is their input.
-const PURE: [&str; 6] =
-    ["src/session/", "src/agent/", "src/flow/", "src/routing/", "src/center/", "src/store/journal/"];
+const PURE: [&str; 7] = [
+    "src/edge/policy/rules/",
+    "src/session/",
+    "src/agent/",
+    "src/flow/",
+    "src/routing/",
+    "src/center/",
+    "src/store/journal/",
+];
 
 /// What would let time, chance, order of a map or the world into them.
 const IMPURE: [&str; 13] = [

@@ -9,11 +9,11 @@ use axum::response::{IntoResponse, Response};
 
 use crate::edge::ApiState;
 use crate::edge::api::ops;
-use crate::edge::auth::{Customer, Party, Session, Staff};
+use crate::edge::auth::{Customer, Party, Session};
 use crate::edge::http::{Body, Key};
+use crate::edge::policy::{Caller, Permission};
 use crate::edge::resource::SharedState;
 use crate::edge::staff::lookup::resolve_target;
-use crate::edge::staff::require_writer;
 use crate::json::acts::{self, ActBody, Write};
 use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
@@ -41,10 +41,10 @@ impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
             let customer = Customer::from_request_parts(parts, shared).await?;
             return Ok(Self { who: customer.who(), session: customer.session });
         }
-        let caller = Staff::from_request_parts(parts, shared).await?;
+        let caller = Caller::from_request_parts(parts, shared).await?;
         let Session(session) = Session::from_request_parts(parts, shared).await?;
-        require_writer(&caller.who)?;
-        Ok(Self { who: caller.who, session })
+        let who = caller.acting(Permission::Write)?;
+        Ok(Self { who, session })
     }
 }
 
@@ -62,7 +62,7 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
     let Write { id, after, act } = body.into_write();
     let id = key.id(&shared, id.as_deref())?;
     // The error for an unknown target suggests names, which a customer must not see.
-    let act = if STAFF { resolve_target(&shared.router.center(), &author.who, act?)? } else { act? };
+    let act = if STAFF { resolve_target(&shared.center(), &author.who, act?)? } else { act? };
     ops::write(&shared, author.who, author.session, (id, after), act).await
 }
 
@@ -91,7 +91,7 @@ pub async fn staff_typing(
 async fn typing(shared: &ApiState, who: Principal, session: SessionId, body: bodies::Typing) -> Result {
     let act = Act::Typing { on: body.on.unwrap_or(true), preview: body.preview };
     let request = ActRequest { by: who.by.clone(), id: MessageId("typing".into()), after: None, act };
-    match shared.router.ask(who, session, request).await {
+    match shared.sessions().ask(who, session, request).await {
         // An indicator over the rate limit is dropped silently.
         Ok(_) | Err(RequestError::Refused(Refusal::TooFast { .. })) => {
             Ok(StatusCode::NO_CONTENT.into_response())
@@ -166,7 +166,7 @@ pub async fn retract(
 
 /// The message in the path of a messaging act, to which a node of an older release would not respond.
 fn message_seq(shared: &ApiState, params: &RawPathParams) -> Result<Seq> {
-    if shared.router.center().level < MESSAGING_LEVEL {
+    if shared.center().level < MESSAGING_LEVEL {
         return Err(Code::LevelTooLow.into());
     }
     let text = params.iter().find(|(name, _)| *name == "seq").map(|(_, text)| text);
@@ -178,7 +178,7 @@ fn message_seq(shared: &ApiState, params: &RawPathParams) -> Result<Seq> {
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
 pub async fn accept(
     State(shared): SharedState,
-    caller: Staff,
+    caller: Caller,
     Path(reservation): Path<String>,
     key: Key,
     Body(body): Body<bodies::Offer>,
@@ -192,7 +192,7 @@ pub async fn accept(
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
 pub async fn decline(
     State(shared): SharedState,
-    caller: Staff,
+    caller: Caller,
     Path(reservation): Path<String>,
     key: Key,
     Body(body): Body<bodies::Offer>,
@@ -203,7 +203,7 @@ pub async fn decline(
 
 async fn respond_to_offer(
     shared: &Arc<ApiState>,
-    caller: Staff,
+    caller: Caller,
     key: Key,
     body: bodies::Offer,
     act: Act,
@@ -212,7 +212,7 @@ async fn respond_to_offer(
     let session = SessionId::parse(&body.session)
         .ok_or_else(|| Problem { field: Some("session".into()), ..Code::NoSession.into() })?;
     let id = key.id(shared, body.id.as_deref())?;
-    ops::write(shared, caller.who, session, (id, None), act).await
+    ops::write(shared, caller.acting(Permission::Connect)?, session, (id, None), act).await
 }
 
 /// Send the deferred response to a bot turn that was accepted with `202`
@@ -223,16 +223,16 @@ async fn respond_to_offer(
 pub async fn turn(
     State(shared): SharedState,
     Path(turn): Path<String>,
-    caller: Staff,
+    caller: Caller,
     key: Key,
     Body(body): Body<bodies::BotTurn>,
 ) -> Result {
-    require_writer(&caller.who)?;
+    let who = caller.acting(Permission::Write)?;
     let invalid = || Problem::malformed("turn", "`turn` must be the `webhook-id` of the original request.");
     let (session, party, seq) = parse_turn(&turn).ok_or_else(invalid)?;
     let id = key.id(&shared, None)?;
     let (acts, done) = body.acts()?;
-    ops::write(&shared, caller.who, session, (id, None), Act::Turn { party, seq, acts, done }).await
+    ops::write(&shared, who, session, (id, None), Act::Turn { party, seq, acts, done }).await
 }
 
 /// Parses `SESSION.PARTY.SEQ`.

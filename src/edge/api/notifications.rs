@@ -55,7 +55,7 @@ pub(in crate::edge) fn push_target(
     device: String,
     registration: PushRegistration,
 ) -> Result<DeliveryTarget, Problem> {
-    let center = shared.router.center();
+    let center = shared.center();
     let (push, name) = (center.public_push(|_| None), registration.kind.name());
     // An edge does not know the level, and has 0.
     if (1..3).contains(&center.level) {
@@ -127,7 +127,7 @@ pub(super) async fn resumed(
     session: SessionId,
     party: PartyId,
 ) -> Result<Response, Problem> {
-    let summary = shared.router.summary(customer(party), session).await?;
+    let summary = shared.sessions().summary(customer(party), session).await?;
     let expires = shared.runtime.now().plus(RESUMED_TOKEN);
     let entered = Entered {
         session: session.to_string(),
@@ -173,7 +173,7 @@ async fn unsubscribe_page(
     params: Params,
 ) -> Result<Redirect, Problem> {
     let (party, token) = subscriber(&shared, session, &params)?;
-    let service = shared.router.summary(customer(party), session).await?.head.service;
+    let service = shared.sessions().summary(customer(party), session).await?.head.service;
     let service: String = form_urlencoded::byte_serialize(service.as_bytes()).collect();
     // Relative, so that it keeps a prefix that a proxy adds.
     Ok(Redirect::to(&format!("../../../chat?service={service}#session={session}&unsubscribe={token}")))
@@ -216,7 +216,7 @@ pub(in crate::edge) async fn ask(
     act: Act,
 ) -> Result<(), RequestError> {
     let request = ActRequest { by: Actor::Party(party), id: shared.draw_id(), after: None, act };
-    shared.router.ask(customer(party), session, request).await.map(drop)
+    shared.sessions().ask(customer(party), session, request).await.map(drop)
 }
 
 const fn customer(party: PartyId) -> Principal {

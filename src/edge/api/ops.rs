@@ -12,7 +12,7 @@ use crate::json::responses::Written;
 use crate::session::content::Rich;
 use crate::session::event::MESSAGING_LEVEL;
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::{Principal, capacity};
+use crate::shard::api::Principal;
 use crate::types::{MessageId, Seq, SessionId};
 
 /// Submits an act, and responds with its receipt once it is published.
@@ -27,13 +27,13 @@ pub async fn write(
     // An owner of an older release would ignore these fields.
     if let Act::Send { rich, reply_to, .. } = &act
         && (reply_to.is_some() || matches!(rich.as_deref(), Some(Rich::Template(_))))
-        && shared.router.center().level < MESSAGING_LEVEL
+        && shared.center().level < MESSAGING_LEVEL
     {
         return Err(Code::LevelTooLow.into());
     }
     let request = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
     let sent = Sent::begin(&shared.runtime);
-    let result = capacity::ask(&*shared.router, who, session, request).await.map_err(Problem::from);
+    let result = shared.sessions().perform(who, session, request).await.map_err(Problem::from);
     sent.answered(result.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     let receipt = result?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())

@@ -85,7 +85,7 @@ async fn show(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (center, now) = (shared.router.center(), shared.runtime.now());
+    let (center, now) = (shared.center(), shared.runtime.now());
     let (name, service) = center.services.get_key_value(&name).ok_or_else(no_service)?;
     let hours = service.hours.as_ref().and_then(|hours| center.hours.get(hours));
     let open = hours.is_none_or(|hours| hours.is_open(now));

@@ -23,7 +23,6 @@ use crate::json::time::Moment;
 use crate::session::event::{Actor, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::text::normalize::{line, lines};
 use crate::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
@@ -46,7 +45,7 @@ async fn create(
     key: Key,
     Body(body): Body<bodies::Create>,
 ) -> Result<Response, Problem> {
-    let center = shared.router.center();
+    let center = shared.center();
     let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
     let identity = read_identity(&shared, service, body.identity.as_deref())?;
     let (subject, claims) = identity.map(|identity| (identity.subject, identity.identifiers)).unzip();
@@ -105,10 +104,10 @@ pub async fn begin(
     act.check_size()?;
     let retry = (id != legacy_id).then(|| act.clone());
     let ask = |id, act| ActRequest { by: who.by.clone(), id, after: None, act };
-    let first = shared.router.ask(who.clone(), session, ask(id, act)).await.map_err(create_error);
+    let first = shared.sessions().ask(who.clone(), session, ask(id, act)).await.map_err(create_error);
     match (first, retry) {
         (Err(problem), Some(act)) if problem.code == Code::CreationKeyReused => {
-            shared.router.ask(who.clone(), session, ask(legacy_id, act)).await.map_err(create_error)
+            shared.sessions().ask(who.clone(), session, ask(legacy_id, act)).await.map_err(create_error)
         }
         (first, _) => first,
     }
@@ -193,7 +192,7 @@ async fn join(
     let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     // `after` 0 finds the first use of the invitation, however many events followed it.
     let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
-    let receipt = shared.router.ask(who, session, ask).await.map_err(join_error)?;
+    let receipt = shared.sessions().ask(who, session, ask).await.map_err(join_error)?;
     let party = receipt.party.ok_or(Code::Internal)?;
     if receipt.repeated && key.0.is_none() && !has_nick(&shared, session, party, &nick).await? {
         return Err(Code::InvitationUsed.into());
@@ -203,15 +202,15 @@ async fn join(
 
 /// Whether the session that a customer has joined is asynchronous. Asks its owner only if it can be.
 async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> Result<bool, Problem> {
-    if !shared.router.center().services.values().any(|service| service.asynchronous.enabled) {
+    if !shared.center().services.values().any(|service| service.asynchronous.enabled) {
         return Ok(false);
     }
     let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
-    Ok(is_async(shared, &shared.router.summary(who, session).await?.head.service))
+    Ok(is_async(shared, &shared.sessions().summary(who, session).await?.head.service))
 }
 
 fn is_async(shared: &ApiState, service: &str) -> bool {
-    shared.router.center().services.get(service).is_some_and(|service| service.asynchronous.enabled)
+    shared.center().services.get(service).is_some_and(|service| service.asynchronous.enabled)
 }
 
 /// A node of an earlier release reports a second use of an invitation as a reused id.
@@ -231,7 +230,7 @@ async fn has_nick(
     nick: &str,
 ) -> Result<bool, Problem> {
     let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
-    let parties = shared.router.summary(who, session).await?.parties;
+    let parties = shared.sessions().summary(who, session).await?.parties;
     Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
 }
 
@@ -239,9 +238,8 @@ async fn has_nick(
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
     responses((status = 200, body = SessionStatus)))]
 async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
-    let summary = shared.router.summary(caller.who(), caller.session).await?;
-    Ok(Json(SessionStatus::new(caller.session, &summary, false).of_service(&shared.router.center()))
-        .into_response())
+    let summary = shared.sessions().summary(caller.who(), caller.session).await?;
+    Ok(Json(SessionStatus::new(caller.session, &summary, false).of_service(&shared.center())).into_response())
 }
 
 /// Renew the customer token
@@ -253,7 +251,7 @@ async fn renew(shared: SharedState, caller: Customer) -> Result<Response, Proble
     if caller.is_resumed {
         return super::notifications::resumed(&shared, caller.session, caller.party).await;
     }
-    let summary = shared.router.summary(caller.who(), caller.session).await?;
+    let summary = shared.sessions().summary(caller.who(), caller.session).await?;
     let receipt = Receipt {
         seq: summary.seq,
         at: shared.runtime.now(),
@@ -282,7 +280,6 @@ async fn reopen(
         return Err(Code::NotAllowed.into());
     }
     shared.creations.count(address)?;
-    let request = Request::Reopen { session: caller.session, party: caller.party };
-    let (session, receipt) = shared.router.send(request).await?.into_reopened()?;
+    let (session, receipt) = shared.sessions().reopen(&caller).await?;
     Ok(entered(&shared, session, &receipt, true))
 }

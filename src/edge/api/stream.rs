@@ -77,10 +77,10 @@ async fn poll(
     limit: usize,
     wait: u64,
 ) -> Result<EventPage, Problem> {
-    let mut page = shared.router.page(reader.who.clone(), reader.session, from, limit).await?;
+    let mut page = shared.sessions().page(reader.who.clone(), reader.session, from, limit).await?;
     // The widget continues from its last event instead of `next`, so it would never get past an empty page.
     while page.events.is_empty() && page.more && limit == PAGE_EVENTS {
-        page = shared.router.page(reader.who.clone(), reader.session, page.next, limit).await?;
+        page = shared.sessions().page(reader.who.clone(), reader.session, page.next, limit).await?;
     }
     if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
         return Ok(page);

@@ -1,4 +1,5 @@
 //! Extractors: the verified caller of a request. A handler that takes one cannot be reached without it.
+#![expect(deprecated, reason = "creates the identity that the policy reads")]
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -13,10 +14,11 @@ use crate::center::{Agent, Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::http::Address;
 use crate::edge::http::layers::REQUEST_ID;
+use crate::edge::policy::Backend;
 use crate::edge::staff::admin;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
-use crate::shard::api::{Principal, StaffRouter};
+use crate::shard::api::Principal;
 pub use crate::shard::password_mark;
 use crate::types::{AgentId, PartyId, Seq, SessionId, Time};
 
@@ -118,6 +120,9 @@ impl FromRequestParts<Arc<ApiState>> for Event {
 #[derive(Clone, Debug)]
 pub struct Staff {
     /// The caller's identity for the router.
+    #[deprecated(
+        note = "bypasses the access policy; use `actor()`, `units()` or a permit of `edge::policy`"
+    )]
     pub who: Principal,
     /// The device of a signed-in agent; `None` for integrations.
     pub device: Option<String>,
@@ -227,8 +232,21 @@ impl Renewal {
 impl Staff {
     /// Whether they have a role. An admin is not thereby a supervisor.
     #[must_use]
+    #[deprecated(note = "use `edge::policy::Rights`")]
     pub fn is(&self, role: StaffRole) -> bool {
         self.who.roles.contains(&role)
+    }
+
+    /// The account or API key.
+    #[must_use]
+    pub const fn actor(&self) -> &Actor {
+        &self.who.by
+    }
+
+    /// The units that the caller belongs to.
+    #[must_use]
+    pub fn units(&self) -> &[String] {
+        &self.who.units
     }
 
     /// The signed-in agent; integrations have no working day.
@@ -285,7 +303,7 @@ pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Cod
     // A first single sign-on or a password change that has just happened on another node may not be known here.
     if found.as_ref().err() == Some(&Code::TokenExpired)
         && may_be_behind(token, shared)
-        && let Some(router) = parts.extensions.get::<Arc<dyn StaffRouter>>()
+        && let Some(router) = parts.extensions.get::<Backend>()
     {
         router.look_for_center().await;
         found = verify(token, shared);
@@ -294,7 +312,7 @@ pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Cod
 }
 
 fn may_be_behind(token: &str, shared: &ApiState) -> bool {
-    let center = shared.router.center();
+    let center = shared.center();
     let has_other_password = || match shared.signer.open(token, shared.runtime.patient()) {
         Ok((Claim::Staff { agent, password, .. }, _)) => center
             .agents
@@ -309,7 +327,7 @@ fn may_be_behind(token: &str, shared: &ApiState) -> bool {
 pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     let staff = identify(token, shared)?;
     if let (Actor::Staff(agent), Some(renewal)) = (&staff.who.by, &staff.renewal)
-        && shared.router.center().agents.get(agent).is_some_and(|known| renewal.is_temporary(known))
+        && shared.center().agents.get(agent).is_some_and(|known| renewal.is_temporary(known))
     {
         return Err(Code::PasswordChangeRequired);
     }
@@ -319,7 +337,7 @@ pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
 /// Like [`by_token`], but also accepts a sign-in with a temporary password.
 fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     if token.starts_with(keys::PREFIX) {
-        let center = shared.router.center();
+        let center = shared.center();
         let (name, key) = keys::find(&center, token).ok_or(Code::TokenInvalid)?;
         let holder = Holder::Key { name: name.to_owned(), mark: password_mark(&key.hash) };
         let who = holder.who(shared).ok_or(Code::TokenInvalid)?;

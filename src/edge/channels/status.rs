@@ -8,9 +8,9 @@ use holdfast_channels::ErrorClass;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::center::Center;
 use crate::center::messaging::{Channel, ChannelKind};
-use crate::center::{Center, StaffRole};
-use crate::edge::auth::Staff;
+use crate::edge::policy::{Caller, Permission};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
@@ -103,19 +103,22 @@ struct ChannelError {
 ///
 /// Staff see the channels of their units, and admins see all.
 #[utoipa::path(get, path = "/v1/channels", tag = "channels", responses((status = 200, body = ChannelList)))]
-async fn list_channels(shared: SharedState, caller: Staff) -> Result<Json<ChannelList>, Problem> {
-    let (channels, center) = (shared.channels.get().ok_or(Code::NotFound)?, shared.router.center());
-    let (is_admin, now) = (caller.is(StaffRole::Admin), shared.runtime.now());
+async fn list_channels(shared: SharedState, caller: Caller) -> Result<Json<ChannelList>, Problem> {
+    let (channels, center) = (shared.channels.get().ok_or(Code::NotFound)?, shared.center());
+    let (rights, now) = (caller.rights(), shared.runtime.now());
     let is_visible = |channel: &Channel| {
         let service = center.services.get(&channel.service);
-        is_admin || service.is_some_and(|service| caller.who.units.contains(&service.unit))
+        service.is_some_and(|service| rights.covers(Permission::SeeChannels, &service.unit, false))
     };
     let visible: BTreeMap<_, _> =
         center.configured_channels().filter(|(_, channel)| is_visible(channel)).collect();
     let reads: Vec<_> = visible.keys().map(|name| channels.activity(name)).collect();
     let activities = try_join_all(reads).await.map_err(|_| Code::Unknown)?;
     let statuses = visible.into_iter().zip(activities).map(|((name, channel), activity)| ChannelStatus {
-        webhook_url: is_admin.then(|| webhook_url(channels, &center, name)).flatten(),
+        webhook_url: rights
+            .may(Permission::Administer)
+            .then(|| webhook_url(channels, &center, name))
+            .flatten(),
         ..status(name, channel, health(&center, name, &activity, now), &activity)
     });
     let statuses = statuses.map(|status| with_bind(status, channels, now));

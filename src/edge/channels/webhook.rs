@@ -47,7 +47,7 @@ pub(super) async fn handle(
         // The provider must retry, whatever kept the edge from reaching a node.
         return relay::forward(&shared, request).await.map_err(|_| Code::Unknown.into());
     };
-    let result = match channels.account(&shared.router.center(), &name) {
+    let result = match channels.account(&shared.center(), &name) {
         Ok(account) => {
             let limit = account.provider.response_deadline.saturating_sub(DEADLINE_MARGIN);
             let served = channels.timeout(limit, serve(channels, account, request)).await;

@@ -46,7 +46,7 @@ impl FileHost for ChannelFiles {
 async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
     let files = store(shared)?;
     let ground =
-        Ground::new(shared, &shared.router.summary(principal(Actor::System), download.session).await?);
+        Ground::new(shared, &shared.sessions().summary(principal(Actor::System), download.session).await?);
     let given_name = incoming.name.as_deref().and_then(plain_name);
     let file = NewFile {
         who: principal(download.sender.clone()),
@@ -97,7 +97,7 @@ async fn complete(
         }
         Err(error) => return Err(error.into()),
     };
-    let page = shared.router.page(file.who.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
+    let page = shared.sessions().page(file.who.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
     let Some(event) = page.ok().and_then(|page| page.events.into_iter().next()) else { return Ok(()) };
     if uploaded(&event).is_some_and(|id| id.key == upload.copy.key) {
         metrics::files().taken.inc();

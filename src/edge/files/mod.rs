@@ -55,7 +55,7 @@ struct Ground {
 
 impl Ground {
     fn new(shared: &ApiState, summary: &Summary) -> Self {
-        let center = shared.router.center();
+        let center = shared.center();
         let service = center.services.get(&summary.head.service);
         let mut rules = service.and_then(|service| service.files.clone()).unwrap_or_default();
         if let Some(files) = &shared.files {
@@ -84,7 +84,7 @@ pub async fn limits(
     if let Some(limits) = relay::limits(shared, &who, session).await {
         return Ok(limits);
     }
-    let summary = shared.router.summary(who, session).await?;
+    let summary = shared.sessions().summary(who, session).await?;
     let Ground { rules, sent, .. } = Ground::new(shared, &summary);
     let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);
     Ok(FileLimits {

@@ -11,13 +11,13 @@ use utoipa::ToSchema;
 
 use super::store;
 use super::upload::uploaded;
-use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::auth::access::Grant;
 use crate::edge::auth::access::guard::guard_response;
 use crate::edge::auth::token::{Claim, SharedFile};
 use crate::edge::http::Params;
-use crate::edge::staff::records::related_sessions::still_holds;
+use crate::edge::policy::through::still_holds;
+use crate::edge::policy::{Permission, Rights};
 use crate::files::FileCopy;
 use crate::files::kind::{is_playable, is_shown, served_as};
 use crate::json::errors::{Code, Problem};
@@ -60,7 +60,7 @@ struct Shared {
 /// The file that an event shares, for whoever may see the event.
 async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) -> Result<Shared, Problem> {
     let before = seq.0.checked_sub(1).ok_or(Code::NoFile)?;
-    let page = match shared.router.page(who.clone(), session, Seq(before), 1).await {
+    let page = match shared.sessions().page(who.clone(), session, Seq(before), 1).await {
         // There is no such event yet.
         Err(RequestError::Refused(Refusal::Stale { .. })) => return Err(Code::NoFile.into()),
         page => page?,
@@ -84,7 +84,7 @@ async fn is_deleted(
 ) -> Result<bool, RequestError> {
     let mut from = seq;
     loop {
-        let page = shared.router.page(who.clone(), session, from, limits::PAGE_EVENTS).await?;
+        let page = shared.sessions().page(who.clone(), session, from, limits::PAGE_EVENTS).await?;
         let found = page
             .events
             .iter()
@@ -270,10 +270,11 @@ pub async fn remove(
     // Should this process end in between, a sweep deletes the bytes.
     let noted = files.note(copy).await?;
     let ask = ActRequest { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
-    match shared.router.ask(who.clone(), session, ask).await {
+    match shared.sessions().ask(who.clone(), session, ask).await {
         Ok(_) => {}
         // Nothing can be added to it, but who supervises may still have its bytes deleted.
-        Err(RequestError::Refused(Refusal::Stopped)) if who.roles.contains(&StaffRole::Supervisor) => {}
+        Err(RequestError::Refused(Refusal::Stopped))
+            if Rights::at_least(&who).may(Permission::DeleteOldFiles) => {}
         // An earlier request deleted it, or recorded the deletion and then failed.
         Err(RequestError::Refused(Refusal::NoFile))
             if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? => {}

@@ -120,7 +120,7 @@ async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Res
         let detail = format!("The file name must have 1 to {} characters.", limits::NAME_CHARS);
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
-    let summary = shared.router.summary(file.who.clone(), file.session).await?;
+    let summary = shared.sessions().summary(file.who.clone(), file.session).await?;
     let repeats = matches!(file.who.by, Actor::Party(_)) && is_repeat(shared, file, summary.seq).await?;
     match summary.head.state {
         _ if repeats => {}
@@ -149,7 +149,7 @@ fn plain_name(name: &str) -> Result<String, Problem> {
 /// Whether one of the last events has this id. The file may have been the last that there was room for, and its answer lost.
 async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
     let from = Seq(last.0.saturating_sub(limits::PAGE_EVENTS as u64));
-    let page = shared.router.page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
+    let page = shared.sessions().page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
     let mut files = page.events.iter().filter(|event| uploaded(event).is_some());
     Ok(files.any(|event| event.id.as_ref() == Some(&file.id) && event.by == file.who.by))
 }
@@ -358,7 +358,7 @@ pub(super) async fn say(
 ) -> Result<Receipt, RequestError> {
     let mut tries = 0;
     loop {
-        let said = shared.router.ask(file.who.clone(), file.session, ask.clone()).await;
+        let said = shared.sessions().ask(file.who.clone(), file.session, ask.clone()).await;
         let pause = match &said {
             Err(RequestError::Refused(Refusal::TooFast { retry_ms }) | RequestError::Busy { retry_ms }) => {
                 *retry_ms
@@ -377,7 +377,7 @@ pub(super) async fn say(
 /// Whether the event that an id stands for names this copy; nothing when nobody can say.
 async fn is_named(shared: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) -> Option<bool> {
     let before = Seq(seq.0.saturating_sub(1));
-    let page = shared.router.page(file.who.clone(), file.session, before, 1).await.ok()?;
+    let page = shared.sessions().page(file.who.clone(), file.session, before, 1).await.ok()?;
     let event = page.events.first().filter(|event| event.seq == seq)?;
     Some(uploaded(event).is_some_and(|known| known.key == id.key))
 }

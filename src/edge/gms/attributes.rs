@@ -39,7 +39,7 @@ fn related(attributes: &Value) -> Option<u64> {
 
 /// What the words choose of the question with this number.
 async fn answer(shared: &ApiState, chat: &Chat, index: u64, text: &str) -> Result<Option<Answer>, Problem> {
-    let page = match shared.router.page(chat.who(), chat.session, position::seen(index), 1).await {
+    let page = match shared.sessions().page(chat.who(), chat.session, position::seen(index), 1).await {
         Err(RequestError::Refused(_)) => return Ok(None),
         page => page?,
     };

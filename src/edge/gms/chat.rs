@@ -97,7 +97,7 @@ impl Chat {
 
     /// The newest event that has a word, alone.
     pub async fn newest(&self, shared: &Arc<ApiState>) -> Result<Answer, Problem> {
-        let last = shared.router.summary(self.who(), self.session).await?.seq;
+        let last = shared.sessions().summary(self.who(), self.session).await?.seq;
         let mut back = 16;
         loop {
             let from = Seq(last.0.saturating_sub(back));
@@ -122,7 +122,7 @@ impl Chat {
 
     /// How it stands, without events.
     pub async fn standing(&self, shared: &Arc<ApiState>) -> Result<Answer, Problem> {
-        let summary = shared.router.summary(self.who(), self.session).await?;
+        let summary = shared.sessions().summary(self.who(), self.session).await?;
         let chat_ended =
             summary.head.ended.is_some() || !summary.parties.iter().any(|party| party.id == self.party);
         Ok(Answer { chat_ended, ..self.answer(position::after(summary.seq)) })
@@ -135,10 +135,10 @@ impl Chat {
 
     /// Events above a seq, with who speaks in them.
     pub async fn page(&self, shared: &Arc<ApiState>, from: Seq) -> Result<EventPage, RequestError> {
-        let mut page = shared.router.page(self.who(), self.session, from, PAGE_EVENTS).await?;
+        let mut page = shared.sessions().page(self.who(), self.session, from, PAGE_EVENTS).await?;
         if page.voices.is_empty() && page.phase == Phase::Online {
             // A node of the first release names nobody.
-            let parties = shared.router.summary(self.who(), self.session).await?.parties;
+            let parties = shared.sessions().summary(self.who(), self.session).await?.parties;
             page.voices = parties
                 .into_iter()
                 .map(|party| PartyInfo {

@@ -37,7 +37,7 @@ fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
 
 /// Answers whatever no other route answers: that API lies where the contact center says.
 pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Response {
-    let center = shared.router.center();
+    let center = shared.center();
     let path = request.uri().path().to_owned();
     let Some(rest) = below(&center, &path) else {
         return Problem::from(Code::NotFound).into_response();
@@ -51,7 +51,7 @@ pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Res
 
 /// The same for requests about files alone.
 pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) -> Response {
-    let route = below(&shared.router.center(), request.uri().path()).map(rest::Route::of);
+    let route = below(&shared.center(), request.uri().path()).map(rest::Route::of);
     if route.is_some_and(|route| route.is_of_files()) {
         return serve(State(shared), request).await;
     }
@@ -61,7 +61,7 @@ pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) 
 /// Pages of any site may ask, some of them with cookies, which prove nothing here: their own site is named, for `*` would not do.
 pub async fn cross_origin(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let origin = request.headers().get(header::ORIGIN).cloned();
-    let (Some(origin), Some(_)) = (origin, below(&shared.router.center(), request.uri().path())) else {
+    let (Some(origin), Some(_)) = (origin, below(&shared.center(), request.uri().path())) else {
         return next.run(request).await;
     };
     let wanted = request.headers().get(header::ACCESS_CONTROL_REQUEST_HEADERS).cloned();

@@ -87,7 +87,7 @@ pub async fn begin(
     form: &Form,
     (address, key): (Option<IpAddr>, Key),
 ) -> Result<(Chat, Answer), Problem> {
-    let center = shared.router.center();
+    let center = shared.center();
     let is_async = form.data().any(|data| data == ("GCTI_Chat_AsyncMode", "true"));
     let (name, service) = service(&center, named, is_async).ok_or_else(no_service)?;
     if !service.anonymous {
@@ -254,7 +254,7 @@ async fn read(shared: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Res
 async fn type_on(shared: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
     let act = Act::Typing { on, preview: preview.map(str::to_owned) };
     let ask = ActRequest { by: Actor::Party(chat.party), id: MessageId("typing".into()), after: None, act };
-    let _ = shared.router.ask(chat.who(), chat.session, ask).await;
+    let _ = shared.sessions().ask(chat.who(), chat.session, ask).await;
 }
 
 /// A change, once: the same from the same place is a repeat for two minutes, whatever node it comes to. Without a place nothing is.
@@ -279,7 +279,7 @@ async fn write_once(
     if key.0.is_some() {
         return Ok(ask(shared, chat, key.id(shared, None)?, &act).await?);
     }
-    let guesses = shared.router.center().gms.as_ref().is_none_or(|gms| gms.repeats == Repeats::Guess);
+    let guesses = shared.center().gms.as_ref().is_none_or(|gms| gms.repeats == Repeats::Guess);
     let place =
         position.and_then(|position| u64::try_from(position).ok()).filter(|place| *place > 0 && guesses);
     if let (Some(place), Some(said)) = (place, said(&act)) {
@@ -299,7 +299,7 @@ async fn write_once(
 
 async fn ask(shared: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result<Receipt, RequestError> {
     let ask = ActRequest { by: Actor::Party(chat.party), id, after: None, act: act.clone() };
-    shared.router.ask(chat.who(), chat.session, ask).await
+    shared.sessions().ask(chat.who(), chat.session, ask).await
 }
 
 /// What tells one message from another; nothing for what may be done twice without harm.

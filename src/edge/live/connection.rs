@@ -401,7 +401,7 @@ impl Connection {
 impl Drop for Connection {
     fn drop(&mut self) {
         for session in self.watches.sessions() {
-            self.shared.router.detach(session, &self.mailbox);
+            self.shared.sessions().detach(session, &self.mailbox);
         }
         if let Some(at) = &self.peer.agent {
             at.router.detach_agent(&at.side.agent, &self.mailbox);

@@ -151,7 +151,7 @@ impl Connection {
 
     fn over(&mut self, session: SessionId) -> Result<(), End> {
         self.watches.end(session);
-        self.shared.router.stream_ended(session, &self.mailbox);
+        self.shared.sessions().stream_ended(session, &self.mailbox);
         if self.peer.only.is_some() {
             return Err(End::Over);
         }
@@ -183,7 +183,7 @@ impl Connection {
     fn attached(&mut self, session: SessionId, result: Result<Seq, RequestError>) -> Result<(), End> {
         let Some(watch) = self.watches.get(session) else {
             // Unwatched meanwhile: cancel the subscription.
-            self.shared.router.detach(session, &self.mailbox);
+            self.shared.sessions().detach(session, &self.mailbox);
             return Ok(());
         };
         let last = watch.last;

@@ -97,7 +97,7 @@ impl Follower {
     }
 
     async fn catch_up(&mut self) -> Result<Option<News>, RequestError> {
-        let router = &self.shared.router;
+        let router = self.shared.sessions();
         let over = match router.attach(self.who.clone(), self.session, self.last, self.mailbox.clone()).await
         {
             Ok(_) => {
@@ -160,6 +160,6 @@ impl Follower {
 
 impl Drop for Follower {
     fn drop(&mut self) {
-        self.shared.router.detach(self.session, &self.mailbox);
+        self.shared.sessions().detach(self.session, &self.mailbox);
     }
 }

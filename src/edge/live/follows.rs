@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::agent::event::Stage;
-use crate::center::StaffRole;
+use crate::edge::auth::callers::actor_name;
+use crate::edge::policy::{Permission, Rights};
 use crate::edge::staff;
+use crate::edge::staff::admin::audit::{Event, Outcome};
 use crate::edge::staff::statistics::today::{self, DayFigures};
 use crate::json::errors::{Code, Problem};
 use crate::json::frames::{FollowedSession, Frame, StaffServerFrame};
@@ -94,20 +96,17 @@ impl Connection {
         let number = at.follows.number;
         match what {
             What::Board => {
+                let event = Event::new(actor_name(&self.peer.who.by), "record_list").object("board");
+                self.shared.audit_hourly(&event, Outcome::Done);
                 at.follows.board = Some(Board { number, shown: None, today: None });
                 jobs::board(&self.jobs, number, at.router.overview(), true);
             }
             What::Agent(agent) => {
-                let who = &self.peer.who;
                 let center = at.router.center();
-                let known = center
-                    .agents
-                    .get(&agent)
-                    .filter(|known| known.units.iter().any(|unit| who.units.contains(unit)));
-                if !who.roles.contains(&StaffRole::Supervisor) {
-                    return Err(Code::NotAllowed.into());
-                }
-                known.ok_or(Code::NoTarget)?;
+                let rights = Rights::new(&center, &self.peer.who);
+                rights.require(Permission::Monitor)?;
+                let mut units = center.agents.get(&agent).into_iter().flat_map(|known| &known.units);
+                units.find(|unit| rights.covers(Permission::Monitor, unit, false)).ok_or(Code::NoTarget)?;
                 if at.follows.agents.contains_key(&agent) {
                     return Ok(());
                 }
@@ -221,7 +220,7 @@ impl Connection {
             Joined::Silently => {
                 self.leave_for(session);
                 if self.watches.end(session) {
-                    self.shared.router.detach(session, &self.mailbox);
+                    self.shared.sessions().detach(session, &self.mailbox);
                 }
                 self.say_followed(agent, session, true);
             }
@@ -245,7 +244,7 @@ impl Connection {
         let (shared, who) = (Arc::clone(&self.shared), self.peer.who.clone());
         let act = Act::Leave { then: AfterLeave::Keep };
         let ask = ActRequest { by: who.by.clone(), id: shared.draw_id(), after: None, act };
-        let left = shared.router.ask(who, session, ask);
+        let left = shared.sessions().ask(who, session, ask);
         shared.runtime.spawn(Box::pin(async move {
             let _ = left.await;
         }));

@@ -4,9 +4,11 @@ use axum::extract::ws::{Message, Utf8Bytes};
 
 use crate::agent::event::AgentAct;
 use crate::edge::acts::{ACTS, parse_frame};
+use crate::edge::auth::callers::actor_name;
 use crate::edge::http::body;
 use crate::edge::http::layers::Surface;
 use crate::edge::http::meter::Sent;
+use crate::edge::staff::admin::audit::Event;
 use crate::edge::staff::{join_act, lookup, require_writer};
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
@@ -145,12 +147,14 @@ impl Connection {
             Op::Watch => self.watch(session, Seq(frame.from.unwrap_or(0))),
             Op::Unwatch => {
                 if self.watches.end(session) {
-                    self.shared.router.detach(session, &self.mailbox);
+                    self.shared.sessions().detach(session, &self.mailbox);
                 }
             }
             Op::Join => {
                 let role = acts::required("as", frame.r#as.as_deref())?;
                 let act = join_act(&self.peer.who, &self.shared, role, frame.audience.as_deref())?;
+                self.shared
+                    .audit_access(&Event::new(actor_name(&self.peer.who.by), "join").object(session), true);
                 self.submit(session, id, None, act);
             }
             op => {
@@ -162,7 +166,7 @@ impl Connection {
                 let act = body_act.unwrap_or_else(|| frame.take_act())?;
                 // The error for an unknown target suggests names, which a customer must not see.
                 let act = match self.is_staff() {
-                    true => lookup::resolve_target(&self.shared.router.center(), &self.peer.who, act)?,
+                    true => lookup::resolve_target(&self.shared.center(), &self.peer.who, act)?,
                     false => act,
                 };
                 self.submit_for(op, session, (id, after), act);
@@ -176,7 +180,7 @@ impl Connection {
             // Typing is not acknowledged, so it is not tracked.
             let request = ActRequest { by: self.peer.who.by.clone(), id: id.0.clone(), after: None, act };
             let reply = (self.mailbox.clone(), UNANSWERED);
-            self.shared.router.submit(self.peer.who.clone(), session, request, reply);
+            self.shared.sessions().submit(self.peer.who.clone(), session, request, reply);
             return;
         }
         self.submit(session, id.0, id.1, act);
@@ -201,7 +205,7 @@ impl Connection {
         let request = ActRequest { by: self.peer.who.by.clone(), id: id.clone(), after, act };
         let pending = request.act.may_need_capacity().then(|| Box::new(request.clone()));
         self.asked.push_back(Asked { tag, session, id: id.clone(), watch, follows, pending, sent });
-        self.shared.router.submit(self.peer.who.clone(), session, request, (self.mailbox.clone(), tag));
+        self.shared.sessions().submit(self.peer.who.clone(), session, request, (self.mailbox.clone(), tag));
     }
 
     fn state(&mut self, frame: &Frame<'_>, id: &MessageId) -> Result<(), Problem> {

@@ -15,14 +15,13 @@ use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
 use crate::edge::ApiState;
 use crate::edge::http::unread::Account;
+use crate::edge::policy::admit_reader;
 use crate::limits::PAGE_EVENTS;
 use crate::runtime::{oneshot, watch};
 use crate::session::event::Demand;
 use crate::session::input::ActRequest;
 use crate::shard::api::overview::Seen;
-use crate::shard::api::{
-    AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter, capacity,
-};
+use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter};
 use crate::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
 
 /// Between two questions how a followed agent stands.
@@ -72,7 +71,10 @@ pub fn attach(
         if tries > 0 {
             shared.runtime.sleep(Duration::from_millis(50 << tries.min(6))).await;
         }
-        Done::Attached(session, shared.router.attach(who, session, from, mailbox).await)
+        if let Err(error) = admit_reader(&shared, &who, session).await {
+            return Done::Attached(session, Err(error));
+        }
+        Done::Attached(session, shared.sessions().attach(who, session, from, mailbox).await)
     }));
 }
 
@@ -80,7 +82,7 @@ pub fn attach(
 pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId, from: Seq) {
     let shared = Arc::clone(shared);
     jobs.push(Box::pin(async move {
-        let wait = shared.router.page(who, session, from, PAGE_EVENTS);
+        let wait = shared.sessions().page(who, session, from, PAGE_EVENTS);
         let (account, (sender, fetched)) = (Account::current(), oneshot::channel());
         // Jobs are not polled while a write blocks, so another task charges the page when it arrives.
         shared.runtime.spawn(Box::pin(async move {
@@ -103,7 +105,7 @@ pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, a_while: D
 
 /// Lets a session's owner read its journal before those of everybody who only listens: it does when it is asked anything.
 pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId) {
-    let asked = shared.router.summary(who, session);
+    let asked = shared.sessions().summary(who, session);
     jobs.push(Box::pin(async move {
         let _ = asked.await;
         Done::Hurried
@@ -118,10 +120,8 @@ pub fn meet_demand(
     (tag, session, request): (u64, SessionId, ActRequest),
     demand: Demand,
 ) {
-    let router = Arc::clone(&shared.router);
-    jobs.push(Box::pin(async move {
-        Done::Completed(tag, capacity::complete(&*router, who, session, request, demand).await)
-    }));
+    let completed = shared.sessions().complete(who, session, request, demand);
+    jobs.push(Box::pin(async move { Done::Completed(tag, completed.await) }));
 }
 
 /// Fetches what an offer is about.
@@ -145,18 +145,18 @@ pub async fn about(
 ) -> Option<About> {
     let request = match purpose {
         Purpose::Consult(seq) => {
-            shared.router.page(who.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
+            shared.sessions().page(who.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
         }
         Purpose::Offer | Purpose::Pull => None,
     };
     let request = request.and_then(|page| page.events.into_iter().next());
-    let beginning = shared.router.page(who.clone(), session, Seq(0), BEGINNING);
-    let summary = shared.router.summary(who.clone(), session).await.ok()?;
+    let beginning = shared.sessions().page(who.clone(), session, Seq(0), BEGINNING);
+    let summary = shared.sessions().summary(who.clone(), session).await.ok()?;
     let mut pages = Vec::from_iter(beginning.await.ok());
     // A conversation that was parked began its current wait long after its first events.
     if let Some(read) = pages.first().filter(|page| page.more).map(|page| page.next) {
         let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
-        pages.extend(shared.router.page(who, session, from, BEGINNING).await.ok());
+        pages.extend(shared.sessions().page(who, session, from, BEGINNING).await.ok());
     }
     Some(About::new(summary, &pages, request.as_deref()))
 }

@@ -3,16 +3,14 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use axum::Json;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 
-use super::statistics::today::{self, DayFigures};
-use crate::center::{Agent, Center, StaffRole};
+use super::statistics::today::DayFigures;
+use crate::center::{Agent, Center};
 use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{Caller, Permission, Rights};
+use crate::edge::resource::{Routes, handlers};
 use crate::json::enums::SessionState;
-use crate::json::errors::Problem;
 use crate::json::responses::Shown;
 use crate::json::responses::board::{AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow};
 use crate::json::time::Moment;
@@ -38,15 +36,12 @@ pub(super) fn routes() -> Routes {
 /// Supervisors see everything in their units. Agents see the figures of their queues, themselves and their
 /// own conversations. To receive changes on the staff socket, send `{"op":"follow","what":"board"}`.
 #[utoipa::path(get, path = "/v1/board", tag = "board", responses((status = 200, body = Board)))]
-async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
-    let (seen, today) =
-        tokio::join!(recent_overview(&shared, &*router.0), today::recent(&shared, &*router.0, &caller.who));
-    let center = router.center();
-    Ok(Json(board(&center, &caller.who, &seen, &router.queues(), today.as_deref())).into_response())
+async fn show(caller: Caller) -> Response {
+    caller.board().await
 }
 
 /// The overview of all nodes, which is refreshed first if it is old.
-pub(super) async fn recent_overview(shared: &ApiState, router: &dyn StaffRouter) -> Seen {
+pub(in crate::edge) async fn recent_overview(shared: &ApiState, router: &dyn StaffRouter) -> Seen {
     let mut seen = router.overview();
     let is_stale = shared.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;
     if is_stale {
@@ -128,7 +123,7 @@ struct View<'a> {
 
 impl<'a> View<'a> {
     fn supervises(&self) -> bool {
-        self.who.roles.contains(&StaffRole::Supervisor)
+        Rights::at_least(self.who).unit_wide(Permission::SeeAgents)
     }
 
     fn is_self(&self, agent: &AgentId) -> bool {
@@ -137,7 +132,7 @@ impl<'a> View<'a> {
 
     fn sees(&self, line: &SessionOverview) -> bool {
         let is_own = line.agent.as_ref().is_some_and(|agent| self.is_self(agent));
-        self.who.units.contains(&line.unit) && (self.supervises() || is_own || self.may_pull(line))
+        Rights::at_least(self.who).covers(Permission::SeeAgents, &line.unit, is_own || self.may_pull(line))
     }
 
     /// Whether the conversation waits in a queue from which this agent may pull.

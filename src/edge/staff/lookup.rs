@@ -14,7 +14,7 @@ pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<
         Act::Transfer { target: Target::Agent(agent) }
         | Act::Consult(Consult { target: ConsultTarget::Agent(agent), .. }) => {
             let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
-            *agent = found.ok_or_else(|| unknown_agent(center, who, &agent.0))?;
+            *agent = found.ok_or_else(|| unknown_agent(center, &who.units, &agent.0))?;
         }
         // An agent who is no longer configured may still have the conversation.
         Act::Pull(Pull { from: Some(from), .. }) => {
@@ -33,8 +33,8 @@ pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<
     Ok(act)
 }
 
-pub(super) fn unknown_agent(center: &Center, who: &Principal, name: &str) -> Problem {
-    let colleague = |units: &[String]| units.iter().any(|unit| who.units.contains(unit));
+pub(super) fn unknown_agent(center: &Center, own: &[String], name: &str) -> Problem {
+    let colleague = |units: &[String]| units.iter().any(|unit| own.contains(unit));
     let own = center.agents.iter().filter(|(_, agent)| colleague(&agent.units));
     unknown("agent", name, own.map(|(agent, _)| agent.0.as_str()))
 }

@@ -1,10 +1,10 @@
-//! The staff API, for agents, supervisors and integrations: one module per resource. Handlers check roles;
-//! the `SessionRouter` checks units and membership in a session.
+//! The staff API, for agents, supervisors and integrations: one module per resource. Handlers get their
+//! data from [`super::policy`].
 
 pub mod admin;
 mod agents;
 pub mod board;
-mod contacts;
+pub(super) mod contacts;
 pub mod lookup;
 pub mod records;
 mod responses;
@@ -19,7 +19,7 @@ mod workbins;
 use super::ApiState;
 use super::http::layers::Surface;
 use super::resource::Routes;
-use crate::center::StaffRole;
+use crate::edge::policy::{Permission, Rights};
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
@@ -47,8 +47,7 @@ pub fn routes() -> Routes {
 
 /// Every write to a session requires the role agent or supervisor.
 pub fn require_writer(who: &Principal) -> Result<(), Problem> {
-    let is_writer = who.roles.contains(&StaffRole::Agent) || who.roles.contains(&StaffRole::Supervisor);
-    if is_writer { Ok(()) } else { Err(Code::NotAllowed.into()) }
+    Rights::at_least(who).require(Permission::Write)
 }
 
 /// The act with which a staff member joins a session. Only a supervisor may join silently.
@@ -62,17 +61,16 @@ pub fn join_act(
         return Err(Problem { detail: "only signed-in staff can join".into(), ..Code::NotAllowed.into() });
     };
     let (role, needs) = match r#as {
-        "agent" => (Role::Agent, StaffRole::Agent),
-        "supervisor" => (Role::Supervisor, StaffRole::Supervisor),
+        "agent" => (Role::Agent, Permission::JoinAsAgent),
+        "supervisor" => (Role::Supervisor, Permission::Monitor),
         _ => return Err(Problem::malformed("as", "`as` must be one of agent, supervisor")),
     };
     let audience = acts::audience(None, audience)?;
     let silent = audience == Audience::Supervisors;
-    let center = shared.router.center();
+    let center = shared.center();
     let known = center.agents.get(agent);
-    // A bot joins only by an offer; here it would appear as a person.
-    let is_bot = known.is_some_and(|known| known.is_bot);
-    if is_bot || !who.roles.contains(&needs) || silent && role != Role::Supervisor {
+    Rights::new(&center, who).require(needs)?;
+    if silent && role != Role::Supervisor {
         return Err(Code::NotAllowed.into());
     }
     let nick = known.map(|known| known.nick.clone());

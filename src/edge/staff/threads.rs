@@ -7,9 +7,10 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::workbins::{check_access, paging};
-use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::resource::{Routes, StaffBackend, handlers};
+use crate::edge::policy::Caller;
+use crate::edge::policy::through::through_session;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::RecordHead;
 use crate::types::SessionId;
@@ -40,26 +41,22 @@ struct ThreadPage<'a> {
     responses((status = 200, body = ThreadPage), (status = 404, description = "no_session"),
         (status = 409, description = "level_too_low")))]
 async fn show_thread(
-    router: StaffBackend,
-    caller: Staff,
+    shared: SharedState,
+    caller: Caller,
     Path(named): Path<String>,
     params: Params,
 ) -> Result<Response, Problem> {
-    check_access(&router.center(), &caller)?;
+    check_access(&shared.center(), &caller)?;
     let named = SessionId::parse(&named).ok_or(Code::NoSession)?;
-    let invalid = || Problem::field(Code::MalformedQuery, "through", "`through` must be a session ID.");
-    let through =
-        params.text("through").map(|text| SessionId::parse(text).ok_or_else(invalid)).transpose()?;
-    let readable = router.summary(caller.who.clone(), through.unwrap_or(named)).await?.head;
+    let conversation = caller.conversation(through_session(&params)?.unwrap_or(named)).await?;
+    let readable = &conversation.summary().head;
     let first = readable.thread.unwrap_or(readable.id);
     if named != readable.id && named != first {
         let detail = "With `through`, `thread` must be the first conversation of that thread.";
         return Err(Problem::field(Code::NoSession, "thread", detail));
     }
-    let page = router.thread(first, paging(&params)?).await?;
-    // A service may have moved to another unit between two conversations.
-    let visible = page.heads.iter().filter(|(_, head)| caller.who.units.contains(&head.unit));
-    let records = visible.map(|(session, head)| RecordHead::new(*session, head)).collect();
+    let page = conversation.thread(paging(&params)?).await?;
+    let records = page.heads.iter().map(|(session, head)| RecordHead::new(*session, head)).collect();
     let cursor = page.cursor.as_deref();
     Ok(Json(ThreadPage { thread: first.to_string(), records, cursor }).into_response())
 }

@@ -1,21 +1,19 @@
 //! Event webhooks: posting a conversation's events again after their delivery has failed.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::Path;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::center::StaffRole;
-use crate::edge::auth::Staff;
+use crate::center::Center;
 use crate::edge::http::Body;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{Caller, Permission};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::enums::DeliveryReasonJson;
 use crate::json::errors::{Code, Problem};
 use crate::session::Refusal;
 use crate::session::event::MESSAGING_LEVEL;
-use crate::shard::api::StaffRouter;
+use crate::shard::api::Summary;
 use crate::shard::api::messaging::replay::Replayed;
 use crate::types::{Seq, SessionId};
 
@@ -59,14 +57,14 @@ struct WebhookReplayed {
         (status = 409, description = "level_too_low")))]
 async fn replay_webhook(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+
+    caller: Caller,
     Path(name): Path<String>,
     Body(body): Body<ReplayWebhook>,
 ) -> Result<Json<WebhookReplayed>, Problem> {
     let invalid = || Problem::malformed("session", "`session` must be a session ID.");
     let session = SessionId::parse(&body.session).ok_or_else(invalid)?;
-    let replayed = replay(router.0, &caller, name, (session, Seq(body.from.unwrap_or(1)))).await;
+    let replayed = replay(&shared.center(), &caller, name, (session, Seq(body.from.unwrap_or(1)))).await;
     shared.audit_access(&caller.event("webhook_replay").object(session), replayed.is_ok());
     let Replayed { sent, next, error } = replayed?;
     let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
@@ -74,28 +72,30 @@ async fn replay_webhook(
 }
 
 async fn replay(
-    router: Arc<dyn StaffRouter>,
-    caller: &Staff,
+    center: &Center,
+    caller: &Caller,
     name: String,
     (session, from): (SessionId, Seq),
 ) -> Result<Replayed, Problem> {
-    let center = router.center();
-    if !caller.is(StaffRole::Admin) {
-        return Err(Code::NotAllowed.into());
-    }
+    caller.rights().require(Permission::ReplayWebhook)?;
     if center.level < MESSAGING_LEVEL {
         return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL }.into());
     }
     let subscription = center.subscription(&name).ok_or(Code::NoWebhook)?;
-    let summary = router.summary(caller.who.clone(), session).await?;
-    if !subscription.covers(&summary.head.service) {
-        return Err(Problem::malformed(
-            "session",
-            "`session` must belong to one of the webhook's `services`.",
-        ));
-    }
-    if from > summary.seq.next() {
-        return Err(Problem::malformed("from", "`from` must not be beyond the conversation's last event."));
-    }
-    Ok(router.replay_webhook(name, summary.head, from).await?)
+    let check = |summary: &Summary| {
+        if !subscription.covers(&summary.head.service) {
+            return Err(Problem::malformed(
+                "session",
+                "`session` must belong to one of the webhook's `services`.",
+            ));
+        }
+        if from > summary.seq.next() {
+            return Err(Problem::malformed(
+                "from",
+                "`from` must not be beyond the conversation's last event.",
+            ));
+        }
+        Ok(())
+    };
+    caller.replay(name.clone(), (session, from), check).await
 }

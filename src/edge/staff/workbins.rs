@@ -7,18 +7,17 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::center::{Agent, Center, StaffRole};
-use crate::edge::auth::Staff;
+use crate::center::Center;
 use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
-use crate::json::errors::{Code, Problem};
+use crate::edge::policy::{Caller, Permission};
+use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::json::errors::Problem;
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
 use crate::limits::PAGE_RECORDS;
-use crate::session::event::Actor;
 use crate::session::{Head, Refusal};
 use crate::shard::api::parking::Paging;
-use crate::types::{AgentId, SessionId, WorkbinId};
+use crate::types::{SessionId, WorkbinId};
 
 pub(super) fn routes() -> Routes {
     handlers![list_workbins, show_workbin]
@@ -72,22 +71,22 @@ struct WorkbinItem<'a> {
 /// the personal workbins of the agents in those units.
 #[utoipa::path(get, path = "/v1/workbins", tag = "workbins",
     responses((status = 200, body = WorkbinList), (status = 409, description = "level_too_low")))]
-async fn list_workbins(shared: SharedState, caller: Staff) -> Result<Response, Problem> {
-    let center = shared.router.center();
+async fn list_workbins(shared: SharedState, caller: Caller) -> Result<Response, Problem> {
+    let center = shared.center();
     check_access(&center, &caller)?;
-    let groups = center.workbins.iter().filter(|(_, workbin)| caller.who.units.contains(&workbin.unit));
+    let groups = center.workbins.iter().filter(|(_, workbin)| caller.may_open_group(&workbin.unit));
     let groups = groups.map(|(name, workbin)| WorkbinSummary {
         workbin: name.clone(),
         title: workbin.title.as_deref().unwrap_or(name),
         personal: false,
         own: false,
     });
-    let personal = center.agents.iter().filter(|(id, agent)| may_open_personal(&caller, id, agent));
+    let personal = center.agents.iter().filter(|(id, agent)| caller.may_open_personal(id, agent));
     let personal = personal.map(|(id, agent)| WorkbinSummary {
         workbin: WorkbinId::Agent(id.clone()).to_string(),
         title: &agent.nick,
         personal: true,
-        own: is_caller(&caller, id),
+        own: caller.rights().account() == Some(id),
     });
     let mut workbins: Vec<_> = groups.chain(personal).collect();
     workbins.sort_by_key(|workbin| !workbin.own);
@@ -103,35 +102,20 @@ async fn list_workbins(shared: SharedState, caller: Staff) -> Result<Response, P
     responses((status = 200, body = WorkbinPage), (status = 409, description = "level_too_low"),
         (status = 422, description = "no_target")))]
 async fn show_workbin(
-    router: StaffBackend,
-    caller: Staff,
+    shared: SharedState,
+    caller: Caller,
     Path(name): Path<String>,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (center, workbin) = (router.center(), WorkbinId::parse(&name));
-    check_access(&center, &caller)?;
-    let is_open = match &workbin {
-        WorkbinId::Agent(id) => {
-            center.agents.get(id).is_some_and(|agent| may_open_personal(&caller, id, agent))
-        }
-        WorkbinId::Group(name) => {
-            center.workbins.get(name).is_some_and(|workbin| caller.who.units.contains(&workbin.unit))
-        }
-    };
-    if !is_open {
-        let detail = "There is no such workbin, or it is not open to you. `GET /v1/workbins` lists yours.";
-        return Err(Problem::field(Code::NoTarget, "workbin", detail));
-    }
-    let page = router.workbin(workbin, caller.who.units, paging(&params)?).await?;
+    check_access(&shared.center(), &caller)?;
+    let page = caller.workbin(WorkbinId::parse(&name), paging(&params)?).await?;
     let entries = page.heads.iter().filter_map(|(session, head)| item(*session, head)).collect();
     Ok(Json(WorkbinPage { workbin: name, entries, cursor: page.cursor.as_deref() }).into_response())
 }
 
 /// The checks that workbins and threads share.
-pub(super) fn check_access(center: &Center, caller: &Staff) -> Result<(), Problem> {
-    if !caller.is(StaffRole::Agent) && !caller.is(StaffRole::Supervisor) {
-        return Err(Code::NotAllowed.into());
-    }
+pub(super) fn check_access(center: &Center, caller: &Caller) -> Result<(), Problem> {
+    caller.rights().require(Permission::OpenWorkbins)?;
     if center.level < 3 { Err(Refusal::LevelTooLow { required: 3 }.into()) } else { Ok(()) }
 }
 
@@ -140,16 +124,6 @@ pub(super) fn paging(params: &Params) -> Result<Paging, Problem> {
     let (max, default) = PAGE_RECORDS;
     let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
     Ok(Paging { limit, cursor: params.text("cursor").map(str::to_owned) })
-}
-
-fn is_caller(caller: &Staff, agent: &AgentId) -> bool {
-    matches!(&caller.who.by, Actor::Staff(own) if own == agent)
-}
-
-fn may_open_personal(caller: &Staff, id: &AgentId, agent: &Agent) -> bool {
-    let supervises =
-        caller.is(StaffRole::Supervisor) && agent.units.iter().any(|unit| caller.who.units.contains(unit));
-    agent.roles.contains(&StaffRole::Agent) && (supervises || is_caller(caller, id))
 }
 
 fn item(session: SessionId, head: &Head) -> Option<WorkbinItem<'_>> {

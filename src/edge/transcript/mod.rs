@@ -48,7 +48,7 @@ pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
 /// Answers with the whole transcript. The first page is fetched before the status is sent, so that refusals are proper
 /// ones; a later failure breaks the body off, which every client notices.
 pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
-    let first = shared.router.page(reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
+    let first = shared.sessions().page(reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
     let first = paging::fit(first);
     let (first_charge, edits) = (unread::charge(paging::page_bytes(&first)), unread::charge(0));
     let kind = match format {
@@ -78,7 +78,7 @@ async fn amendments(
     charge.add(amendments.bytes());
     let mut next = first.more.then_some(first.next);
     while let Some(from) = next {
-        let page = shared.router.page(reader.who.clone(), reader.session, from, PAGE_EVENTS).await?;
+        let page = shared.sessions().page(reader.who.clone(), reader.session, from, PAGE_EVENTS).await?;
         charge.release(amendments.bytes());
         page.events.iter().for_each(|event| amendments.collect(event));
         charge.add(amendments.bytes());
@@ -108,7 +108,7 @@ async fn step(mut pages: Pages) -> Result<Option<(Bytes, Pages)>, StreamError> {
         Step::Page(page, _charge) => page,
         Step::Fetch(from) => {
             let Reader { who, session, .. } = pages.reader.clone();
-            paging::fit(pages.shared.router.page(who, session, from, PAGE_EVENTS).await?)
+            paging::fit(pages.shared.sessions().page(who, session, from, PAGE_EVENTS).await?)
         }
     };
     let mut out = Vec::with_capacity(paging::page_bytes(&page) + page.events.len() * 256 + 256);

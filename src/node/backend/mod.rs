@@ -25,9 +25,9 @@ use super::config::{Create, Millis, Role, Settings, StoreKind};
 use super::lifecycle::Lifecycle;
 use super::logs;
 use super::ops::{self, Admit, ClusterAdmin, Person};
-use crate::center::StaffRole;
 use crate::center::version::{Provenance, VersionSource};
 use crate::edge::http::address::Proxies;
+use crate::edge::policy::{Permission, permits};
 use crate::edge::{self, AuditLine, auth};
 use crate::files::sweep::Sweeper;
 use crate::limits;
@@ -302,7 +302,8 @@ struct Admins {
 impl Admit for Admins {
     fn admit(&self, bearer: &str) -> Option<Person> {
         let staff = auth::callers::by_token(bearer, &self.shared).ok()?;
-        Some(Person { name: staff.name(), admin: staff.is(StaffRole::Admin) })
+        let admin = permits(&self.shared, &staff, Permission::Administer).is_ok();
+        Some(Person { name: staff.name(), admin })
     }
 
     fn origin(&self, request: &axum::http::request::Parts) -> auth::callers::Origin {

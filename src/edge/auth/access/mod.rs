@@ -39,11 +39,15 @@ impl Holder {
     /// The holder's current roles and units; `None` once the credential is revoked or removed.
     #[must_use]
     pub fn who(&self, shared: &ApiState) -> Option<Principal> {
-        let center = shared.router.center();
+        let center = shared.center();
         match self {
             Self::Agent { agent, device, renewal } => {
                 let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known))?;
-                if shared.router.access()?.cutoff(agent, device).is_some_and(|cutoff| renewal.until <= cutoff)
+                if shared
+                    .sessions()
+                    .access()?
+                    .cutoff(agent, device)
+                    .is_some_and(|cutoff| renewal.until <= cutoff)
                 {
                     return None;
                 }
@@ -111,11 +115,11 @@ impl Grant {
 
     /// Completes when the grant is no longer valid.
     pub async fn lapsed(self, shared: Arc<ApiState>) -> Lapse {
-        let Some(access) = shared.router.access() else { return Lapse::Ended };
+        let Some(access) = shared.sessions().access() else { return Lapse::Ended };
         loop {
             // Subscribe before checking, so that no change is missed in between.
             let (revoked, reconfigured) =
-                (access.changed(), shared.router.renewed(shared.router.center().version));
+                (access.changed(), shared.sessions().renewed(shared.center().version));
             if let Err(lapse) = self.check(&shared) {
                 return lapse;
             }

@@ -66,7 +66,7 @@ pub fn has_local_key(shared: &ApiState, messages: &[Value]) -> bool {
 
 /// The URL of the upstream server that a publish or a subscription belongs to, if it is not for this one.
 pub fn target(shared: &ApiState, channel: &str, message: &Value) -> Option<String> {
-    let center = shared.router.center();
+    let center = shared.center();
     let first = upstream::of(&center, None)?;
     let is_local = |name: &Value| name.as_str().is_none_or(|name| name.starts_with(CHAT_CHANNEL));
     let old = match (channel.strip_prefix(CHAT_CHANNEL), &message["subscription"]) {
@@ -106,7 +106,7 @@ pub async fn forward(
 /// Opens the upstream session in advance. Version 1 of the API pushes to the user that a handshake names in
 /// its `gms_user` header, without any publish.
 pub fn open_for_user(shared: &Arc<ApiState>, client: &Arc<Client>) {
-    let Some(url) = upstream::of(&shared.router.center(), None).map(|old| old.url.clone()) else { return };
+    let Some(url) = upstream::of(&shared.center(), None).map(|old| old.url.clone()) else { return };
     let (own, client) = (Arc::clone(shared), Arc::clone(client));
     // After a failure, the first message that needs the session tries again and reports the error.
     shared.runtime.spawn(Box::pin(async move { drop(session(&own, &client, &url, None).await) }));

@@ -7,7 +7,8 @@ use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{AdminAccess, Roster};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::sign_in::revoke;
 use crate::json::errors::{Code, Problem};
 use crate::shard::api::{RequestError, StaffRouter};
@@ -25,16 +26,16 @@ pub(super) fn routes() -> Routes {
     responses((status = 204), (status = 404, description = "not_found")))]
 async fn sign_out_everywhere(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    let center = shared.router.center();
+    let center = shared.center();
     let unknown = || Problem::field(Code::NotFound, "agent", "There is no agent with this sign-in name.");
     let (agent, _) = center.agent(&name).ok_or_else(unknown)?;
     let sign_out = async {
         // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
-        revoke(&shared, router.as_ref(), agent, None).await?;
+        revoke(&shared, &Roster::new(&router), agent, None).await?;
         sign_out_devices(&shared, router.as_ref(), agent, None).await?;
         Ok(StatusCode::NO_CONTENT)
     };

@@ -5,7 +5,8 @@ use axum::Json;
 use super::{require_level, unavailable};
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::contacts::{ContactList, ContactSummary, find_contacts};
 use crate::json::errors::Problem;
 use crate::types::ContactId;
@@ -21,11 +22,11 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, body = ContactList), (status = 409, description = "level_too_low")))]
 async fn search_all_contacts(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     params: Params,
 ) -> Result<Json<ContactList>, Problem> {
-    let (center, reader) = (shared.router.center(), router.contacts());
+    let (center, reader) = (shared.center(), router.contacts());
     require_level(&center)?;
     let named = match params.text("q").and_then(ContactId::parse) {
         Some(id) => reader.contact(id).await.map_err(unavailable)?,

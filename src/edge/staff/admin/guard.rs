@@ -1,12 +1,12 @@
-//! The only role check of the admin API. It runs before a handler reads the body.
+//! Applies the policy to the whole admin API, before a handler reads the body.
 
 use axum::extract::{MatchedPath, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
 
-use crate::center::StaffRole;
 use crate::edge::auth::Staff;
 use crate::edge::auth::callers::Origin;
+use crate::edge::policy::{Permission, permits};
 use crate::edge::resource::SharedState;
 use crate::json::errors::{Code, Problem};
 
@@ -38,14 +38,8 @@ pub async fn require_admin(
     let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
     let route = format!("{} {pattern}", parts.method);
     match parts.extensions.get::<Result<Staff, Code>>() {
-        Some(Ok(caller)) if caller.is(StaffRole::Admin) => {}
-        Some(Ok(caller)) => {
-            shared.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false);
-            return Err(Problem {
-                detail: "This requires the role admin.".into(),
-                ..Code::NotAllowed.into()
-            });
-        }
+        Some(Ok(caller)) => permits(&shared, caller, Permission::Administer)
+            .inspect_err(|_| shared.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false))?,
         Some(Err(code)) => {
             shared.audit_repeated(&Origin::of(&parts, &shared).anonymous(REJECTED_REQUEST).detail(route));
             return Err((*code).into());

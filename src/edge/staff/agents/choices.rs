@@ -10,9 +10,8 @@ use utoipa::ToSchema;
 use super::colleagues::ColleagueStatus;
 use crate::center::messaging::Channel;
 use crate::center::{Center, Service};
-use crate::edge::auth::Staff;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::board::recent_overview;
+use crate::edge::policy::{Caller, Roster};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
 use crate::shard::api::overview::Overview;
 
@@ -163,10 +162,10 @@ fn steps<'a>(center: &'a Center, service: &Service) -> Vec<StepChoice<'a>> {
 /// Units, queues, agents, services with their dispositions, channels and not-ready reasons, within the caller's
 /// units.
 #[utoipa::path(get, path = "/v1/choices", tag = "agents", responses((status = 200, body = Choices)))]
-async fn list(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
-    let seen = recent_overview(&shared, &*router.0).await;
-    let center = shared.router.center();
-    Ok(Json(choices(&center, &caller.who.units, &seen.overview)).into_response())
+async fn list(shared: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
+    let seen = roster.availability(&shared).await;
+    let center = shared.center();
+    Ok(Json(choices(&center, caller.units(), &seen)).into_response())
 }
 
 fn tags<'a>(center: &'a Center, units: &[String]) -> Vec<TagChoice<'a>> {

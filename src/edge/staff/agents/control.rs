@@ -1,7 +1,5 @@
 //! Changes to another agent's day: a supervisor sets their state, and an integration reports external work.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
@@ -11,17 +9,15 @@ use utoipa::ToSchema;
 
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
-use crate::center::StaffRole;
-use crate::edge::auth::Staff;
 use crate::edge::http::ids::hashed;
 use crate::edge::http::{Body, Key};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{Caller, Permission, Roster};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::lookup::unknown_agent;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
 use crate::json::{acts, bodies};
-use crate::session::event::Actor;
-use crate::shard::api::{Receipt, RequestError, StaffRouter};
+use crate::shard::api::{Receipt, RequestError};
 use crate::text::normalize::line;
 use crate::types::{AgentId, MessageId};
 
@@ -51,8 +47,8 @@ struct SetBusy {
     responses((status = 200, body = Written)))]
 async fn set_agent_state(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     Path(name): Path<String>,
     key: Key,
     Body(body): Body<bodies::State>,
@@ -61,12 +57,10 @@ async fn set_agent_state(
     let ready = acts::state(Some(&body.state))?;
     let reason = body.reason.map(|reason| line(&reason).into_owned());
     let result = async {
-        if !caller.is(StaffRole::Supervisor) {
-            return Err(not_allowed("Only supervisors can set another agent's state."));
-        }
-        let agent = find(&router, &caller, &name)?;
+        caller.rights().require(Permission::SetAgentState)?;
+        let agent = find(&roster, &caller, &name)?;
         let act = AgentAct::ForceState { ready, reason, by: caller.name() };
-        ask(&router, agent, scoped(&caller, "state", &id), act).await
+        ask(&roster, agent, scoped(&caller, "state", &id), act).await
     }
     .await;
     let whom: String = name.chars().take(crate::limits::AGENT_NAME_MAX).collect();
@@ -83,18 +77,18 @@ async fn set_agent_state(
     responses((status = 200, body = Written)))]
 async fn set_busy(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     Path((name, work)): Path<(String, String)>,
     key: Key,
     Body(body): Body<SetBusy>,
 ) -> Result<Response, Problem> {
-    require_key(&caller)?;
-    let agent = find(&router, &caller, &name)?;
+    caller.rights().require(Permission::ReportWork)?;
+    let agent = find(&roster, &caller, &name)?;
     let id = key.id(&shared, body.id.as_deref())?;
     let scoped = scoped(&caller, &format!("busy/{work}"), &id);
     let act = AgentAct::SetBusy { work, weight: body.weight, ttl: u64::from(body.ttl_s) * 1_000 };
-    let receipt = ask(&router, agent, scoped, act).await?;
+    let receipt = ask(&roster, agent, scoped, act).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
@@ -104,53 +98,34 @@ async fn set_busy(
 #[utoipa::path(delete, path = "/v1/agents/{agent}/busy/{work}", tag = "agents", responses((status = 204)))]
 async fn end_busy(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     Path((name, work)): Path<(String, String)>,
 ) -> Result<Response, Problem> {
-    require_key(&caller)?;
-    let agent = find(&router, &caller, &name)?;
-    ask(&router, agent, shared.draw_id(), AgentAct::EndBusy { work }).await?;
+    caller.rights().require(Permission::ReportWork)?;
+    let agent = find(&roster, &caller, &name)?;
+    ask(&roster, agent, shared.draw_id(), AgentAct::EndBusy { work }).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
-fn not_allowed(detail: &'static str) -> Problem {
-    Problem { detail: detail.into(), ..Code::NotAllowed.into() }
-}
-
-fn require_key(caller: &Staff) -> Result<(), Problem> {
-    match caller.who.by {
-        Actor::Integration(_) => Ok(()),
-        Actor::Staff(_) | Actor::Party(_) | Actor::System => {
-            Err(not_allowed("External work is reported with an API key."))
-        }
-    }
-}
-
 /// An agent of another unit is treated as unknown.
-fn find(router: &Arc<dyn StaffRouter>, caller: &Staff, name: &str) -> Result<AgentId, Problem> {
-    let center = router.center();
+fn find(roster: &Roster, caller: &Caller, name: &str) -> Result<AgentId, Problem> {
+    let center = roster.center();
     if center.level < LEVEL {
         return Err(Code::LevelTooLow.into());
     }
-    let found = center
-        .agent(name)
-        .filter(|(_, agent)| agent.units.iter().any(|unit| caller.who.units.contains(unit)));
-    found.map(|(agent, _)| agent.clone()).ok_or_else(|| unknown_agent(&center, &caller.who, name))
+    let found =
+        center.agent(name).filter(|(_, agent)| agent.units.iter().any(|unit| caller.units().contains(unit)));
+    found.map(|(agent, _)| agent.clone()).ok_or_else(|| unknown_agent(&center, caller.units(), name))
 }
 
 /// An agent's journal has one space of ids, which the agent and all other callers share.
-fn scoped(caller: &Staff, subject: &str, id: &MessageId) -> MessageId {
+fn scoped(caller: &Caller, subject: &str, id: &MessageId) -> MessageId {
     hashed("c-", &format!("{}\n{subject}\n{}", caller.name(), id.0))
 }
 
-async fn ask(
-    router: &Arc<dyn StaffRouter>,
-    agent: AgentId,
-    id: MessageId,
-    act: AgentAct,
-) -> Result<Receipt, Problem> {
-    router.ask_agent(agent, id, act).await.map_err(|error| match error {
+async fn ask(roster: &Roster, agent: AgentId, id: MessageId, act: AgentAct) -> Result<Receipt, Problem> {
+    roster.ask_agent(agent, id, act).await.map_err(|error| match error {
         RequestError::AgentRefused(AgentRefusal::NotOpen | AgentRefusal::NotSignedIn) => {
             Problem { detail: "The agent is not signed in.".into(), ..Code::NotSignedIn.into() }
         }

@@ -15,17 +15,17 @@ use utoipa::ToSchema;
 
 use crate::agent::event::{AgentAct, Stage};
 use crate::edge::ApiState;
-use crate::edge::auth::Staff;
 use crate::edge::http::{Body, Key, Params};
 use crate::edge::live::{agent_side, jobs};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{Caller, Permission, Roster};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
 use crate::json::frames::{AgentState, OfferDetails};
 use crate::json::responses::Written;
 use crate::json::{acts, bodies};
 use crate::limits::{MAILBOX_PLACES, POLL_SECONDS};
 use crate::runtime::mpsc;
-use crate::shard::api::{AgentSummary, Delivery, Mailbox, StaffRouter};
+use crate::shard::api::{AgentSummary, Delivery, Mailbox, Principal};
 use crate::text::normalize::line;
 use crate::types::AgentId;
 
@@ -45,10 +45,10 @@ struct AgentStatus<'a> {
 
 /// Get the agent's state, offers and sessions
 #[utoipa::path(get, path = "/v1/agents/me", tag = "agents", responses((status = 200, body = AgentStatus)))]
-async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
+async fn show(shared: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
     let (agent, _) = caller.agent()?;
-    let summary = router.agent(agent.clone()).await?;
-    Ok(Json(snapshot(&shared, &caller, &summary).await).into_response())
+    let summary = roster.agent(agent.clone()).await?;
+    Ok(Json(snapshot(&shared, &caller.acting(Permission::Connect)?, &summary).await).into_response())
 }
 
 /// Set the agent's availability
@@ -56,8 +56,8 @@ async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Resul
     responses((status = 200, body = Written)))]
 async fn state(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     key: Key,
     Body(body): Body<bodies::State>,
 ) -> Result<Response, Problem> {
@@ -67,7 +67,7 @@ async fn state(
         ready: acts::state(Some(&body.state))?,
         reason: body.reason.map(|reason| line(&reason).into_owned()),
     };
-    let receipt = router.ask_agent(agent.clone(), id.clone(), act).await?;
+    let receipt = roster.ask_agent(agent.clone(), id.clone(), act).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
@@ -80,16 +80,16 @@ async fn state(
     responses((status = 200, body = AgentStatus)))]
 async fn events(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     params: Params,
 ) -> Result<Response, Problem> {
     let (agent, device) = caller.agent()?;
     let from = params.from()?;
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
     let (mailbox, mut inbox) = Mailbox::open(MAILBOX_PLACES);
-    let _attached = Attached { router: Arc::clone(&router), agent: agent.clone(), mailbox: mailbox.clone() };
-    let mut summary = jobs::present((&shared, &router), agent.clone(), device.to_owned(), mailbox).await?;
+    let _attached = Attached { roster: roster.clone(), agent: agent.clone(), mailbox: mailbox.clone() };
+    let mut summary = roster.present(&shared, agent.clone(), device.to_owned(), mailbox).await?;
     // The seq restarts at 1 with each working day, so any other value is a change.
     if summary.seq == from && wait > 0 {
         tokio::select! {
@@ -97,9 +97,9 @@ async fn events(
             () = shared.streams.ended() => {}
             () = shared.runtime.sleep(Duration::from_secs(wait)) => {}
         }
-        summary = router.agent(agent.clone()).await?;
+        summary = roster.agent(agent.clone()).await?;
     }
-    Ok(Json(snapshot(&shared, &caller, &summary).await).into_response())
+    Ok(Json(snapshot(&shared, &caller.acting(Permission::Connect)?, &summary).await).into_response())
 }
 
 /// Alerts are repeated, and do not change the status.
@@ -109,18 +109,18 @@ async fn next_change(inbox: &mut mpsc::Receiver<Delivery>) {
 
 /// Detaches the device when the poll ends, also if the client disconnects.
 struct Attached {
-    router: Arc<dyn StaffRouter>,
+    roster: Roster,
     agent: AgentId,
     mailbox: Mailbox,
 }
 
 impl Drop for Attached {
     fn drop(&mut self) {
-        self.router.detach_agent(&self.agent, &self.mailbox);
+        self.roster.detach_agent(&self.agent, &self.mailbox);
     }
 }
 
-async fn snapshot<'a>(shared: &Arc<ApiState>, caller: &Staff, summary: &'a AgentSummary) -> AgentStatus<'a> {
+async fn snapshot<'a>(shared: &Arc<ApiState>, who: &Principal, summary: &'a AgentSummary) -> AgentStatus<'a> {
     let mut offers = Vec::new();
     let mut sessions = Vec::new();
     for (reservation, held) in &summary.held {
@@ -128,8 +128,7 @@ async fn snapshot<'a>(shared: &Arc<ApiState>, caller: &Staff, summary: &'a Agent
             Stage::Engaged => sessions.push(held.session.to_string()),
             Stage::Offered => {
                 let about =
-                    jobs::about(Arc::clone(shared), caller.who.clone(), held.session, held.terms.purpose)
-                        .await;
+                    jobs::about(Arc::clone(shared), who.clone(), held.session, held.terms.purpose).await;
                 offers.push(agent_side::offer(*reservation, held, about.as_ref()));
             }
             Stage::Reserved => {}

@@ -4,15 +4,13 @@ use axum::extract::ws::WebSocketUpgrade;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::response::Response;
 
-use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::live::agent_side::AgentSide;
-use crate::edge::live::connection::{AtWork, Peer, serve};
-use crate::edge::live::follows::Follows;
+use crate::edge::live::connection::serve;
 use crate::edge::live::socket::accept;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::Caller;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
-use crate::types::{AgentId, Seq};
+use crate::types::Seq;
 
 pub(super) fn routes() -> Routes {
     handlers![socket]
@@ -28,25 +26,13 @@ pub(super) fn routes() -> Routes {
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
 async fn socket(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+
+    caller: Caller,
     params: Params,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Result<Response, Problem> {
     let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let watches = params.number("watches")?.unwrap_or(0);
-    let renewal = caller.renewal;
-    let at_work = |(agent, device): (&AgentId, &str)| {
-        Box::new(AtWork {
-            side: AgentSide::new(agent.clone(), device.to_owned()),
-            router: router.0,
-            watches,
-            follows: Follows::default(),
-            renewal,
-        })
-    };
-    let agent = caller.agent().ok().map(at_work);
-    let grant = Some(Box::new(caller.grant.without_expiry()));
-    let peer = Peer { who: caller.who, only: None, agent, grant, expires: caller.expires };
+    let peer = caller.socket_peer(watches)?;
     Ok(accept(upgrade, shared.0, move |socket, shared| serve(Box::new(socket), shared, peer, Seq(0))))
 }

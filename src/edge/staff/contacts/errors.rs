@@ -10,7 +10,7 @@ pub fn unavailable(_: ReadError) -> Problem {
     Code::Unknown.into()
 }
 
-pub(super) fn problem(error: DirectoryError) -> Problem {
+pub fn problem(error: DirectoryError) -> Problem {
     match error {
         DirectoryError::Request(error) => error.into(),
         DirectoryError::Rejected(error) => rejection(error),

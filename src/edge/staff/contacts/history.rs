@@ -5,20 +5,19 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 
-use super::access::{ContactPath, ContactUser};
 use super::bodies::AddItem;
-use super::errors::unavailable;
 use super::input::Sanitizer;
 use super::responses::{self, ContactHistory, ItemWritten};
-use crate::contact::{Change, Contact, limits};
+use crate::contact::{Change, limits};
 use crate::edge::http::{Body, Key, Params};
+use crate::edge::policy::Permission;
+use crate::edge::policy::contacts::{ContactPath, ContactUser, OpenContact};
 use crate::edge::resource::{Routes, handlers};
 use crate::edge::staff::records::contact_links::fill_last_agent;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
-use crate::session::event::Actor;
-use crate::store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
+use crate::store::contacts::{HistoryCursor, HistoryEntry};
 
 /// Entries in a page of history, unless `limit` is given.
 const PAGE_DEFAULT: usize = 20;
@@ -44,8 +43,7 @@ async fn get_contact_history(
         params.text("cursor").map(|text| HistoryCursor::parse(text).ok_or_else(invalid)).transpose()?;
     let limit = params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, limits::HISTORY_PAGE);
     let contact = user.read(id, &params).await?;
-    let query = HistoryQuery { units: user.readable.clone(), limit, cursor, items: true };
-    let mut page = user.router.contacts().history(&contact, &query).await.map_err(unavailable)?;
+    let mut page = user.history(&contact, limit, cursor, true).await?;
     for entry in &mut page.entries {
         if let HistoryEntry::Conversation { head, verified } = entry {
             (head.contact_id, head.contact_verified) = (Some(contact.id()), *verified);
@@ -68,10 +66,9 @@ fn entry_json(entry: &HistoryEntry) -> responses::HistoryEntry<'_> {
 /// The attributes of the newest conversation that the caller may read.
 pub(super) async fn newest_attributes(
     user: &ContactUser,
-    contact: &Contact,
+    contact: &OpenContact,
 ) -> Result<BTreeMap<String, String>, Problem> {
-    let query = HistoryQuery { units: user.readable.clone(), limit: 1, cursor: None, items: false };
-    let page = user.router.contacts().history(contact, &query).await.map_err(unavailable)?;
+    let page = user.history(contact, 1, None, false).await?;
     Ok(match page.entries.into_iter().next() {
         Some(HistoryEntry::Conversation { head, .. }) => head.contact,
         Some(HistoryEntry::Item(_)) | None => BTreeMap::new(),
@@ -89,9 +86,7 @@ async fn add_contact_item(
     key: Key,
     Body(body): Body<AddItem>,
 ) -> Result<Json<ItemWritten>, Problem> {
-    if !matches!(user.staff.who.by, Actor::Integration(_)) {
-        return Err(Problem { detail: "Only an API key can add items.".into(), ..Code::NotAllowed.into() });
-    }
+    user.staff.rights().require(Permission::AddItems)?;
     let (id, unit) = (key.id(&user.shared, body.id.as_deref())?, user.unit(body.unit.as_deref())?);
     let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));
     let identifiers = input.required_identifiers(&body.identifiers)?;

@@ -1,24 +1,21 @@
 //! Searches the items that other systems have added to contacts, under the rules for contact history.
 
 use axum::Json;
-use holdfast_indexer::{Kind, Search, item_excerpts};
+use holdfast_indexer::item_excerpts;
 use holdfast_search::{Hit, Query, Request};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::access::{ContactUser, contact_id_of, find_contact};
-use super::errors::unavailable;
 use super::responses::ContactItem;
-use crate::contact::{Contact, EntryId};
+use crate::contact::EntryId;
 use crate::edge::http::Params;
+use crate::edge::policy::contacts::ContactUser;
 use crate::edge::resource::{Routes, handlers};
-use crate::edge::staff::records::related_sessions::through_session;
 use crate::edge::staff::search::params::{period, require_order, text_query};
-use crate::edge::staff::search::{PAGE, Results, contact_entries, run};
+use crate::edge::staff::search::{PAGE, Results, run};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
 use crate::json::time::Moment;
-use crate::types::ContactId;
 
 pub(super) fn routes() -> Routes {
     handlers![search_contact_items]
@@ -66,7 +63,7 @@ struct FoundItem {
 async fn search_contact_items(user: ContactUser, params: Params) -> Result<Json<FoundItems>, Problem> {
     let outcome = search(&user, &params).await;
     let Results { entries: items, cursor, coverage } =
-        user.audited("item_search", user.readable.join(","), outcome)?;
+        user.audited("item_search", user.readable().join(","), outcome)?;
     Ok(Json(FoundItems { items, total: coverage.total, complete_from: coverage.complete_from, cursor }))
 }
 
@@ -77,50 +74,29 @@ async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem
     let (query, (from, to)) = (text_query(&user.center, params)?, period(params)?);
     require_order(from, to)?;
     let limit = params.number("limit")?.unwrap_or(PAGE.1).clamp(1, PAGE.0);
-    let ids = match selected_contact(user, params).await? {
-        Some(contact) => Some(contact_entries(&*user.router, &contact, &user.readable, Kind::Item).await?),
-        None => None,
-    };
+
     let (from, to) = (from.map(|from| from.0), to.map(|to| to.0));
-    let request = Request { query: query.clone(), ids, from, to, after, limit, ..Request::default() };
-    let search = Search { kind: Kind::Item, units: user.readable.clone(), request };
+    let request = Request { query: query.clone(), from, to, after, limit, ..Request::default() };
+    let search = user.item_search(params, request).await?;
     let query = query.as_ref();
     run(&user.shared, search, |id| check(user, query, EntryId(u128::from_be_bytes(id)))).await
 }
 
-/// The contact of `contact_id` or `through`. Only supervisors may search all contacts.
-async fn selected_contact(user: &ContactUser, params: &Params) -> Result<Option<Contact>, Problem> {
-    let invalid = || Problem::field(Code::MalformedQuery, "contact_id", "`contact_id` must be a contact ID.");
-    let id = match (params.text("contact_id"), through_session(params)?) {
-        (Some(text), _) => ContactId::parse(text).ok_or_else(invalid)?,
-        (None, Some(session)) => contact_id_of(&*user.router, session).await?,
-        (None, None) if user.is_supervisor() => return Ok(None),
-        (None, None) => {
-            let detail = "Agents must pass `through` with a conversation that they hold.";
-            return Err(Problem::field(Code::NotAllowed, "through", detail));
-        }
-    };
-    user.read(id, params).await.map(Some)
-}
-
 /// The stored item of a hit, if the caller may read it and it matches.
 async fn check(user: &ContactUser, query: Option<&Query>, id: EntryId) -> Result<Option<FoundItem>, Problem> {
-    let item = user.router.contacts().item(id).await.map_err(unavailable)?;
-    let Some(item) = item.filter(|item| user.readable.contains(&item.unit)) else { return Ok(None) };
+    let Some((item, contact)) = user.item(id).await? else { return Ok(None) };
     let snippets = match query.map(|query| item_excerpts(query, &item, &user.center)) {
         Some(Some(excerpts)) => Snippet::of_item(excerpts),
         Some(None) => return Ok(None),
         None => Vec::new(),
     };
-    let contact = find_contact(&*user.router, item.contact).await?;
-    Ok(contact.filter(|contact| contact.is_visible_in(&user.readable)).map(|contact| {
-        let identifier = || contact.identifiers().first().map(|identifier| identifier.value.clone());
-        FoundItem {
-            at: Moment(item.at),
-            item: (&item).into(),
-            contact_id: contact.id().to_string(),
-            contact_name: contact.names().into_iter().next().or_else(identifier),
-            snippets,
-        }
+    let identifier = || contact.identifiers.first().map(|identifier| identifier.value.clone());
+    let contact_name = contact.names.first().cloned().or_else(identifier);
+    Ok(Some(FoundItem {
+        at: Moment(item.at),
+        item: (&item).into(),
+        contact_id: contact.contact_id,
+        contact_name,
+        snippets,
     }))
 }

@@ -2,12 +2,12 @@
 
 use axum::Json;
 
-use super::access::{ContactPath, ContactUser};
 use super::bodies::{MergeContact, SplitContact};
 use super::input::{Sanitizer, contact_id};
 use super::responses::ContactWritten;
 use crate::contact::Change;
 use crate::edge::http::{Body, Key, Params};
+use crate::edge::policy::contacts::{ContactPath, ContactUser};
 use crate::edge::resource::{Routes, handlers};
 use crate::json::errors::Problem;
 

@@ -1,7 +1,6 @@
-//! Contacts: customers across conversations. These routes check access, apply masks and write audit lines;
+//! Contacts: customers across conversations. These routes apply masks, the policy checks access, and
 //! the contact directory stores every change.
 
-pub mod access;
 mod block;
 mod bodies;
 pub mod errors;

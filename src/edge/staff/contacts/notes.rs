@@ -4,13 +4,12 @@ use axum::Json;
 use axum::extract::RawPathParams;
 use axum::http::StatusCode;
 
-use super::access::{ContactPath, ContactUser};
 use super::bodies::AddNote;
-use super::errors::unavailable;
 use super::input::Sanitizer;
 use super::responses::{ContactNote, ContactNotes, NoteWritten};
-use crate::contact::{Change, Contact, EntryId, Note};
+use crate::contact::{Change, EntryId};
 use crate::edge::http::{Body, Key, Params};
+use crate::edge::policy::contacts::{ContactPath, ContactUser};
 use crate::edge::resource::{Routes, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
@@ -29,8 +28,8 @@ async fn list_contact_notes(
     params: Params,
 ) -> Result<Json<ContactNotes>, Problem> {
     let contact = user.read(id, &params).await?;
-    let notes = readable_notes(&user, &contact).await?.into_iter().map(|note| ContactNote {
-        deletable: may_delete(&user, &note),
+    let notes = user.notes(&contact).await?.into_iter().map(|note| ContactNote {
+        deletable: user.may_delete(&note),
         note_id: note.id.to_string(),
         author: note.author,
         unit: note.unit,
@@ -81,9 +80,9 @@ async fn delete_contact_note(
     let note = note.ok_or_else(|| Problem::malformed("note", "The path must end with a `note_id`."))?;
     let outcome = async {
         let target = user.editable(contact, &params).await?;
-        let notes = readable_notes(&user, &target.contact).await?;
+        let notes = user.notes(&target.contact).await?;
         let Some(found) = notes.iter().find(|found| found.id == note) else { return Ok(()) };
-        if !may_delete(&user, found) {
+        if !user.may_delete(found) {
             let detail = "Only the author or a supervisor of the note's unit can delete it.";
             return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
         }
@@ -91,14 +90,4 @@ async fn delete_contact_note(
     };
     user.audited("contact_note_delete", contact, outcome.await)?;
     Ok(StatusCode::NO_CONTENT)
-}
-
-async fn readable_notes(user: &ContactUser, contact: &Contact) -> Result<Vec<Note>, Problem> {
-    let mut notes = user.router.contacts().notes(contact).await.map_err(unavailable)?;
-    notes.retain(|note| user.readable.contains(&note.unit));
-    Ok(notes)
-}
-
-fn may_delete(user: &ContactUser, note: &Note) -> bool {
-    user.staff.who.units.contains(&note.unit) && (user.is_supervisor() || note.author == user.staff.name())
 }

@@ -4,16 +4,16 @@ use axum::Json;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 
-use super::access::{ContactPath, ContactUser};
 use super::bodies::{CreateContact, EditContact};
 use super::errors::unavailable;
 use super::history::newest_attributes;
 use super::input::Sanitizer;
-use super::responses::{Contact, ContactList, ContactSummary, ContactWritten};
+use super::responses::{Contact, ContactList, ContactWritten};
 use crate::center::Center;
 use crate::contact::{Change, IdentifierKind, limits, search_identifiers};
 use crate::edge::http::params::Given;
 use crate::edge::http::{Body, Key, Params};
+use crate::edge::policy::contacts::{ContactPath, ContactUser};
 use crate::edge::resource::{Routes, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::store::contacts::ContactReader;
@@ -39,11 +39,7 @@ pub(super) fn routes() -> Routes {
         ("customer" = Option<String>, Query)),
     responses((status = 200, body = ContactList), (status = 409, description = "level_too_low")))]
 async fn search_contacts(user: ContactUser, params: Params) -> Result<Json<ContactList>, Problem> {
-    let found = find_contacts(&user.router.contacts(), &user.center, &params, &user.readable).await?;
-    user.shared
-        .audit_access(&user.staff.event("contact_search").detail(format!("{} found", found.len())), true);
-    let contacts = found.iter().map(|contact| ContactSummary::new(contact, user.is_supervisor())).collect();
-    Ok(Json(ContactList { contacts }))
+    Ok(Json(ContactList { contacts: user.search(&params).await? }))
 }
 
 /// The contacts of these units that match the request's search parameter.
@@ -112,9 +108,8 @@ async fn get_contact(
     params: Params,
 ) -> Result<Response, Problem> {
     let contact = user.read(id, &params).await?;
-    let duplicates =
-        user.router.contacts().duplicates(&contact, &user.readable).await.map_err(unavailable)?;
-    let profile = Contact::new(&contact, newest_attributes(&user, &contact).await?, &duplicates);
+    let duplicates = user.duplicates(&contact).await?;
+    let profile = Contact::new(&contact, newest_attributes(&user, &contact).await?, duplicates);
     Ok(([(header::ETAG, format!("\"{}\"", profile.version))], Json(profile)).into_response())
 }
 

@@ -28,7 +28,7 @@ pub struct ContactSummary {
     pub contact_id: String,
     pub names: Vec<String>,
     pub identifiers: Vec<ContactIdentifier>,
-    /// The attributes that staff set. Absent from an agent's search results.
+    /// The attributes that staff set. Absent from an agent's search results and duplicates.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub attributes: Option<BTreeMap<String, String>>,
@@ -176,7 +176,7 @@ impl From<&Identifier> for ContactIdentifier {
 }
 
 impl ContactSummary {
-    pub(in crate::edge::staff) fn new(contact: &contact::Contact, with_attributes: bool) -> Self {
+    pub(in crate::edge) fn new(contact: &contact::Contact, with_attributes: bool) -> Self {
         Self {
             contact_id: contact.id().to_string(),
             names: contact.names(),
@@ -190,7 +190,7 @@ impl Contact {
     pub(super) fn new(
         contact: &contact::Contact,
         conversation_attributes: BTreeMap<String, String>,
-        duplicates: &[contact::Contact],
+        duplicates: Vec<ContactSummary>,
     ) -> Self {
         let member =
             |profile: &Profile| ContactSummary::new(&contact::Contact::single(profile.clone()), true);
@@ -203,7 +203,7 @@ impl Contact {
             conversation_attributes,
             tags: contact.tags(),
             members: contact.members().iter().map(member).collect(),
-            duplicates: duplicates.iter().map(|other| ContactSummary::new(other, true)).collect(),
+            duplicates,
         }
     }
 }

@@ -4,25 +4,20 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 
-use super::access::{ContactUser, find_contact, stable_id};
 use super::bodies::IdentifySession;
 use super::input::{Sanitizer, contact_id};
 use super::responses::{ContactWritten, CrmLinkJson, CrmLinks};
 use crate::center::flow::templates::Context;
-use crate::contact::{Change, Contact, Identification, Written};
+use crate::contact::{Contact, Written};
 use crate::edge::auth::Session;
 use crate::edge::http::{Body, Key};
-use crate::edge::resource::{Routes, handlers};
+use crate::edge::policy::Caller;
+use crate::edge::policy::contacts::ContactUser;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::responses::Known;
-use crate::edge::staff::records::contact_links::link_head;
-use crate::edge::staff::records::related_sessions::{held_summary, still_holds};
-use crate::json::errors::{Code, Problem};
-use crate::session::event::{Actor, Identified};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{RecordState, Refusal};
-use crate::shard::api::background::supplied::supplied_by;
-use crate::shard::api::{Principal, RequestError, Summary};
-use crate::types::{MessageId, Seq, SessionId};
+use crate::json::errors::Problem;
+use crate::shard::api::Summary;
+use crate::types::{MessageId, SessionId};
 
 pub(super) fn routes() -> Routes {
     handlers![identify_session, list_crm_links]
@@ -56,49 +51,22 @@ async fn relink(
     id: MessageId,
     body: IdentifySession,
 ) -> Result<Written, Problem> {
-    let head = if user.is_supervisor() {
-        user.shared.router.summary(user.staff.who.clone(), session).await?.head
-    } else {
-        held_summary(&user.shared, &user.staff, session).await?.head
-    };
+    let target = user.linkable(session).await?;
     let (contact, identifiers) = match (body.contact_id, body.identifiers) {
         (Some(text), None) => {
             let requested = contact_id("contact_id", &text)?;
-            (Some(stable_id(&user.visible(requested).await?, requested)), Vec::new())
+            (Some(requested), Vec::new())
         }
         (None, Some(typed)) => (
             None,
-            Sanitizer::new(&user.center, std::slice::from_ref(&head.unit)).required_identifiers(&typed)?,
+            Sanitizer::new(&user.center, std::slice::from_ref(target.unit())).required_identifiers(&typed)?,
         ),
         _ => {
             let detail = "Exactly one of `contact_id` and `identifiers` is required.";
             return Err(Problem::malformed("contact_id", detail));
         }
     };
-    let conversation = supplied_by(&*user.router.journals(), &user.router.contacts(), &head)
-        .await
-        .map_err(|_| Code::Unknown)?;
-    let written = user.change(id, Change::Relink { conversation, contact, identifiers }).await?;
-    if let Some(link) = written.link.clone().filter(|_| head.state != RecordState::Closed) {
-        notify_session(user, session, link).await?;
-    }
-    Ok(written)
-}
-
-/// Adds the `identified` event to an open conversation. If this fails, the client's retry completes it.
-async fn notify_session(user: &ContactUser, session: SessionId, link: Identification) -> Result<(), Problem> {
-    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-    let id = MessageId(format!("link-{}", link.stamp));
-    let request = ActRequest {
-        by: Actor::System,
-        id,
-        after: None,
-        act: Act::Identified(Identified::new(link, Seq(0))),
-    };
-    match user.shared.router.ask(who, session, request).await {
-        Ok(_) | Err(RequestError::Refused(Refusal::Stopped)) => Ok(()),
-        Err(error) => Err(error.into()),
-    }
+    user.relink(id, &target, contact, identifiers).await
 }
 
 /// List a conversation's links to other systems
@@ -106,11 +74,17 @@ async fn notify_session(user: &ContactUser, session: SessionId, link: Identifica
 /// Renders the `[crm_link]` sections of the conversation's unit. A link with an empty value is omitted.
 #[utoipa::path(get, path = "/v1/sessions/{session}/links", tag = "contacts",
     responses((status = 200, body = CrmLinks), (status = 404, description = "no_session")))]
-async fn list_crm_links(user: ContactUser, Session(session): Session) -> Result<Json<CrmLinks>, Problem> {
-    let mut summary = user.shared.router.summary(user.staff.who.clone(), session).await?;
-    link_head(&*user.router, &mut summary.head).await?;
-    let context = link_context(&user, &summary).await?;
-    let configured = user.center.crm_links.iter().filter(|(_, link)| link.is_for(&summary.head.unit));
+async fn list_crm_links(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+) -> Result<Json<CrmLinks>, Problem> {
+    caller.require_contact_features()?;
+    let mut conversation = caller.conversation(session).await?;
+    conversation.link().await?;
+    let (center, summary) = (shared.center(), conversation.summary());
+    let context = link_context(summary, conversation.contact().await?);
+    let configured = center.crm_links.iter().filter(|(_, link)| link.is_for(&summary.head.unit));
     let links = configured.filter_map(|(name, link)| {
         let url = context.render_link(&link.url).unwrap_or_else(|error| {
             tracing::warn!(%session, template = format!("crm_link.{name}"), %error, "a template failed");
@@ -121,11 +95,10 @@ async fn list_crm_links(user: ContactUser, Session(session): Session) -> Result<
     Ok(Json(CrmLinks { links: links.collect(), verified: summary.head.contact_verified }))
 }
 
-async fn link_context(user: &ContactUser, summary: &Summary) -> Result<Context, Problem> {
+fn link_context(summary: &Summary, contact: Option<Contact>) -> Context {
     let head = &summary.head;
     let contact_id = head.contact_id.unwrap_or_else(|| head.id.into());
-    let may_read = user.is_supervisor() || still_holds(&user.shared, &user.staff.who, head.id).await?;
-    let contact = if may_read { find_contact(&*user.router, contact_id).await? } else { None };
+
     let known = Known::of(summary, "");
     let language = known.languages.first().cloned().unwrap_or_default();
     let mut context = known.into_context();
@@ -137,7 +110,7 @@ async fn link_context(user: &ContactUser, summary: &Summary) -> Result<Context, 
     context.put("language", language);
     context.put("disposition", head.disposition.clone().unwrap_or_default());
     context.put("last_agent", head.last_agent.as_ref().map(|agent| agent.0.clone()).unwrap_or_default());
-    Ok(context)
+    context
 }
 
 /// Attributes that staff set win over the conversation's, and the contact's identifiers fill the gaps.

@@ -10,6 +10,7 @@ use holdfast_search::{Id, Query};
 use crate::center::Center;
 use crate::contact::{LEVEL, SearchTerm, search_identifiers};
 use crate::edge::http::Params;
+use crate::edge::policy::{Permission, Rights};
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::edge::staff::search::params::text_query;
 use crate::json::errors::Problem;
@@ -23,24 +24,25 @@ const PER_CONTACT_MAX: usize = 1_000;
 const PER_PART_MAX: usize = 2_000;
 
 /// A text query, and its parts as terms for contacts.
-pub(super) struct TextQuery {
+pub struct TextQuery {
     query: Query,
     terms: Vec<SearchTerm>,
 }
 
 impl TextQuery {
     /// The query in `q`, if there is one.
-    pub(super) fn parse(center: &Center, params: &Params) -> Result<Option<Self>, Problem> {
+    pub fn parse(center: &Center, rights: Rights<'_>, params: &Params) -> Result<Option<Self>, Problem> {
         let Some((query, typed)) = text_query(center, params)?.zip(params.given("q")) else {
             return Ok(None);
         };
-        let parts = if center.level >= LEVEL { query_parts(&typed.form, center) } else { Vec::new() };
+        let has_contacts = center.level >= LEVEL && rights.may(Permission::FindContacts);
+        let parts = if has_contacts { query_parts(&typed.form, center) } else { Vec::new() };
         let term = |part: &str| SearchTerm::new(part, search_identifiers(center, None, part));
         Ok(Some(Self { query, terms: parts.into_iter().take(PARTS_MAX).map(term).collect() }))
     }
 
     /// The query for the index, in which each part also matches the conversations of the contacts that it finds.
-    pub(super) async fn for_index(&self, reader: &ContactReader, units: &[String]) -> Result<Query, Problem> {
+    pub async fn for_index(&self, reader: &ContactReader, units: &[String]) -> Result<Query, Problem> {
         let contacts = reader.matching_any(&self.terms, units).await.map_err(unavailable)?;
         let mut reads = Vec::new();
         for contact in &contacts {
@@ -58,7 +60,7 @@ impl TextQuery {
     }
 
     /// The query for the excerpts of one conversation, whose text may lack the parts that match its contact.
-    pub(super) async fn for_conversation(
+    pub async fn for_conversation(
         &self,
         reader: &ContactReader,
         session: SessionId,
@@ -75,7 +77,7 @@ impl TextQuery {
     }
 
     /// Like [`Self::for_conversation`], but without reads if `searched` found the hit by its text alone.
-    pub(super) async fn for_hit(
+    pub async fn for_hit(
         &self,
         reader: &ContactReader,
         searched: &Query,

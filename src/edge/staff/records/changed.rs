@@ -156,13 +156,12 @@ pub(super) fn is_requested(params: &Params) -> bool {
 }
 
 /// One page. The query's filters apply to each conversation's current head.
-pub(super) async fn list(
+pub async fn list(
     router: &dyn StaffRouter,
     who: &Principal,
     query: &RecordQuery,
     params: &Params,
 ) -> Result<Response, Problem> {
-    reject_combinations(params)?;
     let journals = router.journals();
     let now = journals.runtime().now();
     let start = feed_start(router, now).await?;
@@ -194,7 +193,7 @@ pub(super) async fn list(
     Ok(Json(list).into_response())
 }
 
-fn reject_combinations(params: &Params) -> Result<(), Problem> {
+pub(super) fn reject_combinations(params: &Params) -> Result<(), Problem> {
     let is_csv = params.choice("format", &[("json", false), ("csv", true)])? == Some(true);
     let other = EXCLUDED.into_iter().find(|name| params.text(name).is_some());
     let other = other.or(params.below("data.").next().map(|_| "data.KEY")).or(is_csv.then_some("format=csv"));

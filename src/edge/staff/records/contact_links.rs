@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
 
-use super::related_sessions::RelatedAccess;
 use crate::center::Center;
 use crate::contact::{LEVEL, limits};
 use crate::edge::http::Params;
-use crate::edge::staff::contacts::access::{find_contact, require_level};
+use crate::edge::policy::contacts::{find_contact, require_level};
+use crate::edge::policy::through::RelatedAccess;
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
 use crate::session::Head;
@@ -37,7 +37,7 @@ pub async fn link_head(router: &dyn StaffRouter, head: &mut Head) -> Result<Opti
 }
 
 /// Applies [`link_head`] to a page, and returns the stamps of the linked records.
-pub(super) async fn link_page(
+pub(in crate::edge) async fn link_page(
     router: &dyn StaffRouter,
     page: &mut RecordPage,
 ) -> Result<BTreeMap<SessionId, u128>, Problem> {
@@ -62,14 +62,14 @@ pub fn fill_last_agent(center: &Center, head: &mut Head) {
 }
 
 /// The contact whose records a request lists: the `contact_id` filter, or else the contact of a `through`
-/// conversation that has no attribute to search by.
-pub(super) async fn listed_contact(
+/// conversation.
+pub(in crate::edge) async fn listed_contact(
     router: &dyn StaffRouter,
     params: &Params,
     related: Option<&RelatedAccess>,
 ) -> Result<Option<ContactId>, Problem> {
     let Some(text) = params.text("contact_id") else {
-        return Ok(related.filter(|access| access.attribute.is_none()).and_then(|access| access.contact));
+        return Ok(related.and_then(RelatedAccess::listed_contact));
     };
     require_level(&router.center())?;
     let invalid = || Problem::field(Code::MalformedQuery, "contact_id", "`contact_id` must be a contact ID.");
@@ -84,7 +84,7 @@ pub(super) async fn listed_contact(
 }
 
 /// One page of a contact's records that match the query.
-pub(super) async fn records_of(
+pub(in crate::edge) async fn records_of(
     router: &dyn StaffRouter,
     id: ContactId,
     who: &Principal,

@@ -1,11 +1,10 @@
 //! Records of conversations, including open ones. Agents see the records that they took part in, and
 //! supervisors all records of their units.
 
-mod by_contact;
-mod changed;
+pub(in crate::edge) mod by_contact;
+pub(in crate::edge) mod changed;
 pub mod contact_links;
-pub mod related_sessions;
-mod search;
+pub(in crate::edge) mod search;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,38 +14,35 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt as _};
-use holdfast_audit::Class;
 use holdfast_search::Hit;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use self::contact_links::{link_head, link_page, listed_contact, records_of};
-use self::related_sessions::{RelatedAccess, related_record, requested_access};
 use self::search::Criteria;
 use super::search::params::{period, require_order};
 use super::search::{Coverage, PAGE as SEARCH_PAGE};
-use crate::center::{Center, StaffRole};
+use crate::center::Center;
 use crate::edge::ApiState;
-use crate::edge::api::stream::Reader;
-use crate::edge::auth::{Session, Staff};
+use crate::edge::auth::Session;
 use crate::edge::http::Params;
 use crate::edge::http::layers::StreamError;
 use crate::edge::http::params::{FLAG, Given, choice};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::admin::audit::outcome;
+pub use crate::edge::policy::through as related_sessions;
+use crate::edge::policy::through::through_session;
+use crate::edge::policy::{Caller, ListUse, Read, Records};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::transcript::{self as transcripts, csv};
-use crate::json::errors::{Code, Problem};
+use crate::json::errors::Problem;
 use crate::json::responses::search::Snippet;
 use crate::json::responses::session::{RecordHead, Transcript};
 use crate::json::time::Moment;
 use crate::limits::PAGE_RECORDS;
-use crate::session::event::Actor;
-use crate::session::{Head, RecordState};
-use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use crate::session::RecordState;
+use crate::shard::api::{RecordPage, RecordQuery};
 use crate::shard::is_cursor;
 use crate::store::contacts::HistoryCursor;
 use crate::text::normalize::fold;
-use crate::types::{AgentId, ContactId, SessionId};
+use crate::types::{AgentId, SessionId};
 
 /// Values of the `state` filter. Session states are accepted too.
 const STATES: [(&str, &[RecordState]); 6] = [
@@ -109,7 +105,7 @@ struct RecordList<'a> {
 /// order mark that spreadsheets need to recognize UTF-8.
 ///
 /// `through` names a conversation that the caller holds or is offered, and lists the same customer's others:
-/// those with the same identifying attribute, or with `contact_id` those of its contact.
+/// those of its contact, or without one those with the same identifying attribute. Filters only narrow this.
 ///
 /// `changed_since` lists the conversations that changed from that time on, oldest change first, each with its
 /// `seq`. It returns only JSON, and cannot be combined with `contact_id`, `through`, `q` or its further filters.
@@ -127,45 +123,34 @@ struct RecordList<'a> {
         headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))),
         (status = 409, description = "level_too_low"), (status = 410, description = "changes_expired"),
         (status = 503, description = "search_unavailable")))]
-async fn list(
-    shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
-    params: Params,
-) -> Result<Response, Problem> {
+async fn list(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+    let query = query(&shared.center(), &params)?;
     if changed::is_requested(&params) {
-        let query = query(&shared.router.center(), &caller, &params)?;
         require_order(query.from, query.to)?;
-        let response = changed::list(&*router.0, &caller.who, &query, &params).await;
-        shared.audit_hourly(&caller.event("record_changes_read"), outcome(&response));
-        return response;
+        changed::reject_combinations(&params)?;
+        return caller.records(&params, &query, ListUse::Changes).await?.changes(&query, &params).await;
     }
-    let criteria = Criteria::parse(&shared.router.center(), &params)?;
-    let (is_search, units) = (criteria.needs_index(), caller.who.units.join(","));
-    let response = respond(&shared.0, router.0, &caller, &params, criteria);
-    let response = match params.choice("format", &FORMATS) {
-        Ok(Some(true)) => shared.audit_change(caller.event("record_export").detail(&units), response).await,
+    let criteria = Criteria::parse(&shared.center(), caller.rights(), &params)?;
+    let response = respond(&shared.0, &caller, &params, query, criteria);
+    match params.choice("format", &FORMATS) {
+        Ok(Some(true)) => {
+            shared
+                .audit_change(caller.event("record_export").detail(caller.units().join(",")), response)
+                .await
+        }
         Ok(Some(false) | None) | Err(_) => response.await,
-    };
-    if is_search {
-        shared.audit_access(&caller.event("record_search").detail(units), response.is_ok());
-    } else {
-        shared.audit_entry(Class::Access, &caller.event("record_list").detail(units), outcome(&response));
     }
-    response
 }
 
 async fn respond(
     shared: &Arc<ApiState>,
-    router: Arc<dyn StaffRouter>,
-    caller: &Staff,
+    caller: &Caller,
     params: &Params,
+    mut query: RecordQuery,
     criteria: Criteria,
 ) -> Result<Response, Problem> {
-    let contact = params.below("contact.").find(|(_, given)| !given.typed.is_empty());
-    let related = requested_access(shared, &*router, caller, params, contact).await?;
-    let contact = listed_contact(&*router, params, related.as_ref()).await?;
-    let mut query = query(&shared.router.center(), caller, params)?;
+    let usage = if criteria.needs_index() { ListUse::Search } else { ListUse::List };
+    let records = caller.records(params, &query, usage).await?;
     // Without these parameters, released clients get an empty list for a reversed period.
     if !criteria.is_empty()
         || ["zone", "contact_id", "undelivered"].iter().any(|it| params.text(it).is_some())
@@ -179,14 +164,10 @@ async fn respond(
     let (max, default) = if criteria.has_text() { SEARCH_PAGE } else { PAGE_RECORDS };
     query.limit =
         params.number("limit")?.unwrap_or(if as_csv && !is_paged { max } else { default }).clamp(1, max);
-    query.cursor = cursor(params, &criteria, contact.is_some());
-    let (shared, who) = (Arc::clone(shared), caller.who.clone());
-    let mut list = List { shared, router, who, query, criteria, contact, excluded: None };
-    let mut listed = match related {
-        Some(access) => list.first_related(access, params).await?,
-        None => list.first(params).await?,
-    };
-    let stamps = link_page(&*list.router, &mut listed.page).await?;
+    query.cursor = cursor(params, &criteria, records.is_by_contact());
+    let mut list = List { shared: Arc::clone(shared), records, query, criteria };
+    let mut listed = list.first(params).await?;
+    let stamps = list.records.link(&mut listed.page).await?;
     Ok(match (as_csv, is_paged) {
         (false, _) => json_page(&listed, &stamps),
         (true, true) => csv_page(&listed.page, bom, separator),
@@ -207,18 +188,13 @@ fn cursor(params: &Params, criteria: &Criteria, by_contact: bool) -> Option<Stri
 }
 
 /// The filters. They are not checked against the configuration: records outlive the agents and services in them.
-fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery, Problem> {
+fn query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
     let named = |Given { typed, .. }: &Given| {
         center.agent(typed).map_or_else(|| AgentId(fold(typed)), |(id, _)| id.clone())
     };
-    let agent = params.given("agent").map(named);
-    let agent = match (&caller.who.by, caller.is(StaffRole::Supervisor)) {
-        (_, true) => agent,
-        (Actor::Staff(own), false) if agent.as_ref().is_none_or(|name| name == own || name.0.is_empty()) => {
-            agent.or_else(|| Some(own.clone()))
-        }
-        _ => return Err(Code::NotAllowed.into()),
-    };
+    // With `through`, released clients may send an empty `agent` for no filter.
+    let has_agent = params.text("through").is_none() || params.text("agent").is_some();
+    let agent = params.given("agent").filter(|_| has_agent).map(named);
     let words = params.text("state").into_iter().flat_map(|words| words.split(','));
     let states: Vec<_> = words.map(|word| choice("state", word, &STATES)).collect::<Result<_, _>>()?;
     let (from, to) = period(params)?;
@@ -239,14 +215,9 @@ fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery
 /// A list that is read page by page.
 struct List {
     shared: Arc<ApiState>,
-    router: Arc<dyn StaffRouter>,
-    who: Principal,
+    records: Records,
     query: RecordQuery,
     criteria: Criteria,
-    /// The contact whose history is listed, instead of an index of records.
-    contact: Option<ContactId>,
-    /// The `through` session, which is not listed.
-    excluded: Option<SessionId>,
 }
 
 /// A page of a list, with what a search adds to it.
@@ -266,19 +237,10 @@ impl From<RecordPage> for Listed {
 impl List {
     async fn page(&self) -> Result<Listed, Problem> {
         if self.criteria.is_empty() {
-            Ok(self.stored_page().await?.into())
+            Ok(self.records.page(&self.query).await?.into())
         } else {
             self.searched_page().await
         }
-    }
-
-    async fn stored_page(&self) -> Result<RecordPage, Problem> {
-        let mut page = match self.contact {
-            Some(contact) => records_of(&*self.router, contact, &self.who, &self.query).await?,
-            None => self.router.records(self.who.clone(), self.query.clone()).await?,
-        };
-        page.heads.retain(|(session, _)| Some(*session) != self.excluded);
-        Ok(page)
     }
 
     /// The first page. A `+` in a filter is literal; if no record matches, it is tried as a form-encoded space.
@@ -304,25 +266,11 @@ impl List {
         Ok(other)
     }
 
-    /// The first page of a customer's other conversations, with any agent.
-    async fn first_related(&mut self, access: RelatedAccess, params: &Params) -> Result<Listed, Problem> {
-        if params.text("agent").is_none() {
-            self.query.agent = None;
-        }
-        (self.who, self.excluded) = (access.who, Some(access.session));
-        if let Some(attribute) = access.attribute.filter(|_| self.contact.is_none()) {
-            self.query.contact.retain(|(key, _)| *key != attribute.0);
-            self.query.contact.push(attribute);
-            self.who.units = access.units;
-        }
-        self.page().await
-    }
-
     /// A later page with its contacts, for a response that has already started.
     async fn streamed_page(&self) -> Result<RecordPage, StreamError> {
         let failed = |problem: Problem| StreamError::from(problem.detail.into_owned());
         let mut page = self.page().await.map_err(failed)?.page;
-        link_page(&*self.router, &mut page).await.map_err(failed)?;
+        self.records.link(&mut page).await.map_err(failed)?;
         Ok(page)
     }
 }
@@ -377,18 +325,10 @@ fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -
 #[utoipa::path(get, path = "/v1/records/{session}", tag = "records",
     params(("through" = Option<String>, Query)),
     responses((status = 200, body = RecordHead), (status = 404, description = "no_session")))]
-async fn show(
-    shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
-    Session(session): Session,
-    params: Params,
-) -> Result<Response, Problem> {
-    let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
-    shared.audit_hourly(&caller.event("record_read").object(session), outcome(&allowed));
-    let (mut head, _) = allowed?;
-    let stamp = link_head(&*router.0, &mut head).await?;
-    Ok(Json(RecordHead::new(session, &head).with_stamp(stamp)).into_response())
+async fn show(caller: Caller, Session(session): Session, params: Params) -> Result<Response, Problem> {
+    let mut record = caller.record(session, through_session(&params)?, Read::Summary).await?;
+    let stamp = record.link().await?;
+    Ok(Json(RecordHead::new(session, &record.summary().head).with_stamp(stamp)).into_response())
 }
 
 /// Get a record's transcript as JSON or XML
@@ -397,34 +337,13 @@ async fn show(
     responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+
+    caller: Caller,
     Session(session): Session,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let format = transcripts::format(&headers, &params)?;
-    let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
-    shared.audit_access(&caller.event("transcript_read").object(session), allowed.is_ok());
-    let (_, who) = allowed?;
-    let reader = Reader { who, session, until: caller.expires, staff: true };
+    let reader = caller.record(session, through_session(&params)?, Read::Transcript).await?.reader();
     transcripts::answer(shared.0, reader, format).await
-}
-
-/// The record and the identity for reading it. A caller without access gets `no_session`, as for an unknown id.
-pub(super) async fn authorize(
-    shared: &ApiState,
-    router: &dyn StaffRouter,
-    params: &Params,
-    caller: &Staff,
-    session: SessionId,
-) -> Result<(Head, Principal), Problem> {
-    if let Some(related) = related_record(shared, router, caller, params, session).await? {
-        return Ok(related);
-    }
-    let head = shared.router.summary(caller.who.clone(), session).await?.head;
-    let own = matches!(&caller.who.by, Actor::Staff(agent) if head.agents.contains(agent));
-    let in_unit = caller.who.units.contains(&head.unit);
-    let is_allowed = in_unit && (own || caller.is(StaffRole::Supervisor));
-    if is_allowed { Ok((head, caller.who.clone())) } else { Err(Code::NoSession.into()) }
 }

@@ -1,22 +1,22 @@
 //! Record lists with a text query, or with a filter that the store's lists do not have.
 
 use axum::Json;
-use holdfast_indexer::{Key, Kind, Search, scan_excerpts, state_filter};
+use holdfast_indexer::{Key, scan_excerpts, state_filter};
 use holdfast_search::{Excerpts, Filter, Hit, Query, Request};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::by_contact::TextQuery;
-use super::{List, Listed, authorize};
-use crate::center::{Center, StaffRole};
-use crate::edge::auth::{Session, Staff};
+use super::{List, Listed};
+use crate::center::Center;
+use crate::edge::auth::Session;
 use crate::edge::http::Params;
 use crate::edge::http::params::Given;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::contacts::access::find_contact;
-use crate::edge::staff::contacts::errors::unavailable;
+use crate::edge::policy::through::through_session;
+use crate::edge::policy::{Caller, Permission, Read, Rights};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::search::params::TAGS_MAX;
-use crate::edge::staff::search::{contact_entries, run};
+use crate::edge::staff::search::run;
 use crate::edge::staff::statistics::require_level;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
@@ -24,7 +24,6 @@ use crate::session::Head;
 use crate::session::event::{DeadlineKind, Event, EventKind};
 use crate::shard::api::background::SourceError;
 use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use crate::shard::record_matches;
 use crate::text::normalize::fold;
 use crate::types::SessionId;
 
@@ -55,7 +54,7 @@ pub(super) struct Criteria {
 }
 
 impl Criteria {
-    pub(super) fn parse(center: &Center, params: &Params) -> Result<Self, Problem> {
+    pub(super) fn parse(center: &Center, rights: Rights<'_>, params: &Params) -> Result<Self, Problem> {
         let tags = params.all("tag").into_iter().flat_map(|tags| tags.split(','));
         let tags: Vec<_> = tags.map(fold).filter(|tag| !tag.is_empty()).collect();
         if tags.len() > TAGS_MAX {
@@ -63,7 +62,7 @@ impl Criteria {
             return Err(Problem::field(Code::MalformedQuery, "tag", detail));
         }
         let criteria = Self {
-            text: TextQuery::parse(center, params)?,
+            text: TextQuery::parse(center, rights, params)?,
             channel: params.text("channel").map(fold),
             data: params.below("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
             tags,
@@ -138,54 +137,38 @@ impl List {
                 Ok(_) | Err(_) => {}
             }
         }
-        let mut page = self.stored_page().await?;
+        let mut page = self.records.page(&self.query).await?;
         for (session, head) in std::mem::take(&mut page.heads) {
-            if self.criteria.admits(&head) && self.has_missed_the_kind(session).await? {
+            if self.criteria.admits(&head) && self.has_missed_the_kind(&head).await? {
                 page.heads.push((session, head));
             }
         }
         Ok(page.into())
     }
 
-    async fn has_missed_the_kind(&self, session: SessionId) -> Result<bool, Problem> {
+    async fn has_missed_the_kind(&self, head: &Head) -> Result<bool, Problem> {
         let Some((_, Some(kind))) = self.criteria.missed else { return Ok(true) };
-        let Some(scan) = readable(self.router.journals().scan(session).await)? else { return Ok(false) };
-        let is_it =
-            |event: &Event| matches!(&event.what, EventKind::ReplyDeadlineMissed(it) if it.kind == kind);
-        let mut has_missed = false;
-        readable(scan.for_each(|event| has_missed |= is_it(event)).await.map(Some))?;
-        Ok(has_missed)
+        self.records.has_missed(head, kind).await
     }
 
     async fn indexed_page(&self, after: Option<Hit>) -> Result<Listed, Problem> {
-        let ids = match self.contact {
-            Some(id) => Some(match find_contact(&*self.router, id).await? {
-                Some(contact) => {
-                    contact_entries(&*self.router, &contact, &self.who.units, Kind::Conversation).await?
-                }
-                None => Vec::new(),
-            }),
-            None => None,
-        };
         let query = match &self.criteria.text {
             Some(text) => {
                 let _turn = self.shared.indexes.admit(&*self.shared.runtime).await?;
-                Some(text.for_index(&self.router.contacts(), &self.who.units).await?)
+                Some(self.records.text_query(text).await?)
             }
             None => None,
         };
         let request = Request {
             query: query.clone(),
-            restricted: self.who.roles.contains(&StaffRole::Supervisor),
             filters: self.criteria.filters(&self.query),
-            ids,
-            excluded: self.excluded.map(|session| session.0),
             from: self.query.from.map(|from| from.0),
             to: self.query.to.map(|to| to.0),
             after,
             limit: self.query.limit,
+            ..Request::default()
         };
-        let search = Search { kind: Kind::Conversation, units: self.who.units.clone(), request };
+        let search = self.records.search(request).await?;
         let results = run(&self.shared, search, |id| self.check(SessionId(id), query.as_ref())).await?;
         let mut listed = Listed::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
         listed.coverage = Some(results.coverage);
@@ -202,19 +185,26 @@ impl List {
         session: SessionId,
         searched: Option<&Query>,
     ) -> Result<Option<(Head, Option<Vec<Snippet>>)>, Problem> {
-        let Some(head) = self.router.contacts().head(session).await.map_err(unavailable)? else {
-            return Ok(None);
-        };
-        if !record_matches(&self.query, &self.who, &head) || !self.criteria.admits(&head) {
-            return Ok(None);
-        }
+        let head = self.records.hit(&self.query, session).await?;
+        let Some(head) = head.filter(|head| self.criteria.admits(head)) else { return Ok(None) };
         let Some((text, searched)) = self.criteria.text.as_ref().zip(searched) else {
             return Ok(Some((head, None)));
         };
-        let query = &text.for_hit(&self.router.contacts(), searched, session).await?;
-        let excerpts = excerpts(&*self.router, &self.who, session, query).await?;
+        let excerpts = self.records.excerpts(&head, text, searched).await?;
         Ok(excerpts.map(|excerpts| (head, Some(Snippet::of_conversation(excerpts)))))
     }
+}
+
+pub async fn has_missed(
+    router: &dyn StaffRouter,
+    session: SessionId,
+    kind: DeadlineKind,
+) -> Result<bool, Problem> {
+    let Some(scan) = readable(router.journals().scan(session).await)? else { return Ok(false) };
+    let is_it = |event: &Event| matches!(&event.what, EventKind::ReplyDeadlineMissed(it) if it.kind == kind);
+    let mut has_missed = false;
+    readable(scan.for_each(|event| has_missed |= is_it(event)).await.map(Some))?;
+    Ok(has_missed)
 }
 
 fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
@@ -227,7 +217,7 @@ fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Proble
 }
 
 /// Where a query matches the text that the caller may read; `None` unless all of the query does.
-async fn excerpts(
+pub async fn excerpts(
     router: &dyn StaffRouter,
     who: &Principal,
     session: SessionId,
@@ -237,7 +227,7 @@ async fn excerpts(
     let source = router.journals();
     let Some(scan) = readable(source.scan(session).await)? else { return Ok(None) };
     let is_in_unit = who.units.iter().any(|unit| unit == scan.state.unit());
-    let reader = scan.state.reader(&who.by, who.roles.contains(&StaffRole::Supervisor));
+    let reader = scan.state.reader(&who.by, Rights::at_least(who).may(Permission::ReadRestricted));
     let Some(reader) = reader.ok().filter(|_| is_in_unit) else { return Ok(None) };
     readable(scan_excerpts(&*source, &scan, reader, query.clone()).await)
 }
@@ -259,18 +249,15 @@ struct RecordMatches {
     responses((status = 200, body = RecordMatches), (status = 404, description = "no_session")))]
 async fn list_matches(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+
+    caller: Caller,
     Session(session): Session,
     params: Params,
 ) -> Result<Json<RecordMatches>, Problem> {
     let missing = || Problem::field(Code::MalformedQuery, "q", "`q` is required: the words to search for.");
-    let query = TextQuery::parse(&shared.router.center(), &params)?.ok_or_else(missing)?;
-    let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
-    shared.audit_access(&caller.event("record_search").object(session), allowed.is_ok());
-    let (_, who) = allowed?;
+    let query = TextQuery::parse(&shared.center(), caller.rights(), &params)?.ok_or_else(missing)?;
+    let record = caller.record(session, through_session(&params)?, Read::Matches).await?;
     let _turn = shared.indexes.admit(&*shared.runtime).await?;
-    let query = query.for_conversation(&router.contacts(), session).await?;
-    let found = excerpts(&*router.0, &who, session, &query).await?.unwrap_or_default();
+    let found = record.matches(&query).await?.unwrap_or_default();
     Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
 }

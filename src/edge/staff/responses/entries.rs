@@ -5,17 +5,15 @@ use axum::http::HeaderMap;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{apply, base, malformed, may_read, not_own, require_manager};
-use crate::center::StaffRole;
+use super::{apply, base, edits_all, malformed, may_read, not_own};
 use crate::edge::ApiState;
-use crate::edge::auth::Staff;
 use crate::edge::http::{Body, Params};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{Caller, Permission, Roster};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::responses::{Wording, edit, read_change};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::NewVersion;
 use crate::limits::NAME_CHARS;
-use crate::shard::api::StaffRouter;
 
 pub(super) fn routes() -> Routes {
     handlers![list_entries, put_entry, delete_entry]
@@ -51,11 +49,11 @@ struct ResponseEntry {
     responses((status = 200, body = ResponseEntries), (status = 403, description = "not_allowed")))]
 async fn list_entries(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
 ) -> Result<Json<ResponseEntries>, Problem> {
-    require_manager(&caller)?;
-    let latest = shared.responses.of(&router.responses());
+    caller.rights().require(Permission::EditResponses)?;
+    let latest = shared.responses.of(&roster.responses());
     let entries =
         latest.1.iter().filter(|(_, response)| may_read(&caller, response)).map(|(name, response)| {
             ResponseEntry {
@@ -63,7 +61,7 @@ async fn list_entries(
                 wording: response.into(),
                 has_content: !response.content.is_empty(),
                 file: response.file.as_ref().map(|(name, _)| name.clone()),
-                editable: caller.is(StaffRole::Admin) || response.is_within(&caller.who.units),
+                editable: edits_all(&caller) || response.is_within(caller.units()),
             }
         });
     Ok(Json(ResponseEntries { version: latest.0, responses: entries.collect() }))
@@ -78,13 +76,13 @@ async fn list_entries(
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn put_entry(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     params: Params,
     headers: HeaderMap,
     Body(wording): Body<Wording>,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&shared, router.as_ref(), &caller, &params, &headers, Some(&wording)).await
+    change(&shared, &roster, &caller, &params, &headers, Some(&wording)).await
 }
 
 /// Delete one standard response
@@ -94,29 +92,29 @@ async fn put_entry(
         (status = 412, description = "version_conflict")))]
 async fn delete_entry(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     params: Params,
     headers: HeaderMap,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&shared, router.as_ref(), &caller, &params, &headers, None).await
+    change(&shared, &roster, &caller, &params, &headers, None).await
 }
 
 async fn change(
     shared: &ApiState,
-    router: &dyn StaffRouter,
-    caller: &Staff,
+    roster: &Roster,
+    caller: &Caller,
     params: &Params,
     headers: &HeaderMap,
     wording: Option<&Wording>,
 ) -> Result<Json<NewVersion>, Problem> {
-    require_manager(caller)?;
+    caller.rights().require(Permission::EditResponses)?;
     let name = params.words("name").unwrap_or_default();
     if name.trim().is_empty() || name.chars().count() > NAME_CHARS {
         let detail = format!("The name of a response must have 1 to {NAME_CHARS} characters.");
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
-    let base = base(router, headers).await?;
+    let base = base(roster, headers).await?;
     let latest = shared.responses.of(&base);
     if latest.1.get(name).is_some_and(|response| !may_read(caller, response)) {
         return Err(Problem { detail: not_own(name).into(), ..Code::NotAllowed.into() });
@@ -128,5 +126,5 @@ async fn change(
         let (message, prefix) = (findings.join("\n"), format!("response.{name}: "));
         malformed(message.split_once(&prefix).map_or(message.as_str(), |(_, why)| why).to_owned())
     })?;
-    apply(shared, router, caller, &base, (text, &new)).await
+    apply(shared, roster, caller, &base, (text, &new)).await
 }

@@ -12,13 +12,12 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::require_writer;
-use crate::center::StaffRole;
 use crate::edge::ApiState;
-use crate::edge::auth::{Session, Staff};
+use crate::edge::auth::Session;
 use crate::edge::files::{self, NewFile};
 use crate::edge::http::{Key, Params};
-use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{Caller, Permission, Reach, Roster};
+use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::edge::responses::{
     Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
 };
@@ -27,7 +26,7 @@ use crate::json::errors::{Code, Problem};
 use crate::json::responses::{NewVersion, Written};
 use crate::limits;
 use crate::session::event::Actor;
-use crate::shard::api::{ApplyError, Document, StaffRouter};
+use crate::shard::api::{ApplyError, Document};
 use crate::text::encoding;
 use crate::types::{Audience, SessionId};
 
@@ -56,38 +55,38 @@ struct FoundResponses {
         (status = 403, description = "not_allowed")))]
 async fn list(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     params: Params,
 ) -> Result<Response, Problem> {
-    let document = router.responses();
+    let document = roster.responses();
     let Some(session) = params.text("session") else {
-        require_manager(&caller)?;
+        caller.rights().require(Permission::EditResponses)?;
         let headers = [
             (header::CONTENT_TYPE, "application/toml; charset=utf-8".to_owned()),
             (header::ETAG, format!("\"{}\"", document.version)),
         ];
-        let text = if caller.is(StaffRole::Admin) {
+        let text = if edits_all(&caller) {
             document.text.to_string()
         } else {
             let latest = shared.responses.of(&document);
-            visible_text(&document.text, &latest.1, &caller.who.units).ok_or(Code::Internal)?
+            visible_text(&document.text, &latest.1, caller.units()).ok_or(Code::Internal)?
         };
         return Ok((headers, text).into_response());
     };
     let session = SessionId::parse(session).ok_or(Code::NoSession)?;
     let (max, default) = limits::PAGE_RESPONSES;
     let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
-    let summary = shared.router.summary(caller.who.clone(), session).await?;
-    let center = shared.router.center();
-    let nick = match &caller.who.by {
+    let conversation = caller.conversation(session).await?;
+    let center = shared.center();
+    let nick = match caller.actor() {
         Actor::Staff(agent) => center.agents.get(agent).map(|agent| agent.nick.as_str()),
         _ => None,
     };
-    let known = Known::of(&summary, nick.unwrap_or_default());
+    let known = Known::of(conversation.summary(), nick.unwrap_or_default());
     let latest = shared.responses.of(&document);
     let query = params.text("q").unwrap_or_default();
-    let listing = find(&latest.1, &caller.who.units, query, (&known, limit));
+    let listing = find(&latest.1, caller.units(), query, (&known, limit));
     listing.failures.iter().for_each(|(name, error)| shared.responses.report_failure(name, error));
     Ok(Json(FoundResponses { version: latest.0, responses: listing.found }).into_response())
 }
@@ -104,25 +103,25 @@ async fn list(
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn change(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Json<NewVersion>, Problem> {
-    require_manager(&caller)?;
-    let base = base(router.as_ref(), &headers).await?;
+    caller.rights().require(Permission::EditResponses)?;
+    let base = base(&roster, &headers).await?;
     let body = crate::edge::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
     let mut text = encoding::text(&body).map_err(|why| malformed(why.to_string()))?;
-    let (latest, units) = (shared.responses.of(&base), &caller.who.units);
+    let (latest, units) = (shared.responses.of(&base), caller.units());
     let invalid = |findings: Vec<String>| malformed(findings.join("\n"));
     let mut new = read_change("responses", &text, &latest.1).map_err(invalid)?;
     let visible = latest.1.values().filter(|response| may_read(&caller, response)).count();
     let warning = removal_warning(visible, new.len());
-    if !caller.is(StaffRole::Admin) {
+    if !edits_all(&caller) {
         text = with_hidden(&text, &base.text, &latest.1, units).ok_or(Code::Internal)?;
         new = read_stored(&text).map_err(invalid)?;
     }
-    let mut applied = apply(&shared, router.as_ref(), &caller, &base, (text, &new)).await?;
+    let mut applied = apply(&shared, &roster, &caller, &base, (text, &new)).await?;
     if warning.is_some() {
         tracing::warn!(
             version = applied.version,
@@ -135,16 +134,16 @@ async fn change(
 }
 
 /// The version in `If-Match`, which may be newer than the one that this node has loaded.
-pub(super) async fn base(router: &dyn StaffRouter, headers: &HeaderMap) -> Result<Arc<Document>, Problem> {
+pub(super) async fn base(roster: &Roster, headers: &HeaderMap) -> Result<Arc<Document>, Problem> {
     let version = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
     let version: u64 =
         version.and_then(|text| text.trim_matches('"').parse().ok()).ok_or(Code::IfMatchRequired)?;
-    let known = router.responses();
+    let known = roster.responses();
     if version == known.version {
         return Ok(known);
     }
     let is_later = (known.version..u64::MAX).contains(&version);
-    let text = if is_later { router.responses_text(version).await? } else { None };
+    let text = if is_later { roster.responses_text(version).await? } else { None };
     let text = text.ok_or_else(|| conflict(known.version))?;
     Ok(Arc::new(Document { version, text: text.into() }))
 }
@@ -157,18 +156,18 @@ fn conflict(current: u64) -> Problem {
 /// Activates a document if the caller may change every response in which it differs from `base`.
 async fn apply(
     shared: &ApiState,
-    router: &dyn StaffRouter,
-    caller: &Staff,
+    roster: &Roster,
+    caller: &Caller,
     base: &Document,
     (text, new): (String, &Responses),
 ) -> Result<Json<NewVersion>, Problem> {
-    if !caller.is(StaffRole::Admin) {
-        check_ownership(&caller.who.units, &shared.responses.of(base).1, new)?;
+    if !edits_all(caller) {
+        check_ownership(caller.units(), &shared.responses.of(base).1, new)?;
     }
     let base = base.version;
     let change =
         shared.begin_change(caller.event("responses_change").detail(format!("on version {base}"))).await?;
-    let result = match router.apply_responses(base, text).await {
+    let result = match roster.apply_responses(base, text).await {
         Ok(version) => Ok(Json(NewVersion { version, warnings: Vec::new() })),
         Err(ApplyError::Conflict { current }) => Err(conflict(current)),
         Err(ApplyError::Invalid(findings)) => Err(malformed(findings.join("\n"))),
@@ -187,16 +186,16 @@ async fn apply(
         (status = 503, description = "unknown: retry with the same id")))]
 async fn send_file(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     Session(session): Session,
     key: Key,
     params: Params,
 ) -> Result<Response, Problem> {
-    require_writer(&caller.who)?;
-    let latest = shared.responses.of(&router.responses());
+    let who = caller.acting(Permission::Write)?;
+    let latest = shared.responses.of(&roster.responses());
     let response = params.words("response").and_then(|name| latest.1.get(name));
-    let response = response.filter(|response| response.is_for(&caller.who.units));
+    let response = response.filter(|response| response.is_for(caller.units()));
     let (name, stored) = response.and_then(|response| response.file.clone()).ok_or(Code::NoFile)?;
     let store = files::store(&shared)?;
     if !store.has(stored.copy()).await? {
@@ -204,27 +203,18 @@ async fn send_file(
     }
     let body = Body::from_stream(store.read(stored.copy(), (0, stored.bytes)));
     let (id, length) = (key.id(&shared, params.text("id"))?, Some(stored.bytes));
-    let file = NewFile {
-        who: caller.who,
-        session,
-        id: id.clone(),
-        after: None,
-        name,
-        audience: Audience::All,
-        length,
-    };
+    let file = NewFile { who, session, id: id.clone(), after: None, name, audience: Audience::All, length };
     let receipt = files::upload(&shared, file, body).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
-fn require_manager(caller: &Staff) -> Result<(), Problem> {
-    let is_manager = caller.is(StaffRole::Supervisor) || caller.is(StaffRole::Admin);
-    if is_manager { Ok(()) } else { Err(Code::NotAllowed.into()) }
+fn edits_all(caller: &Caller) -> bool {
+    caller.rights().reach(Permission::EditResponses) == Reach::All
 }
 
 /// Admins read every response, and supervisors the shared ones and those of their units.
-fn may_read(caller: &Staff, response: &crate::edge::responses::Response) -> bool {
-    caller.is(StaffRole::Admin) || response.is_for(&caller.who.units)
+fn may_read(caller: &Caller, response: &crate::edge::responses::Response) -> bool {
+    edits_all(caller) || response.is_for(caller.units())
 }
 
 fn malformed(detail: String) -> Problem {

@@ -5,13 +5,14 @@ mod indexes;
 pub(super) mod params;
 
 use futures_util::future::try_join_all;
-use holdfast_indexer::{Kind, Search};
+use holdfast_indexer::Kind;
 use holdfast_search::{Hit, Id};
 
 pub use self::indexes::{Indexes, SearchPeers};
 use super::contacts::errors::unavailable;
 use crate::contact::{Contact, limits};
 use crate::edge::ApiState;
+use crate::edge::policy::ScopedSearch;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
 use crate::shard::api::StaffRouter;
@@ -45,13 +46,14 @@ pub(super) struct Coverage {
 /// Runs a search within the node's concurrency limit. `check` turns a hit into an entry, or drops it.
 pub(super) async fn run<T, F>(
     shared: &ApiState,
-    mut search: Search,
+    search: ScopedSearch,
     check: impl Fn(Id) -> F,
 ) -> Result<Results<T>, Problem>
 where
     F: Future<Output = Result<Option<T>, Problem>>,
 {
     let _turn = shared.indexes.admit(&*shared.runtime).await?;
+    let mut search = search.into_inner();
     let mut results = Results { entries: Vec::new(), cursor: None, coverage: Coverage::default() };
     let (limit, mut dropped) = (search.request.limit, 0);
     for _ in 0..ROUNDS_MAX {
@@ -79,7 +81,7 @@ where
 
 /// The ids of a contact's newest conversations or items in these units. The index has no contact ids, because
 /// links change without an event.
-pub(super) async fn contact_entries(
+pub(in crate::edge) async fn contact_entries(
     router: &dyn StaffRouter,
     contact: &Contact,
     units: &[String],

@@ -6,8 +6,9 @@ use axum::response::{IntoResponse, Response};
 use crate::center::Center;
 use crate::center::messaging::Channel;
 use crate::contact::ChannelAddress;
-use crate::edge::auth::{Session, Staff};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::auth::Session;
+use crate::edge::policy::Caller;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::responses::Known;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::channel::{OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel};
@@ -25,21 +26,22 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, body = SessionChannel), (status = 404, description = "no_channel")))]
 async fn session_channel(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+
+    caller: Caller,
     Session(session): Session,
 ) -> Result<Response, Problem> {
-    let center = shared.router.center();
+    let center = shared.center();
     if center.level < MESSAGING_LEVEL {
         return Err(Code::LevelTooLow.into());
     }
-    let summary = shared.router.summary(caller.who.clone(), session).await?;
+    let conversation = caller.conversation(session).await?;
+    let summary = conversation.summary();
     let (name, state) =
         summary.head.channel.as_deref().zip(summary.staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
     let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
-    let flags = router.address_flags(name, &state.address).await?;
+    let flags = conversation.address_flags().await?;
     let traits = shared.channels.get().and_then(|channels| channels.traits(name, &state.facts));
-    let is_agent = is_human(&center, &caller.who.by);
+    let is_agent = is_human(&center, caller.actor());
     let (window, now) = (channel.reply_window(), shared.runtime.now());
     let address = ChannelAddress::new(channel.kind(), &state.address);
     let response = SessionChannel {
@@ -59,7 +61,7 @@ async fn session_channel(
             .map(|limit| ReplyQuota { limit, left: limit.saturating_sub(state.history.sent) }),
         opted_out: state.opted_out || flags.opted_out,
         blocked_until: flags.block.map(|block| Moment(block.until)),
-        templates: templates(channel, &summary),
+        templates: templates(channel, summary),
     };
     Ok(Json(response).into_response())
 }

@@ -5,17 +5,15 @@ use axum::body::Body;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 
-use crate::center::StaffRole;
 use crate::edge::api::files::{download_route, receive_upload};
-use crate::edge::auth::{Event, Session, Staff};
+use crate::edge::auth::{Event, Session};
 use crate::edge::files::{self, FileLimits, Link};
 use crate::edge::http::{Key, Params};
-use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::records::related_sessions::related_record;
-use crate::edge::staff::require_writer;
+use crate::edge::policy::through::through_session;
+use crate::edge::policy::{Caller, Permission};
+use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::json::errors::Problem;
 use crate::json::responses::Written;
-use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {
     handlers![limits, upload, link, remove].merge(download_route())
@@ -26,10 +24,10 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, body = FileLimits)))]
 async fn limits(
     shared: SharedState,
-    caller: Staff,
+    caller: Caller,
     Session(session): Session,
 ) -> Result<Json<FileLimits>, Problem> {
-    files::limits(&shared, caller.who, session).await.map(Json)
+    files::limits(&shared, caller.conversation(session).await?.reader().who, session).await.map(Json)
 }
 
 /// Send a file
@@ -44,15 +42,15 @@ async fn limits(
         (status = 503, description = "unknown: retry the request")))]
 async fn upload(
     shared: SharedState,
-    caller: Staff,
+    caller: Caller,
     Session(session): Session,
     key: Key,
     params: Params,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    require_writer(&caller.who)?;
-    receive_upload(&shared, (caller.who, session), (&key, &params, &headers), body).await
+    let who = caller.acting(Permission::Write)?;
+    receive_upload(&shared, (who, session), (&key, &params, &headers), body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -64,31 +62,14 @@ async fn upload(
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
 async fn link(
-    shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    caller: Caller,
     Session(session): Session,
     Event(seq): Event,
     params: Result<Params, Problem>,
 ) -> Result<Json<Link>, Problem> {
-    let (who, through) = match params {
-        Ok(params) => (
-            related_record(&shared, &*router.0, &caller, &params, session)
-                .await?
-                .map_or_else(|| caller.who.clone(), |(_, who)| who),
-            params.text("through").and_then(SessionId::parse),
-        ),
-        // Earlier releases ignore the query of this route, so an invalid one must not fail the request.
-        Err(_) => (caller.who.clone(), None),
-    };
-    // During a rolling upgrade the link must also work on nodes that cannot read a grant.
-    let is_supervisor = caller.is(StaffRole::Supervisor);
-    let event = caller.event("file_read").object(session).detail(format!("seq {seq}"));
-    let grant = router.all_nodes_support(3).then(|| Box::new(caller.grant));
-    let through = through.filter(|_| grant.is_some() && !is_supervisor);
-    let link = files::link(&shared, who, session, seq, grant, through).await;
-    shared.audit_access(&event, link.is_ok());
-    link.map(Json)
+    // Earlier releases ignore the query of this route, so an invalid one must not fail the request.
+    let through = params.map_or(Ok(None), |params| through_session(&params))?;
+    caller.file_link(session, seq, through).await.map(Json)
 }
 
 /// Delete any participant's file
@@ -99,15 +80,15 @@ async fn link(
     params(("seq" = u64, Path)), responses((status = 204), (status = 404, description = "no_file")))]
 async fn remove(
     shared: SharedState,
-    caller: Staff,
+    caller: Caller,
     Session(session): Session,
     key: Key,
     Event(seq): Event,
 ) -> Result<StatusCode, Problem> {
-    require_writer(&caller.who)?;
+    let who = caller.acting(Permission::Write)?;
     let id = key.id(&shared, None)?;
     let event = caller.event("file_delete").object(session);
-    let removed = files::remove(&shared, caller.who, session, (seq, id)).await;
+    let removed = files::remove(&shared, who, session, (seq, id)).await;
     shared.audit_access(&event, removed.is_ok());
     removed.map(|()| StatusCode::NO_CONTENT)
 }

@@ -12,15 +12,15 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
 use super::join_act;
-use super::records::contact_links::link_head;
-use crate::center::{StaffRole, meant};
+use crate::center::meant;
 use crate::edge::ApiState;
 use crate::edge::api::ops;
 use crate::edge::api::sessions::{begin, no_service, normalized};
-use crate::edge::auth::{Session, Staff};
-use crate::edge::http::ids::Caller;
-use crate::edge::http::{Body, Key};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::auth::Session;
+use crate::edge::policy::{Caller, Permission};
+
+use crate::edge::http::{Body, Key, ids};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
 use crate::json::enums::session_state;
 use crate::json::errors::{Code, Problem};
@@ -28,7 +28,7 @@ use crate::json::responses::session::SessionStatus;
 use crate::json::responses::{Invited, Written};
 use crate::json::time::Moment;
 use crate::session::Phase;
-use crate::session::event::{Actor, SessionInit};
+use crate::session::event::SessionInit;
 use crate::session::input::Act;
 use crate::shard::api::Receipt;
 use crate::text::normalize::line;
@@ -52,22 +52,22 @@ pub(super) fn routes() -> Routes {
         (status = 409, description = "session_open (`Location` names the session), reply_window_closed or opted_out")))]
 async fn create(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+
+    caller: Caller,
     key: Key,
     Body(body): Body<bodies::StaffCreate>,
 ) -> Result<Response, Problem> {
     if start::is_requested(&body) {
-        return Box::pin(start::on_channel(&shared, &**router, caller, &key, body)).await;
+        return Box::pin(start::on_channel(&shared, caller, &key, body)).await;
     }
-    let center = shared.router.center();
+    let center = shared.center();
     let missing = || Problem::field(Code::MalformedJson, "service", "missing field `service`");
     let service = body.service.ok_or_else(missing)?;
     let (name, service) = meant(&center.services, &service).ok_or_else(no_service)?;
-    if !caller.who.units.contains(&service.unit) {
+    if !caller.rights().covers(Permission::Create, &service.unit, true) {
         return Err(no_service());
     }
-    let session = key.session(&shared, name, &Caller::Staff(&caller.name()))?;
+    let session = key.session(&shared, name, &ids::Caller::Staff(&caller.name()))?;
     let (contact, data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
     let legacy_id = key.create(&(&body.nick, &contact, &data));
     let nick = body.nick.map(|nick| line(&nick).into_owned());
@@ -78,13 +78,13 @@ async fn create(
         config: center.version,
         contact,
         identity: None,
-        creator: caller.who.by.clone(),
+        creator: caller.actor().clone(),
         data,
         reopened: None,
         channel: None,
     };
     let act = Act::Create { birth: Box::new(init), customer: None, text: None }.normalized();
-    let receipt = begin(&shared, &caller.who, session, (id, legacy_id), act).await?;
+    let receipt = begin(&shared, &caller.acting(Permission::Create)?, session, (id, legacy_id), act).await?;
     let nick = body.invite.unwrap_or(true).then_some(nick);
     Ok(invited(&shared, session, nick, Some(&receipt)))
 }
@@ -104,27 +104,9 @@ fn invited(
 /// Invite a customer into a session
 #[utoipa::path(post, path = "/v1/sessions/{session}/invitations", tag = "sessions",
     responses((status = 201, body = Invited)))]
-async fn invite(shared: SharedState, caller: Staff, Session(session): Session) -> Result<Response, Problem> {
-    let summary = shared.router.summary(caller.who.clone(), session).await?;
-    // An agent may read a conversation after leaving it, but must not add a customer to it.
-    let is_present = |agent| summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
-    let is_outsider = matches!(&caller.who.by, Actor::Staff(agent) if !caller.is(StaffRole::Supervisor) && !is_present(agent));
-    match session_state(summary.head.state) {
-        Phase::Online if is_outsider => {
-            shared.audit_access(&caller.event("invite").object(session), false);
-            Err(Code::NotInSession.into())
-        }
-        Phase::Online if summary.head.channel.is_some() => {
-            let detail = "Nobody can be invited into a conversation on a channel.";
-            Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() })
-        }
-        Phase::Online => {
-            shared.audit_access(&caller.event("invite").object(session), true);
-            Ok(invited(&shared, session, Some(None), None))
-        }
-        Phase::Stopped => Err(Code::SessionStopped.into()),
-        Phase::Offline | Phase::Unborn => Err(Code::SessionClosed.into()),
-    }
+async fn invite(shared: SharedState, caller: Caller, Session(session): Session) -> Result<Response, Problem> {
+    caller.admit_invitation(session).await?;
+    Ok(invited(&shared, session, Some(None), None))
 }
 
 /// Join a session to handle, coach or monitor it
@@ -132,30 +114,27 @@ async fn invite(shared: SharedState, caller: Staff, Session(session): Session) -
     responses((status = 200, body = Written), (status = 403, description = "not_allowed")))]
 async fn join(
     shared: SharedState,
-    caller: Staff,
+    caller: Caller,
     Session(session): Session,
     key: Key,
     Body(body): Body<bodies::StaffJoin>,
 ) -> Result<Response, Problem> {
-    let act = join_act(&caller.who, &shared, &body.r#as, body.audience.as_deref())?;
+    let who = caller.acting(Permission::Connect)?;
+    let act = join_act(&who, &shared, &body.r#as, body.audience.as_deref())?;
     let id = key.id(&shared, body.id.as_deref())?;
     shared.audit_access(&caller.event("join").object(session), true);
-    ops::write(&shared, caller.who.clone(), session, (id, None), act).await
+    ops::write(&shared, who, session, (id, None), act).await
 }
 
 /// Get a session's status
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
     responses((status = 200, body = SessionStatus)))]
-async fn show(
-    shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
-    Session(session): Session,
-) -> Result<Response, Problem> {
-    let mut summary = shared.router.summary(caller.who.clone(), session).await?;
+async fn show(shared: SharedState, caller: Caller, Session(session): Session) -> Result<Response, Problem> {
+    let mut conversation = caller.conversation(session).await?;
     // An open session knows its contact, so its status does not depend on the store.
-    if session_state(summary.head.state) == Phase::Stopped {
-        link_head(&*router.0, &mut summary.head).await?;
+    if session_state(conversation.summary().head.state) == Phase::Stopped {
+        conversation.link().await?;
     }
-    Ok(Json(SessionStatus::new(session, &summary, true).of_service(&shared.router.center())).into_response())
+    Ok(Json(SessionStatus::new(session, conversation.summary(), true).of_service(&shared.center()))
+        .into_response())
 }

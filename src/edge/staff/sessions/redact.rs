@@ -9,13 +9,12 @@ use axum::response::{IntoResponse, Response};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::center::StaffRole;
 use crate::edge::ApiState;
-use crate::edge::auth::{Session, Staff};
+use crate::edge::auth::Session;
 use crate::edge::http::{Body, Key};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::admin::privacy::privacy;
-use crate::edge::staff::admin::{require_level, unavailable};
+use crate::edge::policy::{Caller, Redactable};
+use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::staff::admin::unavailable;
 use crate::json::bodies::TextRange;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
@@ -23,9 +22,7 @@ use crate::session::Refusal;
 use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
 use crate::session::input::{Act, ActRequest};
 use crate::session::redaction::{CopyFinder, FIELD_LEVEL, Planned, RANGES_MAX, TEXT};
-use crate::shard::api::background::erasure::Holds as _;
-use crate::shard::api::{Principal, Receipt, RequestError, StaffRouter};
-use crate::shard::unlist_redacted;
+use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::types::{MessageId, Seq, SessionId};
 
 /// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
@@ -59,28 +56,24 @@ struct Redaction {
     responses((status = 200, body = Written), (status = 404, description = "no_session or no_message"),
         (status = 409, description = "on_hold or level_too_low"), (status = 410, description = "session_erased")))]
 async fn redact(
-    (shared, router): (SharedState, StaffBackend),
-    caller: Staff,
+    shared: SharedState,
+    caller: Caller,
     Session(session): Session,
     (params, key): (RawPathParams, Key),
     Body(body): Body<Redaction>,
 ) -> Result<Response, Problem> {
     let event = caller.event("message_redact").object(session);
-    if !caller.is(StaffRole::Supervisor) && !caller.is(StaffRole::Admin) {
-        shared.audit_access(&event, false);
-        return Err(Code::NotAllowed.into());
-    }
-    require_level(&shared.router.center())?;
+    let permit = caller.redactable(session).await?;
     let seq = params.iter().find(|(name, _)| *name == "seq").and_then(|(_, text)| text.parse().ok());
     let seq = Seq(seq.ok_or(Code::NoMessage)?);
     let id = key.id(&shared, body.id.as_deref())?;
-    let selection = Selection::new(find_event(&shared, &caller.who, session, seq).await?, body)?;
+    let selection = Selection::new(find_event(&shared, permit.who(), session, seq).await?, body)?;
     let event = event.detail(selection.describe());
     let work = async {
-        if privacy(&*router.0).is_held(session).await.map_err(unavailable)? {
+        if permit.is_held().await? {
             return Err(Code::OnHold.into());
         }
-        Redactor { shared: &shared, router: &*router.0, who: &caller.who, session }.run(&selection, &id).await
+        Redactor { shared: &shared, permit: &permit, session }.run(&selection, &id).await
     };
     let receipt = shared.audit_change(event, work).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
@@ -94,7 +87,7 @@ async fn find_event(
     seq: Seq,
 ) -> Result<Arc<Event>, Problem> {
     let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
-    let page = match shared.router.page(who.clone(), session, before, 1).await {
+    let page = match shared.sessions().page(who.clone(), session, before, 1).await {
         Err(RequestError::Refused(Refusal::Stale { .. } | Refusal::Rewound)) => {
             return Err(Code::NoMessage.into());
         }
@@ -153,20 +146,18 @@ impl Selection {
 /// Performs one request.
 struct Redactor<'a> {
     shared: &'a ApiState,
-    router: &'a dyn StaffRouter,
-    who: &'a Principal,
+    permit: &'a Redactable,
     session: SessionId,
 }
 
 impl Redactor<'_> {
     /// The selected text goes last, because a retry needs it to find the remaining copies.
     async fn run(&self, selection: &Selection, id: &MessageId) -> Result<Receipt, Problem> {
-        if self.router.center().level < FIELD_LEVEL {
+        if self.shared.center().level < FIELD_LEVEL {
             let too_low = RequestError::Refused(Refusal::LevelTooLow { required: FIELD_LEVEL });
             return self.submit(selection.of_message().ok_or(too_low)?, id.clone()).await;
         }
-        let source = self.router.journals();
-        let scan = source.scan(self.session).await.map_err(unavailable)?.ok_or(Code::SessionErased)?;
+        let scan = self.permit.scan().await?;
         let of_field = |(name, text): &(String, String)| {
             Planned::of_field(&scan.state, &selection.event, (name, text), selection.ranges.clone())
         };
@@ -175,7 +166,7 @@ impl Redactor<'_> {
             .map_or_else(|| selection.fields.iter().map(of_field).collect(), |one| vec![one]);
         let (mut finder, mut is_id_used) = (CopyFinder::new(&scan.state, &originals), false);
         let visits = scan.for_each(|event| {
-            is_id_used |= event.id.as_ref() == Some(id) && event.by == self.who.by;
+            is_id_used |= event.id.as_ref() == Some(id) && event.by == self.permit.who().by;
             finder.visit(event);
         });
         visits.await.map_err(unavailable)?;
@@ -201,11 +192,15 @@ impl Redactor<'_> {
         Planned { redaction, audience }: Planned,
         id: MessageId,
     ) -> Result<Receipt, Problem> {
-        unlist_redacted(self.router, self.session, &redaction).await?;
-        let request =
-            ActRequest { by: self.who.by.clone(), id, after: None, act: Act::Redact { redaction, audience } };
+        self.permit.unlist(&redaction).await?;
+        let request = ActRequest {
+            by: self.permit.who().by.clone(),
+            id,
+            after: None,
+            act: Act::Redact { redaction, audience },
+        };
         for pause in ARCHIVING_PAUSES {
-            match self.router.ask(self.who.clone(), self.session, request.clone()).await {
+            match self.shared.sessions().ask(self.permit.who().clone(), self.session, request.clone()).await {
                 Err(RequestError::Refused(Refusal::Stopped)) => {
                     self.shared.runtime.sleep(Duration::from_millis(pause)).await;
                 }

@@ -5,16 +5,15 @@ use std::collections::VecDeque;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 
-use crate::center::StaffRole;
 use crate::edge::ApiState;
-use crate::edge::auth::{Session, Staff};
+use crate::edge::auth::Session;
+use crate::edge::policy::{Caller, Permission};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::routing::{SessionRouting, VisibleNames};
 use crate::limits::PAGE_EVENTS;
-use crate::session::event::{Actor, Event, EventKind};
+use crate::session::event::{Event, EventKind};
 use crate::shard::api::Principal;
-use crate::shard::api::request::{self, Request};
 use crate::types::{Seq, SessionId};
 
 /// The events that are kept, two for each of the last 50 offers.
@@ -30,18 +29,21 @@ pub(super) fn routes() -> Routes {
 /// the names of other agents.
 #[utoipa::path(get, path = "/v1/sessions/{session}/routing", tag = "sessions",
     responses((status = 200, body = SessionRouting), (status = 409, description = "level_too_low")))]
-async fn routing(shared: SharedState, caller: Staff, Session(session): Session) -> Result<Response, Problem> {
-    if shared.router.center().level < 3 {
+async fn routing(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+) -> Result<Response, Problem> {
+    if shared.center().level < 3 {
         return Err(Code::LevelTooLow.into());
     }
-    // Reading the events also authorizes the caller.
-    let events = offer_events(&shared, &caller.who, session).await?;
-    let report = shared.router.send(Request::WaitReport { session }).await;
-    let report = report.and_then(request::Response::into_wait_report)?;
-    let names = match &caller.who.by {
-        _ if caller.is(StaffRole::Supervisor) => VisibleNames::All,
-        Actor::Staff(agent) => VisibleNames::Own(Some(agent)),
-        Actor::Party(_) | Actor::Integration(_) | Actor::System => VisibleNames::Own(None),
+    let conversation = caller.conversation(session).await?;
+    let events = offer_events(&shared, &conversation.reader().who, session).await?;
+    let (report, rights) = (conversation.wait_report().await?, caller.rights());
+    let names = if rights.unit_wide(Permission::SeeAgents) {
+        VisibleNames::All
+    } else {
+        VisibleNames::Own(rights.account())
     };
     Ok(Json(SessionRouting::new(report.as_deref(), &events, names)).into_response())
 }
@@ -50,7 +52,7 @@ async fn routing(shared: SharedState, caller: Staff, Session(session): Session) 
 async fn offer_events(shared: &ApiState, who: &Principal, session: SessionId) -> Result<Vec<Event>, Problem> {
     let (mut events, mut from) = (VecDeque::new(), Seq(0));
     loop {
-        let page = shared.router.page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let page = shared.sessions().page(who.clone(), session, from, PAGE_EVENTS).await?;
         let relevant = page.events.iter().filter(|event| {
             matches!(
                 event.what,

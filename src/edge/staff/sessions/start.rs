@@ -10,17 +10,16 @@ use crate::center::Center;
 use crate::center::messaging::{Channel, ChannelKind};
 use crate::contact::{ChannelAddress, InvalidIdentifier, Policy};
 use crate::edge::ApiState;
-use crate::edge::auth::Staff;
 use crate::edge::http::Key;
-use crate::edge::staff::require_writer;
+use crate::edge::policy::{Caller, Permission};
 use crate::json::acts::{messaging, required};
 use crate::json::bodies::StaffCreate;
 use crate::json::errors::{Code, Problem};
 use crate::session::Refusal;
 use crate::session::event::{MESSAGING_LEVEL, SessionInit, StartOnChannel};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::messaging::inbound::{NextConversation, ThreadState};
-use crate::shard::api::{Principal, Receipt, RequestError, StaffRouter, capacity};
+use crate::shard::api::messaging::inbound::{ChannelInbox, NextConversation, ThreadState};
+use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::text::normalize::fold;
 use crate::text::phone;
 use crate::types::{MessageId, SessionId};
@@ -33,22 +32,23 @@ pub(super) const fn is_requested(body: &StaffCreate) -> bool {
 
 pub(super) async fn on_channel(
     shared: &Arc<ApiState>,
-    router: &dyn StaffRouter,
-    caller: Staff,
+
+    caller: Caller,
     key: &Key,
     body: StaffCreate,
 ) -> Result<Response, Problem> {
-    require_writer(&caller.who)?;
-    let center = shared.router.center();
+    let who = caller.acting(Permission::Write)?;
+    let center = shared.center();
     if center.level < MESSAGING_LEVEL {
         return Err(Code::LevelTooLow.into());
     }
     let name = required("channel", body.channel.clone())?;
-    let (channel, unit) = find_channel(&center, &caller.who, &name)?;
+    let (channel, unit) = find_channel(&center, &who, &name)?;
     let address = address(&center, channel, &required("to", body.to.clone())?)?;
-    let start = parse(body, channel, unit, &caller.who)?;
-    let request = Request { shared, router, who: caller.who, id: key.id(shared, None)?, start };
-    match router.prepare_conversation(&name, &address).await? {
+    let start = parse(body, channel, unit, &who)?;
+    let inbox = caller.inbox(unit)?;
+    let request = Request { shared, inbox, who, id: key.id(shared, None)?, start };
+    match inbox.prepare_conversation(&name, &address).await? {
         ThreadState::Open(session) => request.find_in(session).await?.map_or_else(|| Ok(open(session)), Ok),
         ThreadState::Next(next) => {
             let previous = next.birth.reopened.as_ref().map(|reopened| reopened.reopens);
@@ -60,7 +60,7 @@ pub(super) async fn on_channel(
             if previous.is_none() && !channel.kind().can_start() {
                 return Err(Problem::malformed("to", "On this channel, the customer must write first."));
             }
-            require_consent(router, &name, &address).await?;
+            require_consent(inbox, &name, &address).await?;
             request.create(&next).await
         }
     }
@@ -135,8 +135,12 @@ fn parse(
     Ok(start)
 }
 
-async fn require_consent(router: &dyn StaffRouter, channel: &str, address: &str) -> Result<(), Problem> {
-    let flags = router.address_flags(channel, address).await?;
+async fn require_consent(
+    inbox: &(dyn ChannelInbox + Sync),
+    channel: &str,
+    address: &str,
+) -> Result<(), Problem> {
+    let flags = inbox.address_flags(channel, address).await?;
     if flags.opted_out {
         return Err(Code::OptedOut.into());
     }
@@ -154,7 +158,7 @@ fn open(session: SessionId) -> Response {
 /// A valid request to start a conversation.
 struct Request<'a> {
     shared: &'a ApiState,
-    router: &'a dyn StaffRouter,
+    inbox: &'a (dyn ChannelInbox + Sync),
     who: Principal,
     id: MessageId,
     start: StartOnChannel,
@@ -179,13 +183,13 @@ impl Request<'_> {
             result => result?,
         };
         // The row is only a shortcut: without it, the conversation is found from its predecessor.
-        let _ = self.router.record_conversation(next).await;
+        let _ = self.inbox.record_conversation(next).await;
         Ok(invited(self.shared, next.session, None, Some(&receipt)))
     }
 
     async fn ask(&self, session: SessionId, start: StartOnChannel) -> Result<Receipt, RequestError> {
         let act = Act::StartOnChannel(Box::new(start));
         let request = ActRequest { by: self.who.by.clone(), id: self.id.clone(), after: None, act };
-        capacity::ask(&*self.shared.router, self.who.clone(), session, request).await
+        self.shared.sessions().perform(self.who.clone(), session, request).await
     }
 }

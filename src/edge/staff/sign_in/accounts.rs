@@ -4,8 +4,8 @@
 use crate::center::sign_in::Binding;
 use crate::center::{Person, SignIn};
 use crate::edge::auth::oidc::{Groups, Identity};
+use crate::edge::policy::Roster;
 use crate::json::errors::{Code, Problem};
-use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 
 /// Groups that an error lists, and characters of each.
@@ -14,28 +14,28 @@ const GROUP_CHARS: usize = 80;
 
 /// The account of a user whom the provider `name` has authenticated; binds it at the first sign-in.
 pub async fn resolve(
-    router: &dyn StaffRouter,
+    roster: &Roster,
     name: &str,
     provider: &SignIn,
     identity: Identity,
 ) -> Result<AgentId, Problem> {
-    let center = router.center();
+    let center = roster.center();
     let binding = identity.subject.as_deref().map(|subject| Binding::new(provider, subject));
-    let agent = own_account(router, binding.clone()).await?.unwrap_or(identity.agent);
-    let stored = router.binding(agent.clone()).await?;
+    let agent = own_account(roster, binding.clone()).await?.unwrap_or(identity.agent);
+    let stored = roster.binding(agent.clone()).await?;
     let is_own = stored.is_some() && stored == binding;
     // A binding to a provider that is no longer configured would lock its user out.
     let is_current = |old: &Binding| center.sign_in.values().any(|provider| old.is_from(provider));
     if !is_own && stored.as_ref().is_some_and(is_current) {
         return Err(already_bound(provider, &agent));
     }
-    let is_configured = !router.is_person(&agent);
+    let is_configured = !roster.is_person(&agent);
     let groups = known_groups(provider, &identity.groups);
     let person = Person { nick: identity.nick, way: name.to_owned(), groups };
     if !is_configured && person.groups.is_empty() {
         // Their other devices lose access too. Keycloak omits the claim for a user without groups.
         if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
-            router.put_person(agent.clone(), person).await?;
+            roster.put_person(agent.clone(), person).await?;
         }
         return Err(no_group(provider, &agent, &identity.groups));
     }
@@ -45,19 +45,19 @@ pub async fn resolve(
             agent = agent.0,
             "the ID token has no `sub`; the account stays unbound"
         );
-    } else if !is_own && !router.rebind(agent.clone(), stored, binding).await? {
+    } else if !is_own && !roster.rebind(agent.clone(), stored, binding).await? {
         return Err(already_bound(provider, &agent));
     }
     if !is_configured {
-        router.put_person(agent.clone(), person).await?;
+        roster.put_person(agent.clone(), person).await?;
     }
     Ok(agent)
 }
 
 /// A user keeps their account when their address changes, for as long as that account exists.
-async fn own_account(router: &dyn StaffRouter, binding: Option<Binding>) -> Result<Option<AgentId>, Problem> {
+async fn own_account(roster: &Roster, binding: Option<Binding>) -> Result<Option<AgentId>, Problem> {
     let Some(binding) = binding else { return Ok(None) };
-    Ok(router.bound_account(binding).await?.filter(|own| router.center().agents.contains_key(own)))
+    Ok(roster.bound_account(binding).await?.filter(|own| roster.center().agents.contains_key(own)))
 }
 
 fn known_groups(provider: &SignIn, groups: &Groups) -> Vec<String> {

@@ -7,18 +7,16 @@ use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::center::StaffRole;
 use crate::center::sign_in::{Binding, is_sign_in_name};
 use crate::edge::ApiState;
-use crate::edge::auth::Staff;
 use crate::edge::auth::oidc::SUBJECT_BYTES;
 use crate::edge::http::Body;
+use crate::edge::policy::{Caller, Permission, Roster};
 
 use super::providers::find_provider;
 use super::revoke;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
-use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {
@@ -50,11 +48,11 @@ struct NewIdentity {
 #[utoipa::path(get, path = "/v1/identities/{agent}", tag = "agents",
     responses((status = 200, body = BoundIdentity), (status = 403, description = "not_allowed")))]
 async fn show_identity(
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     Path(name): Path<String>,
 ) -> Result<Json<BoundIdentity>, Problem> {
-    let binding = router.binding(account(&caller, &name)?).await?;
+    let binding = roster.binding(account(&caller, &name)?).await?;
     let (issuer, subject) = binding.map(|binding| (binding.issuer, binding.subject)).unzip();
     Ok(Json(BoundIdentity { issuer, subject }))
 }
@@ -67,8 +65,8 @@ async fn show_identity(
     responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn bind_identity(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     Path(name): Path<String>,
     Body(body): Body<NewIdentity>,
 ) -> Result<StatusCode, Problem> {
@@ -76,8 +74,8 @@ async fn bind_identity(
     if !(1..=SUBJECT_BYTES).contains(&body.subject.len()) {
         return Err(Problem::malformed("subject", "`subject` must have 1 to 255 bytes."));
     }
-    let binding = Binding::new(find_provider(&router.center(), body.provider.as_deref())?.1, &body.subject);
-    replace(&shared, router.as_ref(), &caller, agent, Some(binding)).await
+    let binding = Binding::new(find_provider(&roster.center(), body.provider.as_deref())?.1, &body.subject);
+    replace(&shared, &roster, &caller, agent, Some(binding)).await
 }
 
 /// Unbind an account
@@ -87,18 +85,16 @@ async fn bind_identity(
     responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn unbind_identity(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
     let agent = account(&caller, &name)?;
-    replace(&shared, router.as_ref(), &caller, agent, None).await
+    replace(&shared, &roster, &caller, agent, None).await
 }
 
-fn account(caller: &Staff, name: &str) -> Result<AgentId, Problem> {
-    if !caller.is(StaffRole::Admin) {
-        return Err(Code::NotAllowed.into());
-    }
+fn account(caller: &Caller, name: &str) -> Result<AgentId, Problem> {
+    caller.rights().require(Permission::Administer)?;
     let name = name.to_lowercase();
     if !is_sign_in_name(&name) {
         return Err(Problem::malformed(
@@ -111,18 +107,18 @@ fn account(caller: &Staff, name: &str) -> Result<AgentId, Problem> {
 
 async fn replace(
     shared: &ApiState,
-    router: &dyn StaffRouter,
-    caller: &Staff,
+    roster: &Roster,
+    caller: &Caller,
     agent: AgentId,
     new: Option<Binding>,
 ) -> Result<StatusCode, Problem> {
     let change = async {
-        let old = router.binding(agent.clone()).await?;
+        let old = roster.binding(agent.clone()).await?;
         if new.is_none() || old != new {
             // First, because a retry that finds the new binding skips this.
-            revoke(shared, router, &agent, None).await?;
+            revoke(shared, roster, &agent, None).await?;
         }
-        if !router.rebind(agent.clone(), old, new).await? {
+        if !roster.rebind(agent.clone(), old, new).await? {
             return Err(Problem::retry_after(Code::Busy, 100));
         }
         Ok(StatusCode::NO_CONTENT)

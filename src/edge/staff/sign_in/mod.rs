@@ -17,18 +17,17 @@ use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
 use crate::center::sign_in::Revocation;
 use crate::edge::ApiState;
-use crate::edge::auth::Staff;
 use crate::edge::auth::attempts::{Attempt, Who};
 use crate::edge::auth::callers::{Origin, Renewal, password_mark};
 use crate::edge::http::Body;
-use crate::edge::live::jobs;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{Caller, Roster};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::SignedIn;
 use crate::json::time::Moment;
 use crate::limits::{DEVICE_BYTES, STAFF_TOKEN};
-use crate::shard::api::{RequestError, StaffRouter};
+use crate::shard::api::RequestError;
 use crate::text::normalize::{fold, line};
 use crate::types::{AgentId, Time};
 
@@ -49,12 +48,12 @@ pub(super) fn routes() -> Routes {
         (status = 429, description = "too_many_attempts")))]
 async fn sign_in(
     shared: SharedState,
-    router: StaffBackend,
+    roster: Roster,
     origin: Origin,
     Body(body): Body<bodies::SignIn>,
 ) -> Result<Response, Problem> {
     if body.code.is_some() {
-        return sign_in_with_provider(&shared, &router, &origin, body).await;
+        return sign_in_with_provider(&shared, &roster, &origin, body).await;
     }
     let typed = body.agent.ok_or_else(|| Problem::malformed("agent", "Please enter your name."))?;
     let password =
@@ -63,7 +62,7 @@ async fn sign_in(
         return Err(Code::SignInFailed.into());
     }
     // Use the configured spelling, so that all variants of a name share one rate limit.
-    let center = shared.router.center();
+    let center = shared.center();
     let account = center.agent(&typed).map(|(agent, _)| agent);
     let name = account.map_or_else(|| fold(&typed), |agent| agent.0.clone());
     let attempt = Who { agent: &name, device: body.device.as_deref(), address: origin.address };
@@ -73,12 +72,10 @@ async fn sign_in(
         password_mark(&hash)
     });
     record_sign_in(&shared, &origin, account, ("password", &device), allowed.is_ok());
-    // The name is untrusted input, so truncate it for the audit log.
-    let who: String = name.chars().take(64).filter(|c| !c.is_control()).collect();
-    shared.audit(format!("agent:{who}"), "sign_in", device.clone(), allowed.is_ok());
+
     let (mark, agent) = (allowed?, AgentId(name));
-    let until = sign_in_end(&shared, router.as_ref(), &agent, &device).await?;
-    jobs::sign_in((&shared, &router), &agent, &device).await?;
+    let until = sign_in_end(&shared, &roster, &agent, &device).await?;
+    roster.sign_in(&shared, &agent, &device).await?;
     let renewal = Renewal { mark, until, is_short: false };
     Ok(Json(issue_token(&shared, &agent, &device, renewal)?).into_response())
 }
@@ -86,23 +83,21 @@ async fn sign_in(
 /// Signs in with an identity provider's authorization code.
 async fn sign_in_with_provider(
     shared: &Arc<ApiState>,
-    router: &Arc<dyn StaffRouter>,
+    roster: &Roster,
     origin: &Origin,
     body: bodies::SignIn,
 ) -> Result<Response, Problem> {
     let device = device(shared, body.device.as_deref())?;
-    let found = providers::complete_sign_in(shared, router.as_ref(), body, &device).await;
-    let who = found.as_ref().map_or_else(|_| "agent:".to_owned(), |(agent, _)| format!("agent:{}", agent.0));
-    shared.audit(who, "sign_in", device.clone(), found.is_ok());
+    let found = providers::complete_sign_in(shared, roster, body, &device).await;
     let account = found.as_ref().ok().map(|(agent, _)| agent);
     record_sign_in(shared, origin, account, ("sso", &device), found.is_ok());
     let (agent, renewal) = found?;
-    jobs::sign_in((shared, router), &agent, &device).await?;
+    roster.sign_in(shared, &agent, &device).await?;
     Ok(Json(issue_token(shared, &agent, &device, renewal)?).into_response())
 }
 
-/// Stores the audit entry of a sign-in. It omits an unknown name, which may be a password, and the device of a
-/// failed attempt, which anyone can choose.
+/// Audits a sign-in. It omits an unknown name, which may be a password. The stored entry also omits the device of
+/// a failed attempt, which anyone can choose.
 fn record_sign_in(
     shared: &ApiState,
     origin: &Origin,
@@ -114,6 +109,7 @@ fn record_sign_in(
         Some(agent) => origin.event(format!("agent:{}", agent.0), "sign_in"),
         None => origin.anonymous("sign_in"),
     };
+    shared.audit(event.actor.clone(), event.action, device.to_owned(), allowed);
     let event = event.detail(method);
     if allowed {
         shared.audit_entry(Class::Access, &event.object(device), Outcome::Done);
@@ -129,7 +125,7 @@ pub fn issue_token(
     device: &str,
     renewal: Renewal,
 ) -> Result<SignedIn, Problem> {
-    let (center, now) = (shared.router.center(), shared.runtime.now());
+    let (center, now) = (shared.center(), shared.runtime.now());
     let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known));
     let known = known.ok_or(Code::TokenExpired)?;
     let expires = renewal.expires(now);
@@ -147,12 +143,12 @@ pub fn issue_token(
 /// When a sign-in that starts now ends: after every revocation of the device, even with clock skew.
 async fn sign_in_end(
     shared: &ApiState,
-    router: &dyn StaffRouter,
+    roster: &Roster,
     agent: &AgentId,
     device: &str,
 ) -> Result<Time, Problem> {
-    router.refresh_revocations().await?;
-    let cutoff = router.access().and_then(|access| access.cutoff(agent, device)).unwrap_or(Time(0));
+    roster.refresh_revocations().await?;
+    let cutoff = roster.access().and_then(|access| access.cutoff(agent, device)).unwrap_or(Time(0));
     Ok(shared.runtime.now().plus(STAFF_TOKEN).max(cutoff.plus(1)))
 }
 
@@ -160,13 +156,13 @@ async fn sign_in_end(
 /// given time, or those of all devices.
 pub(super) async fn revoke(
     shared: &ApiState,
-    router: &dyn StaffRouter,
+    roster: &Roster,
     agent: &AgentId,
     device: Option<(&str, Time)>,
 ) -> Result<(), Problem> {
     let (device, until) = device.map(|(device, until)| (device.to_owned(), until)).unzip();
     let cutoff = shared.runtime.now().plus(STAFF_TOKEN).max(until.unwrap_or(Time(0)));
-    Ok(router.revoke(Revocation { agent: agent.clone(), device, cutoff }).await?)
+    Ok(roster.revoke(Revocation { agent: agent.clone(), device, cutoff }).await?)
 }
 
 /// Verifies a password. Returns the attempt, which still counts against the rate limit, and the hash that
@@ -177,7 +173,7 @@ async fn verify_password<'a>(
     password: String,
 ) -> Result<(Attempt<'a>, String), Problem> {
     let attempt = shared.attempts.begin(who, shared.runtime.monotonic())?;
-    let center = shared.router.center();
+    let center = shared.center();
     let known =
         center.agents.get(&AgentId(who.agent.to_owned())).filter(|known| center.takes_password(known));
     let hash = known.map(|known| known.effective_password().to_owned());
@@ -213,7 +209,7 @@ fn device(shared: &ApiState, given: Option<&str>) -> Result<String, Problem> {
 /// automatically.
 #[utoipa::path(post, path = "/v1/agents/me/token", tag = "agents",
     responses((status = 200, body = SignedIn)))]
-async fn renew(shared: SharedState, caller: Staff) -> Result<Json<SignedIn>, Problem> {
+async fn renew(shared: SharedState, caller: Caller) -> Result<Json<SignedIn>, Problem> {
     let (agent, device) = caller.agent()?;
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     issue_token(&shared, agent, device, renewal).map(Json)
@@ -224,13 +220,13 @@ async fn renew(shared: SharedState, caller: Staff) -> Result<Json<SignedIn>, Pro
 /// Revokes every token of this device and ends its streams: on this node at once, on the others within a
 /// second.
 #[utoipa::path(post, path = "/v1/sign-out", tag = "agents", responses((status = 204)))]
-async fn sign_out(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
+async fn sign_out(shared: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
     let (agent, device) = caller.agent()?;
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
-    let revoked = revoke(&shared, router.as_ref(), agent, Some((device, renewal.until))).await;
+    let revoked = revoke(&shared, &roster, agent, Some((device, renewal.until))).await;
     let act = AgentAct::SignOut { device: device.to_owned() };
-    match router.ask_agent(agent.clone(), shared.draw_id(), act).await {
+    match roster.ask_agent(agent.clone(), shared.draw_id(), act).await {
         // The agent's last device has gone offline, or this is a retry.
         Ok(_) | Err(RequestError::AgentRefused(AgentRefusal::NotOpen | AgentRefusal::Ended)) => revoked?,
         Err(error) => return Err(error.into()),

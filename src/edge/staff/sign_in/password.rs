@@ -5,13 +5,13 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{CREDENTIAL_BYTES, issue_token, verify_password};
-use crate::edge::auth::Staff;
 use crate::edge::auth::attempts::Who;
 use crate::edge::auth::callers::{Renewal, password_mark};
 use crate::edge::auth::password::MIN_CHARS;
 use crate::edge::http::Body;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::admin::{require_level, sign_out_devices};
+use crate::edge::policy::{Caller, Roster};
+use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::staff::admin::require_level;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::SignedIn;
 use crate::text::normalize::composed;
@@ -59,11 +59,11 @@ impl PasswordChange {
         (status = 409, description = "no_password, level_too_low"), (status = 429, description = "too_many_attempts")))]
 async fn change_password(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+    roster: Roster,
+    caller: Caller,
     Body(body): Body<PasswordChange>,
 ) -> Result<Json<SignedIn>, Problem> {
-    let ((agent, device), center) = (caller.agent()?, shared.router.center());
+    let ((agent, device), center) = (caller.agent()?, shared.center());
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     let known =
         center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;
@@ -82,12 +82,12 @@ async fn change_password(
     let new = shared.passwords.hash(body.new).await?;
     let mark = if renewal.is_by_password(known) { password_mark(&new) } else { renewal.mark };
     let change = async {
-        let is_changed = router.change_password(agent.clone(), old, new).await?;
+        let is_changed = roster.change_password(agent.clone(), old, new).await?;
         if is_changed { Ok(()) } else { Err(Code::TokenExpired.into()) }
     };
     shared.audit_change(event, change).await?;
     // Their tokens have ended, so a failure only leaves them listed as signed in until they time out.
-    if let Err(error) = sign_out_devices(&shared, router.as_ref(), agent, Some(device)).await {
+    if let Err(error) = roster.sign_out_others(&shared, agent, device).await {
         tracing::warn!(agent = agent.0, %error, "cannot sign out the other devices after a password change");
     }
     issue_token(&shared, agent, device, Renewal { mark, ..renewal }).map(Json)

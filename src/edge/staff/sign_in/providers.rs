@@ -12,11 +12,11 @@ use crate::center::{Center, Passwords, SignIn};
 use crate::edge::ApiState;
 use crate::edge::auth::callers::Renewal;
 use crate::edge::auth::oidc::Return;
+use crate::edge::policy::Roster;
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::health::Kind;
-use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 
 /// Longest parameter that is passed on to a provider. The codes of Entra ID have about 2 KiB.
@@ -63,7 +63,7 @@ struct Provider<'a> {
 #[utoipa::path(get, path = "/v1/sign-in", tag = "agents", security(()), operation_id = "ways",
     responses((status = 200, body = SignInMethods)))]
 async fn methods(shared: SharedState) -> Response {
-    let (center, shared) = (shared.router.center(), &shared);
+    let (center, shared) = (shared.center(), &shared);
     let mut pending = Vec::new();
     for (name, provider) in &center.sign_in {
         pending.push(async move {
@@ -86,11 +86,11 @@ async fn methods(shared: SharedState) -> Response {
 /// Completes a single sign-on: the account, and the sign-in that its tokens belong to.
 pub async fn complete_sign_in(
     shared: &ApiState,
-    router: &dyn StaffRouter,
+    roster: &Roster,
     body: bodies::SignIn,
     device: &str,
 ) -> Result<(AgentId, Renewal), Problem> {
-    let center = shared.router.center();
+    let center = shared.center();
     let (name, provider) = find_provider(&center, body.provider.as_deref())?;
     let required = |field: &'static str, value: Option<String>| match value {
         Some(value) if value.len() > PARAMETER_BYTES => {
@@ -107,8 +107,8 @@ pub async fn complete_sign_in(
     };
     let identity = shared.providers.exchange(provider, &callback, &*shared.runtime).await;
     record_health(shared, name, identity.as_ref().err());
-    let agent = accounts::resolve(router, name, provider, identity?).await?;
-    let until = sign_in_end(shared, router, &agent, device).await?;
+    let agent = accounts::resolve(roster, name, provider, identity?).await?;
+    let until = sign_in_end(shared, roster, &agent, device).await?;
     Ok((agent, Renewal::by_way(name, until)))
 }
 

@@ -6,9 +6,9 @@ use holdfast_reports::metric::{BREAKDOWNS, Description, METRICS, Unit};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{params, require_level, unavailable};
-use crate::edge::auth::Staff;
-use crate::edge::resource::{Routes, StaffBackend, handlers};
+use super::require_level;
+use crate::edge::policy::Caller;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
 
 pub(super) fn routes() -> Routes {
@@ -63,11 +63,10 @@ impl MetricInfo {
 /// List the metrics of reports, with their definitions
 #[utoipa::path(get, path = "/v1/statistics/metrics", tag = "statistics",
     responses((status = 200, body = MetricCatalog)))]
-async fn list_metrics(router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
-    let (center, rows) = (router.center(), router.journals().rows());
-    params::restricted_agent(&caller)?;
+async fn list_metrics(shared: SharedState, caller: Caller) -> Result<Response, Problem> {
+    let (center, reports) = (shared.center(), caller.reports()?);
     require_level(&center)?;
-    let sample = holdfast_sample::is_present(&*rows).await.map_err(unavailable)?;
+    let sample = reports.is_sample().await?;
     let catalog = MetricCatalog {
         zone: center.report_zone(),
         sample,

@@ -9,27 +9,21 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::params::{self, malformed};
-use super::{query_problem, require_level, unavailable};
-use crate::edge::auth::Staff;
+use super::require_level;
 use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::records::contact_links::link_head;
+use crate::edge::policy::{Caller, Contributor};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
-use crate::session::Head;
-use crate::shard::api::StaffRouter;
 use crate::text::normalize::fold;
-use crate::types::{SessionId, Time};
+use crate::types::Time;
 
 const PAGE_DEFAULT: usize = 50;
 /// Each conversation of a page takes several reads.
 const PAGE_MAX: usize = 100;
 /// Heads that are read at the same time.
 const CONCURRENT_READS: usize = 25;
-
-/// A record's head with its contact, and the stamp of that link.
-type LinkedHead = (Head, Option<u128>);
 
 pub(super) fn routes() -> Routes {
     handlers![list_conversations]
@@ -84,12 +78,12 @@ struct Contribution<'a> {
     responses((status = 200, body = ContributionList)))]
 async fn list_conversations(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+
+    caller: Caller,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (center, rows) = (router.center(), router.journals().rows());
-    let (own, selection) = (params::restricted_agent(&caller)?, params::selection(&caller, &params)?);
+    let (center, reports) = (shared.center(), caller.reports()?);
+    let selection = params::selection(&params)?;
     require_level(&center)?;
     let query = DrillDown {
         selection,
@@ -102,32 +96,24 @@ async fn list_conversations(
     let cursor = params.text("cursor").map(|text| Cursor::parse(text).ok_or_else(invalid)).transpose()?;
 
     let _permit = shared.reporting.reports.admit(&*shared.runtime).await?;
-    let page = query.page(&*rows, cursor).await.map_err(query_problem)?;
+    let page = reports.drill_down(query, cursor).await?;
     let mut heads = Vec::with_capacity(page.contributions.len());
     for chunk in page.contributions.chunks(CONCURRENT_READS) {
-        let reads: Vec<_> = chunk.iter().map(|found| linked_head(&*router.0, found.session)).collect();
+        let reads: Vec<_> = chunk.iter().map(|found| reports.contributor(found.session)).collect();
         heads.extend(try_join_all(reads).await?);
     }
-    let is_visible = |head: &Head| {
-        caller.who.units.contains(&head.unit)
-            && own.is_none_or(|own| head.agents.iter().any(|agent| agent.0 == own))
-    };
-    Ok(Json(list(&page, &heads, is_visible)).into_response())
+    Ok(Json(list(&page, &heads)).into_response())
 }
 
 /// `heads` has one entry for each contribution.
-fn list<'a>(
-    page: &ContributionPage,
-    heads: &'a [Option<LinkedHead>],
-    is_visible: impl Fn(&Head) -> bool,
-) -> ContributionList<'a> {
+fn list<'a>(page: &ContributionPage, heads: &'a [Contributor]) -> ContributionList<'a> {
     let cursor = page.cursor.map(|cursor| cursor.to_string());
     let mut list = ContributionList { conversations: Vec::new(), erased: 0, hidden: 0, cursor };
     for (found, head) in page.contributions.iter().zip(heads) {
         match head {
-            None => list.erased += 1,
-            Some((head, _)) if !is_visible(head) => list.hidden += 1,
-            Some((head, stamp)) => list.conversations.push(Contribution {
+            Contributor::Erased => list.erased += 1,
+            Contributor::Hidden => list.hidden += 1,
+            Contributor::Visible(head, stamp) => list.conversations.push(Contribution {
                 record: RecordHead::new(found.session, head).with_stamp(*stamp),
                 at: Moment(Time(found.quarter.start_millis())),
                 value: found.figure.value(),
@@ -158,10 +144,4 @@ fn subject(params: &Params) -> Result<Subject, Problem> {
         return Err(malformed("metric", format!("`{name}` measures agent time, so it has no conversations")));
     }
     Ok(subject)
-}
-
-async fn linked_head(router: &dyn StaffRouter, session: SessionId) -> Result<Option<LinkedHead>, Problem> {
-    let Some(mut head) = router.contacts().head(session).await.map_err(unavailable)? else { return Ok(None) };
-    let stamp = link_head(router, &mut head).await?;
-    Ok(Some((head, stamp)))
 }

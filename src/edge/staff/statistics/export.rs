@@ -7,11 +7,10 @@ use holdfast_statistics::query::QueryError;
 use tokio::sync::OwnedSemaphorePermit;
 
 use super::{params, query_problem, require_level, unavailable};
-use crate::center::StaffRole;
-use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::http::download::BodySender;
-use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::{Caller, Permission};
+use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 
 /// Exports that one node streams at the same time.
@@ -35,16 +34,10 @@ pub(super) fn routes() -> Routes {
         ("zone" = Option<String>, Query), ("unit" = Option<String>, Query), ("format" = Option<String>, Query),
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
     responses((status = 200, content((String = "text/csv"), (Binary = "application/vnd.apache.parquet")))))]
-async fn export(
-    shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
-    params: Params,
-) -> Result<Response, Problem> {
-    let is_supervisor = caller.is(StaffRole::Supervisor);
-    let units = if is_supervisor { params::units(&caller, &params) } else { Err(Code::NotAllowed.into()) };
+async fn export(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+    let units = caller.report_units(Permission::ExportReports, params::names(&params, "unit")?);
     let units = units.inspect_err(|_| shared.audit_access(&caller.event(AUDITED), false))?;
-    let center = router.center();
+    let center = shared.center();
     require_level(&center)?;
     let (dataset, period) = (dataset(&params)?, params::period(&center, &params)?);
     let csv = params::csv_format(&params)?;
@@ -56,7 +49,7 @@ async fn export(
     let event = caller.event(AUDITED).object(dataset.name()).detail(format!("{from}/{to} {listed}"));
     let name = format!("{}-{}", dataset.name(), zone.date(period.start()));
     let writer = TableWriter::new(dataset.columns(), format).map_err(|error| problem(error.into()))?;
-    let reader = DatasetReader::new(router.journals().rows(), dataset, period, Some(units));
+    let reader = caller.dataset(dataset, period, units)?;
     let mut download = Download { reader, writer, _permit: permit };
     // The first read precedes the headers, so that an unavailable store is an ordinary error.
     shared.audit_change(event, async { download.read().await.map_err(problem) }).await?;

@@ -5,7 +5,7 @@ mod conversations;
 mod export;
 pub(super) mod limiter;
 mod params;
-mod record;
+pub(in crate::edge) mod record;
 mod report;
 pub mod today;
 
@@ -59,7 +59,7 @@ pub fn require_level(center: &Center) -> Result<(), Problem> {
 }
 
 /// The response when the store cannot be read.
-fn unavailable(error: ReadError) -> Problem {
+pub(in crate::edge) fn unavailable(error: ReadError) -> Problem {
     tracing::warn!(error = %error, "cannot read statistics");
     Problem {
         detail: "The statistics cannot be read at the moment. Please try again.".into(),
@@ -67,7 +67,7 @@ fn unavailable(error: ReadError) -> Problem {
     }
 }
 
-fn query_problem(error: QueryError) -> Problem {
+pub(in crate::edge) fn query_problem(error: QueryError) -> Problem {
     let field = match error {
         QueryError::Read(error) => return unavailable(error),
         QueryError::Damaged(error) => {

@@ -1,4 +1,4 @@
-//! The query parameters that the statistics routes share, and who may select what.
+//! The query parameters that the statistics routes share.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,13 +12,11 @@ use holdfast_reports::table::csv::{CsvOptions, SEPARATORS};
 use holdfast_reports::{Basis, Dimension, WAIT_CLASSES};
 use holdfast_statistics::query::Selection;
 
-use crate::center::{Center, StaffRole};
-use crate::edge::auth::Staff;
+use crate::center::Center;
 use crate::edge::http::Params;
 use crate::edge::http::params::{FLAG, choice};
 use crate::edge::staff::search::params::TAGS_MAX;
 use crate::json::errors::{Code, Problem};
-use crate::session::event::Actor;
 use crate::text::normalize::{fold, hint};
 
 /// Values of one filter.
@@ -61,24 +59,6 @@ pub(super) fn names(params: &Params, parameter: &'static str) -> Result<BTreeSet
     Ok(names)
 }
 
-/// The caller's units, narrowed by `unit`.
-pub(super) fn units(caller: &Staff, params: &Params) -> Result<BTreeSet<String>, Problem> {
-    let (own, named) = (caller.who.units.iter().cloned().collect(), names(params, "unit")?);
-    if !named.is_subset(&own) {
-        return Err(Problem::field(Code::NotAllowed, "unit", "`unit` must be one of your units"));
-    }
-    Ok(if named.is_empty() { own } else { named })
-}
-
-/// `None` for a supervisor, and an agent's own name for an agent. Nobody else may read statistics.
-pub(super) fn restricted_agent(caller: &Staff) -> Result<Option<&str>, Problem> {
-    match &caller.who.by {
-        _ if caller.is(StaffRole::Supervisor) => Ok(None),
-        Actor::Staff(own) if caller.is(StaffRole::Agent) => Ok(Some(&own.0)),
-        _ => Err(Code::NotAllowed.into()),
-    }
-}
-
 fn values(
     params: &Params,
     parameter: &'static str,
@@ -93,8 +73,7 @@ fn values(
 
 /// The selection from `of`, `id` and the filters. Values are not checked against the configuration, because
 /// statistics outlive queues and agents.
-pub(super) fn selection(caller: &Staff, params: &Params) -> Result<Selection, Problem> {
-    let own = restricted_agent(caller)?;
+pub(super) fn selection(params: &Params) -> Result<Selection, Problem> {
     let of = params.choice("of", &Dimension::ALL.map(|dimension| (dimension.name(), dimension)))?;
     let ids = match of {
         Some(dimension) => values(params, "id", dimension)?,
@@ -105,15 +84,8 @@ pub(super) fn selection(caller: &Staff, params: &Params) -> Result<Selection, Pr
     for dimension in Dimension::ALL.into_iter().filter(|dimension| *dimension != Dimension::Unit) {
         filters.insert(dimension, values(params, dimension.name(), dimension)?);
     }
-    if let Some(own) = own {
-        let filtered = filters.insert(Dimension::Agent, BTreeSet::from([own.to_owned()])).unwrap_or_default();
-        let listed = ids.iter().filter(|_| of == Some(Dimension::Agent));
-        if filtered.iter().chain(listed).any(|name| name != own) {
-            return Err(Problem::field(Code::NotAllowed, "agent", "Agents can see only their own figures."));
-        }
-    }
     filters.retain(|_, values| !values.is_empty());
-    Ok(Selection { units: units(caller, params)?, filters, of, ids })
+    Ok(Selection { units: names(params, "unit")?, filters, of, ids })
 }
 
 /// The options from `time` and `service_level`.

@@ -14,11 +14,11 @@ use serde_json::Number;
 use utoipa::ToSchema;
 
 use super::{require_level, unavailable};
-use crate::center::StaffRole;
-use crate::edge::auth::{Session, Staff};
+use crate::edge::auth::Session;
 use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::records::authorize;
+use crate::edge::policy::through::through_session;
+use crate::edge::policy::{Caller, Permission, Read, Rights};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::enums::{AudienceJson, RoleJson};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
@@ -128,22 +128,22 @@ struct PartyStatistics<'a> {
     responses((status = 200, body = RecordStatistics), (status = 404, description = "no_session")))]
 async fn statistics(
     shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
+
+    caller: Caller,
     Session(session): Session,
     params: Params,
 ) -> Result<Response, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     let basis = params.choice("time", &[("clock", Basis::Clock), ("business", Basis::Business)])?;
-    let (_, who) = authorize(&shared, &*router.0, &params, &caller, session).await?;
+    let record = caller.record(session, through_session(&params)?, Read::Summary).await?;
     let _turn = shared.reporting.reports.admit(&*shared.runtime).await?;
-    let (breakdown, seq) = compute(&*router.0, &who, session).await?;
+    let (breakdown, seq) = record.figures().await?;
     let options = Options { basis: basis.unwrap_or_default(), threshold: None };
     Ok(Json(RecordStatistics::new(session, seq, &breakdown, options)).into_response())
 }
 
 /// The figures as `who` sees them, and the last event that they include.
-async fn compute(
+pub async fn compute(
     router: &dyn StaffRouter,
     who: &Principal,
     session: SessionId,
@@ -151,7 +151,7 @@ async fn compute(
     let source = router.journals();
     let scan = source.scan(session).await.map_err(problem)?.ok_or(Code::NoSession)?;
     let state = &scan.state;
-    let reader = state.reader(&who.by, who.roles.contains(&StaffRole::Supervisor))?;
+    let reader = state.reader(&who.by, Rights::at_least(who).may(Permission::ReadRestricted))?;
     let (created, current) = (source.center_version(state.config()).await.map_err(problem)?, source.center());
     let versions = Versions { created: created.as_ref().unwrap_or(&current), current: &current };
     let figures =

@@ -10,17 +10,17 @@ use holdfast_reports::metric::{Breakdown, Columns, Metric, Threshold};
 use holdfast_reports::table::Format;
 use holdfast_reports::{Dimension, Vector};
 use holdfast_statistics::aggregate::DEFINITION_VERSION;
-use holdfast_statistics::progress::{self, Status};
+use holdfast_statistics::progress::Status;
 use holdfast_statistics::query;
 use serde::ser::SerializeMap as _;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
-use super::{params, query_problem, require_level, unavailable};
+use super::{params, query_problem, require_level};
 use crate::center::Center;
-use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::Caller;
+use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 
@@ -161,14 +161,9 @@ impl Serialize for Breakdowns<'_> {
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
     responses((status = 200, content((Report = "application/json"), (String = "text/csv"),
         (Binary = "application/vnd.apache.parquet")))))]
-async fn report(
-    shared: SharedState,
-    router: StaffBackend,
-    caller: Staff,
-    params: Params,
-) -> Result<Response, Problem> {
-    let (center, rows) = (router.center(), router.journals().rows());
-    let selection = params::selection(&caller, &params)?;
+async fn report(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
+    let (center, reports) = (shared.center(), caller.reports()?);
+    let selection = params::selection(&params)?;
     require_level(&center)?;
     let (period, step) = (params::period(&center, &params)?, params.choice("step", &Step::NAMES)?);
     let columns = columns(&params)?;
@@ -178,9 +173,9 @@ async fn report(
 
     let permit = shared.reporting.reports.admit(&*shared.runtime).await?;
     // The status is read first, so that the rows are at least as current as it claims.
-    let status = progress::status(&*rows).await.map_err(unavailable)?;
-    let is_sample = holdfast_sample::is_present(&*rows).await.map_err(unavailable)?;
-    let report = query::report(&*rows, &selection, &period, step).await.map_err(query_problem)?;
+    let status = reports.status().await?;
+    let is_sample = reports.is_sample().await?;
+    let report = reports.report(selection, &period, step).await?;
     report.check_size(&columns).map_err(query_problem)?;
 
     // Writing millions of values takes too long for a thread that also serves chats.

@@ -12,8 +12,9 @@ use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
 use parking_lot::Mutex;
 
-use crate::center::{Center, StaffRole};
+use crate::center::Center;
 use crate::edge::ApiState;
+use crate::edge::policy::{Permission, Rights};
 use crate::json::responses::board::{Today, TodayRow};
 use crate::json::time::Moment;
 use crate::runtime::watch;
@@ -79,7 +80,7 @@ fn refresh(shared: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> 
 
 /// The day whose figures the caller may see.
 fn visible_day(shared: &ApiState, center: &Center, who: &Principal) -> Option<Period> {
-    let is_allowed = center.level >= LEVEL && who.roles.contains(&StaffRole::Supervisor);
+    let is_allowed = center.level >= LEVEL && Rights::new(center, who).unit_wide(Permission::ReadReports);
     is_allowed.then(|| current_day(shared, center))?
 }
 

@@ -85,7 +85,7 @@ impl Export {
         mut render: impl FnMut(&Item) -> String + Send,
     ) -> Result {
         // A profile also names the units that are no longer configured.
-        let mut units: Vec<String> = self.shared.router.center().units.keys().cloned().collect();
+        let mut units: Vec<String> = self.shared.center().units.keys().cloned().collect();
         units.extend(contact.profiles().iter().flat_map(|profile| profile.units.clone()));
         let mut query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: true };
         let reader = self.router.contacts();

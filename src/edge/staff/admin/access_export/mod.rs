@@ -28,7 +28,8 @@ use super::{LargeBody, unavailable};
 use crate::contact::Contact;
 use crate::edge::auth::Staff;
 use crate::edge::http::download::BodySender;
-use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::runtime::oneshot;
 use crate::shard::api::StaffRouter;
@@ -68,7 +69,7 @@ struct NewAccessExport {
         (status = 409, description = "backfill_running or level_too_low")))]
 async fn create_access_export(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     LargeBody(body): LargeBody<NewAccessExport, BODY_BYTES>,
 ) -> Result<Response, Problem> {

@@ -16,7 +16,8 @@ use utoipa::ToSchema;
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::http::params::FLAG;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::admin::{require_level, unavailable};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
@@ -127,11 +128,11 @@ impl From<Entry> for AuditEntry {
         (status = 409, description = "level_too_low")))]
 async fn read_audit_log(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     let (filter, cursor, limit) = (filter(&params)?, cursor(&params)?, limit(&params)?);
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &SEPARATORS)?.unwrap_or(b',');

@@ -14,7 +14,8 @@ use utoipa::{IntoParams, ToSchema};
 use super::{ConfigError, Outcome, Submission, Versions, no_version, submit};
 use crate::center::version::{VersionSource, text_hash};
 use crate::edge::auth::{Staff, password};
-use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::edge::staff::admin::{DryRun, IdempotencyKey, LargeBody, RawBody, require_level};
 use crate::json::errors::{Code, Problem};
 use crate::limits::CENTER_BYTES;
@@ -97,7 +98,7 @@ struct ConfigEdits {
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn change_config(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
     LargeBody(body): LargeBody<ConfigEdits, CENTER_BYTES>,
@@ -126,7 +127,7 @@ struct EarlierConfig {
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn roll_back_config(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
     LargeBody(EarlierConfig { version, note }): LargeBody<EarlierConfig, SMALL_BODY_BYTES>,
@@ -148,7 +149,7 @@ async fn roll_back_config(
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn reapply_config(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
     LargeBody(EarlierConfig { version, note }): LargeBody<EarlierConfig, SMALL_BODY_BYTES>,
@@ -200,7 +201,7 @@ struct ResetPassword {
         (status = 412, description = "version_conflict"), (status = 422, description = "invalid_config")))]
 async fn reset_passwords(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
     LargeBody(PasswordResets { agents, note }): LargeBody<PasswordResets, CENTER_BYTES>,
@@ -268,7 +269,7 @@ pub struct RetentionEstimates {
     responses((status = 200, body = RetentionEstimates), (status = 422, description = "invalid_config")))]
 async fn estimate_retention(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     RawBody(body): RawBody<CENTER_BYTES>,
 ) -> Result<Json<RetentionEstimates>, Problem> {
     let versions = Versions { shared: &shared, router: router.as_ref() };

@@ -12,7 +12,8 @@ use utoipa::ToSchema;
 
 use super::{ConsoleMode, Versions, public_url};
 use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::center_schema::center_schema;
 use crate::json::errors::{Code, Problem};
 
@@ -42,7 +43,7 @@ struct ConfigOverview {
 #[utoipa::path(get, path = "/v1/admin/config", tag = "admin", responses((status = 200, body = ConfigOverview)))]
 async fn get_config_overview(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     uri: Uri,
     headers: HeaderMap,
 ) -> Result<Json<ConfigOverview>, Problem> {
@@ -84,7 +85,7 @@ struct ConfigEntryPage {
     responses((status = 200, body = ConfigEntryPage), (status = 404, description = "not_found")))]
 async fn list_config_entries(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     Path(section): Path<String>,
     params: Params,
 ) -> Result<Json<ConfigEntryPage>, Problem> {
@@ -114,7 +115,7 @@ struct ActiveConfigEntry {
     responses((status = 200, body = ActiveConfigEntry), (status = 404, description = "not_found")))]
 async fn get_config_entry(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     Path((section, name)): Path<(String, String)>,
 ) -> Result<Json<ActiveConfigEntry>, Problem> {
     let versions = Versions { shared: &shared, router: router.as_ref() };

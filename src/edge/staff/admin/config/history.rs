@@ -9,7 +9,8 @@ use utoipa::ToSchema;
 use super::{Versions, no_version};
 use crate::center::version::{VersionInfo, VersionSource};
 use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
 
@@ -73,7 +74,7 @@ struct ConfigVersions {
     responses((status = 200, body = ConfigVersions)))]
 async fn list_config_versions(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     params: Params,
 ) -> Result<Json<ConfigVersions>, Problem> {
     let limit = params.number("limit")?.unwrap_or(PAGE_VERSIONS).clamp(1, PAGE_VERSIONS);
@@ -111,7 +112,7 @@ struct OverwrittenChanges {
     responses((status = 200, body = ConfigVersionDetail), (status = 404, description = "not_found")))]
 async fn get_config_changes(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     Path(number): Path<String>,
 ) -> Result<Json<ConfigVersionDetail>, Problem> {
     let versions = Versions { shared: &shared, router: router.as_ref() };

@@ -34,7 +34,7 @@ impl Listeners {
 
 /// `messaging.public_url`, or else the URL of the public listener if it is known.
 pub fn public_url(shared: &ApiState, uri: &Uri, headers: &HeaderMap) -> Option<String> {
-    if let Some(configured) = shared.router.center().public_url() {
+    if let Some(configured) = shared.center().public_url() {
         return Some(configured.to_owned());
     }
     let host = || Authority::try_from(headers.get(header::HOST)?.as_bytes()).ok();

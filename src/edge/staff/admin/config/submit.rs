@@ -238,7 +238,7 @@ impl Versions<'_> {
         old: &Arc<Snapshot>,
         caller: &Staff,
     ) -> Result<Review, Problem> {
-        let caller = match &caller.who.by {
+        let caller = match caller.actor() {
             Actor::Staff(agent) => Caller::Agent(agent.clone()),
             Actor::Integration(key) => Caller::Key(key.to_string()),
             Actor::Party(_) | Actor::System => return Err(Code::NotAllowed.into()),

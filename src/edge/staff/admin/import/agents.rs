@@ -41,7 +41,7 @@ struct Attempt {
 
 async fn newest(import: &Import) -> Arc<Center> {
     import.router.look_for_center().await;
-    import.shared.router.center()
+    import.shared.center()
 }
 
 fn plan_of(center: &Center, rows: Vec<Planned>, passwords: ImportPasswords) -> Plan {

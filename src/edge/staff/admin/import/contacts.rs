@@ -154,7 +154,7 @@ fn compare(
 }
 
 pub(super) async fn preview(import: &Import, rows: Vec<Planned>, unit: &str) -> Result<Plan, Problem> {
-    let (center, unit) = (import.shared.router.center(), unit.to_owned());
+    let (center, unit) = (import.shared.center(), unit.to_owned());
     let (mut plan, contacts) = import.compute(move || check(&center, rows, &unit)).await?;
     let contacts = without_held(import, &mut plan, contacts).await?;
     let reader = Arc::new(import.router.contacts());
@@ -180,7 +180,7 @@ pub(super) async fn preview(import: &Import, rows: Vec<Planned>, unit: &str) -> 
 }
 
 pub(super) async fn apply(import: &Import, rows: Vec<Row>, key: &str) -> Result<ImportResult, Problem> {
-    let center = import.shared.router.center();
+    let center = import.shared.center();
     // A preview gives every row a unit.
     let check = move || check(&center, rows.into_iter().map(with_unit).collect(), "");
     let (mut plan, contacts) = import.compute(check).await?;

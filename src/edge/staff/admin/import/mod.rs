@@ -28,6 +28,7 @@ use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::json_limits::JsonLimits;
 use crate::edge::http::{Params, body};
+use crate::edge::policy::AdminAccess;
 use crate::edge::resource::{Binary, Routes, handlers};
 use crate::edge::staff::contacts::profile::if_match;
 use crate::json::errors::{Code, Problem};
@@ -71,8 +72,8 @@ impl FromRequestParts<Arc<ApiState>> for Import {
         let unknown =
             || Problem::malformed("kind", "The kind of import must be agents, contacts or responses.");
         let (_, kind) = kind.ok_or_else(unknown)?;
-        let router = parts.extensions.get::<Arc<dyn StaffRouter>>().ok_or(Code::Internal)?.clone();
-        require_level(&shared.router.center())?;
+        let AdminAccess(router) = AdminAccess::from_request_parts(parts, shared).await?;
+        require_level(&shared.center())?;
         Ok(Self { shared: shared.clone(), router, caller, kind, permit: None })
     }
 }
@@ -94,7 +95,7 @@ impl Import {
 
     /// The unit that `chosen` names, or else the caller's home unit.
     fn unit(&self, center: &Center, chosen: Option<&str>) -> Result<String, Problem> {
-        let name = chosen.or(self.caller.who.units.first().map(String::as_str)).unwrap_or_default();
+        let name = chosen.or(self.caller.units().first().map(String::as_str)).unwrap_or_default();
         let unknown = || Problem::field(Code::MalformedQuery, "unit", "`unit` must name a configured unit.");
         meant(&center.units, name).map(|(name, _)| name.clone()).ok_or_else(unknown)
     }
@@ -130,7 +131,7 @@ async fn preview_import(
     params: Params,
     RawBody(file): RawBody<BYTES_MAX>,
 ) -> Result<Response, Problem> {
-    let (center, kind) = (import.shared.router.center(), import.kind);
+    let (center, kind) = (import.shared.center(), import.kind);
     let unit = import.unit(&center, params.text("unit"))?;
     let passwords = params.choice("passwords", &PASSWORDS)?.unwrap_or_default();
     let encoding =

@@ -11,6 +11,7 @@ use super::plan::{Plan, Planned, References, reject_duplicate_names};
 use super::{Import, outdated};
 use crate::center::Center;
 use crate::center::flow::templates::{Budget, Variables, check_text};
+use crate::edge::policy::Roster;
 use crate::edge::responses::{Responses, Wording, edit_all, read_change};
 use crate::edge::staff::responses::base;
 use crate::json::errors::{Code, Problem};
@@ -116,9 +117,7 @@ async fn plan_on(
     rows: Vec<Planned>,
 ) -> Result<(Plan, Option<String>), Problem> {
     let shared = import.shared.clone();
-    import
-        .compute(move || plan(&shared.router.center(), &document, &shared.responses.of(&document).1, rows))
-        .await
+    import.compute(move || plan(&shared.center(), &document, &shared.responses.of(&document).1, rows)).await
 }
 
 pub(super) async fn preview(import: &Import, rows: Vec<Planned>) -> Result<Plan, Problem> {
@@ -134,7 +133,8 @@ pub(super) async fn apply(
     let done =
         |version| ImportResult { version: Some(version), imported: rows.len(), ..ImportResult::default() };
     let stored = async {
-        let (plan, text) = plan_on(import, base(import.router.as_ref(), headers).await?, planned()).await?;
+        let (plan, text) =
+            plan_on(import, base(&Roster::new(&import.router), headers).await?, planned()).await?;
         plan.require_valid()?;
         let Some(text) = text else { return Ok(plan.version) };
         let event = import.caller.event("response_import").object(format!("version {}", plan.version + 1));

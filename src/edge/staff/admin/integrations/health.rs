@@ -11,7 +11,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::configured;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::admin::{LEVEL, unavailable};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
@@ -134,10 +135,10 @@ struct IntegrationError {
     responses((status = 200, body = IntegrationList)))]
 async fn list_integrations(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
 ) -> Result<Json<IntegrationList>, Problem> {
     let (outbound, log) = shared.outbound.get().zip(shared.audit_log.get()).ok_or(Code::Closing)?;
-    let (center, now) = (shared.router.center(), shared.runtime.now());
+    let (center, now) = (shared.center(), shared.runtime.now());
     let mut nodes = published(&*router.journals().rows(), now).await.map_err(unavailable)?;
     nodes.insert(log.node().to_owned(), outbound.health().snapshot());
     let describe = |(kind, name): (Kind, &str)| {

@@ -66,7 +66,7 @@ async fn test_integration(
     Path((word, name)): Path<(String, String)>,
 ) -> Result<Json<IntegrationTest>, Problem> {
     let (outbound, log) = shared.outbound.get().zip(shared.audit_log.get()).ok_or(Code::Closing)?;
-    let center = shared.router.center();
+    let center = shared.center();
     let kind = find(&center, &word, &name)?;
     let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
     shared.audit_access(&caller.event("integration_test").object(format!("{word}:{name}")), true);

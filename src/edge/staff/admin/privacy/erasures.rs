@@ -13,7 +13,8 @@ use holdfast_privacy::{Requester, Restore};
 use super::{audited_id, privacy};
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::admin::audit::outcome;
 use crate::edge::staff::admin::{DryRun, IdempotencyKey, LargeBody, require_level};
 use crate::json::errors::Problem;
@@ -35,10 +36,10 @@ pub(in crate::edge::staff::admin) fn ops_routes() -> Routes {
     responses((status = 200, body = ErasurePage), (status = 409, description = "level_too_low")))]
 async fn list_erasures(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     params: Params,
 ) -> Result<Json<ErasurePage>, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).erasures(params.text("cursor")).await?))
 }
 
@@ -56,13 +57,13 @@ async fn list_erasures(
         (status = 422, description = "malformed_field"), (status = 429, description = "too_many")))]
 async fn request_erasure(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     DryRun(is_dry_run): DryRun,
     IdempotencyKey(key): IdempotencyKey,
     LargeBody(body): LargeBody<NewErasure, BODY_BYTES>,
 ) -> Result<Response, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     let (privacy, name) = (privacy(router.as_ref()), caller.name());
     let object = audited_id([&body.contact_id, &body.session]).unwrap_or_default();
     if is_dry_run {
@@ -89,10 +90,10 @@ async fn request_erasure(
         (status = 409, description = "level_too_low")))]
 async fn get_erasure(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     Path(id): Path<String>,
 ) -> Result<Json<Erasure>, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).erasure(&id).await?))
 }
 
@@ -103,17 +104,17 @@ async fn get_erasure(
         (status = 409, description = "level_too_low")))]
 async fn get_erasure_certificate(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     Path(id): Path<String>,
 ) -> Result<Json<ErasureCertificate>, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).certificate(&id).await?))
 }
 
 /// Get the public key that verifies erasure certificates
 #[utoipa::path(get, path = "/v1/admin/erasure-key", tag = "admin",
     responses((status = 200, body = ErasureKey)))]
-async fn get_erasure_key(router: StaffBackend) -> Json<ErasureKey> {
+async fn get_erasure_key(router: AdminAccess) -> Json<ErasureKey> {
     Json(privacy(router.as_ref()).public_key())
 }
 
@@ -125,11 +126,11 @@ async fn get_erasure_key(router: StaffBackend) -> Json<ErasureKey> {
     responses((status = 200, body = PrivacyRecords), (status = 409, description = "level_too_low")))]
 async fn export_erasures(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     params: Params,
 ) -> Result<Json<PrivacyRecords>, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     let cursor = params.text("cursor");
     let page = async { Ok(Json(privacy(router.as_ref()).export(cursor).await?)) };
     match cursor {
@@ -147,11 +148,11 @@ async fn export_erasures(
         (status = 422, description = "malformed_field"), (status = 429, description = "too_many")))]
 async fn replay_erasure(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     LargeBody(record): LargeBody<PrivacyRecord, BODY_BYTES>,
 ) -> Result<Json<Replayed>, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     record.validate()?;
     let hold =
         record.hold.as_ref().map(|hold| (format!("hold {}", hold.id), [&hold.session, &hold.contact_id]));

@@ -9,7 +9,8 @@ use holdfast_privacy::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 use super::{audited_id, privacy};
 use crate::edge::auth::Staff;
 use crate::edge::http::Body;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::admin::audit::outcome;
 use crate::edge::staff::admin::{IdempotencyKey, require_level};
 use crate::json::errors::{Code, Problem};
@@ -21,8 +22,8 @@ pub(super) fn routes() -> Routes {
 /// List the legal holds
 #[utoipa::path(get, path = "/v1/admin/holds", tag = "admin",
     responses((status = 200, body = LegalHolds), (status = 409, description = "level_too_low")))]
-async fn list_holds(shared: SharedState, router: StaffBackend) -> Result<Json<LegalHolds>, Problem> {
-    require_level(&shared.router.center())?;
+async fn list_holds(shared: SharedState, router: AdminAccess) -> Result<Json<LegalHolds>, Problem> {
+    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).holds().await?))
 }
 
@@ -39,12 +40,12 @@ async fn list_holds(shared: SharedState, router: StaffBackend) -> Result<Json<Le
         (status = 429, description = "too_many")))]
 async fn place_hold(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     IdempotencyKey(key): IdempotencyKey,
     Body(body): Body<NewLegalHold>,
 ) -> Result<(StatusCode, Json<PlacedHold>), Problem> {
-    let (center, name) = (shared.router.center(), caller.name());
+    let (center, name) = (shared.center(), caller.name());
     require_level(&center)?;
     let service = body.service.as_ref().filter(|service| center.services.contains_key(*service));
     let object =
@@ -64,11 +65,11 @@ async fn place_hold(
         (status = 409, description = "level_too_low")))]
 async fn release_hold(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     Path(id): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     let privacy = privacy(router.as_ref());
     let hold = privacy.holds().await?.holds.into_iter().find(|hold| hold.id == id).ok_or(Code::NoHold)?;
     let service = hold.service.as_ref().map(|name| format!("service:{name}"));

@@ -7,7 +7,8 @@ use holdfast_privacy::api::{DateConfirmation, RetentionStatus};
 use super::privacy;
 use crate::edge::auth::Staff;
 use crate::edge::http::Body;
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::admin::require_level;
 use crate::json::errors::Problem;
 
@@ -18,8 +19,8 @@ pub(super) fn routes() -> Routes {
 /// Get the retention rules and their progress
 #[utoipa::path(get, path = "/v1/admin/retention", tag = "admin",
     responses((status = 200, body = RetentionStatus), (status = 409, description = "level_too_low")))]
-async fn get_retention(shared: SharedState, router: StaffBackend) -> Result<Json<RetentionStatus>, Problem> {
-    require_level(&shared.router.center())?;
+async fn get_retention(shared: SharedState, router: AdminAccess) -> Result<Json<RetentionStatus>, Problem> {
+    require_level(&shared.center())?;
     Ok(Json(privacy(router.as_ref()).retention().await?))
 }
 
@@ -31,10 +32,10 @@ async fn get_retention(shared: SharedState, router: StaffBackend) -> Result<Json
     responses((status = 202, body = RetentionStatus), (status = 409, description = "level_too_low")))]
 async fn start_retention_pass(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
 ) -> Result<(StatusCode, Json<RetentionStatus>), Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     let privacy = privacy(router.as_ref());
     shared.audit_change(caller.event("retention_start"), async { Ok(privacy.request_pass().await?) }).await?;
     Ok((StatusCode::ACCEPTED, Json(privacy.retention().await?)))
@@ -50,11 +51,11 @@ async fn start_retention_pass(
         (status = 422, description = "malformed_field")))]
 async fn confirm_retention_date(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     Body(body): Body<DateConfirmation>,
 ) -> Result<Json<RetentionStatus>, Problem> {
-    require_level(&shared.router.center())?;
+    require_level(&shared.center())?;
     let privacy = privacy(router.as_ref());
     let confirm = async { Ok(privacy.confirm_date(&body.date).await?) };
     shared.audit_change(caller.event("retention_confirm_date"), confirm).await?;

@@ -12,7 +12,8 @@ use holdfast_records::server::{FileStore, NamedFile, Records, RecordsError};
 use super::{records, run_action};
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
-use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::files::{FileCopy, Files, Upload};
 use crate::json::errors::{Code, Problem};
 use crate::shard::api::Wait;
@@ -46,7 +47,7 @@ async fn named(records: &Records, path: &(String, String)) -> Result<(FileCopy, 
         (status = 404, description = "no_file"), (status = 409, description = "level_too_low")))]
 async fn export_record_file(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     Path(path): Path<(String, String)>,
     params: Params,
@@ -74,7 +75,7 @@ async fn export_record_file(
     responses((status = 204), (status = 404, description = "no_file"), (status = 409, description = "level_too_low")))]
 async fn import_record_file(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     Path(path): Path<(String, String)>,
     params: Params,

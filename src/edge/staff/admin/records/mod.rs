@@ -21,7 +21,8 @@ use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::params::{FLAG, choice};
 use crate::edge::http::{Body, Params};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::shard::api::StaffRouter;
 
@@ -79,7 +80,7 @@ fn event(caller: &Staff, action: Action, run: &str) -> Event {
     responses((status = 200, body = RecordsRun), (status = 409, description = "level_too_low, backfill_running")))]
 async fn start_records_run(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     Body(NewRecordsRun { action }): Body<NewRecordsRun>,
 ) -> Result<Json<RecordsRun>, Problem> {
@@ -94,7 +95,7 @@ async fn start_records_run(
     responses((status = 204), (status = 409, description = "level_too_low")))]
 async fn finish_records_run(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     params: Params,
     Body(RecordsRunEnd { entries, problems }): Body<RecordsRunEnd>,
@@ -118,7 +119,7 @@ async fn finish_records_run(
     responses((status = 200, body = ExportPage), (status = 409, description = "level_too_low")))]
 async fn export_records(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     Path(section): Path<String>,
     params: Params,
@@ -140,7 +141,7 @@ async fn export_records(
     responses((status = 200, body = BatchResults), (status = 409, description = "level_too_low")))]
 async fn import_records(
     shared: SharedState,
-    router: StaffBackend,
+    router: AdminAccess,
     caller: Staff,
     params: Params,
     LargeBody(Batch { entries }): LargeBody<Batch, BATCH_BODY_BYTES>,

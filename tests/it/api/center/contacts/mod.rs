@@ -4,6 +4,7 @@ mod access;
 mod editing;
 mod identification;
 mod identifiers;
+mod policy;
 mod search;
 
 use serde_json::{Value, json};

@@ -1,15 +1,20 @@
 //! Access to a customer's other conversations by `through=SESSION`. An agent may read them while they hold or
 //! are offered a conversation with that customer that was routed to them: those of the same contact, and in
-//! their own units those with the same attribute or thread. Access is checked and audited at every request.
+//! their own units those of its thread. A conversation without a contact is recognized by an attribute that
+//! identifies a customer. Access is checked and audited at every request.
 
+use super::contacts::contact_id_of;
+use super::conversation::own_summary;
+use super::rules::identifying_attribute;
+use super::{Permission, Rights};
 use crate::agent::event::Stage;
-use crate::center::{Center, StaffRole};
+use crate::center::Center;
 use crate::contact::LEVEL;
+use crate::contact::scope::readable_units;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::http::params::Given;
-use crate::edge::staff::contacts::access::{contact_id_of, readable_units};
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, EventKind};
@@ -18,9 +23,6 @@ use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, StaffRouter, Summary};
 use crate::types::{ContactId, Purpose, Seq, SessionId};
 
-/// Contact attributes that identify a customer, strongest first. Another one must be named by `contact.KEY`.
-const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
-
 /// Permission to read one customer's other conversations.
 #[derive(Clone, Debug)]
 pub struct RelatedAccess {
@@ -28,7 +30,7 @@ pub struct RelatedAccess {
     pub session: SessionId,
     /// The first conversation of its thread.
     thread: SessionId,
-    /// An attribute that the conversations have in common.
+    /// Its strongest attribute that identifies a customer.
     pub attribute: Option<(String, String)>,
     /// The conversation's contact; `None` below the level of contacts.
     pub contact: Option<ContactId>,
@@ -44,26 +46,30 @@ pub fn through_session(params: &Params) -> Result<Option<SessionId>, Problem> {
     params.text("through").map(|text| SessionId::parse(text).ok_or_else(invalid)).transpose()
 }
 
-/// The access that `through=SESSION` grants, or `None` without that parameter. `filter` is the request's
-/// `contact.KEY` filter.
+/// The access that `through=SESSION` grants, or `None` without that parameter. No filter changes it.
 pub async fn requested_access(
     shared: &ApiState,
     router: &dyn StaffRouter,
     caller: &Staff,
     params: &Params,
-    filter: Option<(&str, &Given)>,
+    _filter: Option<(&str, &Given)>,
 ) -> Result<Option<RelatedAccess>, Problem> {
-    let Some(session) = through_session(params)? else { return Ok(None) };
+    access_through(shared, router, caller, through_session(params)?).await
+}
+
+pub(super) async fn access_through(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
+    caller: &Staff,
+    through: Option<SessionId>,
+) -> Result<Option<RelatedAccess>, Problem> {
+    let Some(session) = through else { return Ok(None) };
     let held = held_summary(shared, caller, session).await;
     shared.audit_access(&caller.event("history_read").object(session), held.is_ok());
-    let (head, center) = (held?.head, shared.router.center());
-    let known = |key: &&str| head.contact.get(*key).map(|value| ((*key).to_owned(), value.clone()));
-    let attribute = match filter {
-        Some((key, given)) => known(&key).filter(|(_, known)| [&given.typed, &given.form].contains(&known)),
-        None => IDENTIFYING_KEYS.iter().find_map(known),
-    };
+    let (head, center) = (held?.head, shared.center());
+    let attribute = identifying_attribute(&center, &head);
     let contact = if center.level >= LEVEL { Some(contact_id_of(router, session).await?) } else { None };
-    if attribute.is_none() && (filter.is_some() || contact.is_none()) {
+    if attribute.is_none() && contact.is_none() {
         let detail = "That conversation has no `customer`, `email` or `phone` attribute to search by.";
         return Err(Problem::field(Code::MalformedQuery, "through", detail));
     }
@@ -86,12 +92,13 @@ fn history_reader(center: &Center, caller: &Staff) -> Principal {
 
 /// The state of a conversation that the caller may pass as `through`.
 pub async fn held_summary(shared: &ApiState, caller: &Staff, session: SessionId) -> Result<Summary, Problem> {
-    let summary = shared.router.summary(caller.who.clone(), session).await?;
+    let (summary, who) = own_summary(shared, caller, session).await?;
     if summary.head.state == RecordState::Closed {
         return Err(Code::SessionStopped.into());
     }
-    // Supervisors can read all records of their units anyway.
-    if !caller.is(StaffRole::Supervisor) && !is_routed_to(shared, &caller.who, &summary).await? {
+    let rights = Rights::new(&shared.center(), &who);
+    let is_held = !rights.unit_wide(Permission::ReadHistory) && is_routed_to(shared, &who, &summary).await?;
+    if !rights.covers(Permission::ReadHistory, &summary.head.unit, is_held) {
         let detail = "`through` must name a conversation that was routed to you and that you still hold.";
         return Err(Problem::field(Code::NotAllowed, "through", detail));
     }
@@ -136,34 +143,57 @@ pub async fn related_record(
     params: &Params,
     session: SessionId,
 ) -> Result<Option<(Head, Principal)>, Problem> {
-    if let Some(access) = requested_access(shared, router, caller, params, None).await? {
-        let head = shared.router.summary(access.who.clone(), session).await?.head;
-        let is_covered = access.covers(router, &head).await?;
-        return if is_covered { Ok(Some((head, access.who))) } else { Err(Code::NoSession.into()) };
+    let related = related_summary(shared, router, caller, through_session(params)?, session).await?;
+    Ok(related.map(|(summary, who)| (summary.head, who)))
+}
+
+pub(super) async fn related_summary(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
+    caller: &Staff,
+    through: Option<SessionId>,
+    session: SessionId,
+) -> Result<Option<(Summary, Principal)>, Problem> {
+    if let Some(access) = access_through(shared, router, caller, through).await? {
+        let summary = shared.router.summary(access.who.clone(), session).await?;
+        let is_covered = access.covers(router, &summary.head).await?;
+        return if is_covered { Ok(Some((summary, access.who))) } else { Err(Code::NoSession.into()) };
     }
     // A supervisor also reads the linked conversations of units that `reads` lists.
-    let (who, own) = (history_reader(&shared.router.center(), caller), &caller.who.units);
-    if !caller.is(StaffRole::Supervisor) || who.units.iter().all(|unit| own.contains(unit)) {
+    let (who, own) = (history_reader(&shared.center(), caller), &caller.who.units);
+    let rights = Rights::new(&shared.center(), &caller.who);
+    if !rights.unit_wide(Permission::ReadHistory) || who.units.iter().all(|unit| own.contains(unit)) {
         return Ok(None);
     }
-    let head = shared.router.summary(who.clone(), session).await?.head;
-    let is_shared =
-        !own.contains(&head.unit) && router.contacts().link(session).await.map_err(unavailable)?.is_some();
-    Ok(is_shared.then_some((head, who)))
+    let summary = shared.router.summary(who.clone(), session).await?;
+    let is_shared = !own.contains(&summary.head.unit)
+        && router.contacts().link(session).await.map_err(unavailable)?.is_some();
+    Ok(is_shared.then_some((summary, who)))
 }
 
 impl RelatedAccess {
+    /// The contact, unless the conversation is only its own.
+    fn linked_contact(&self) -> Option<ContactId> {
+        self.contact.filter(|contact| *contact != ContactId::from(self.session))
+    }
+
+    /// The contact whose history lists the customer's conversations; `None` if the attribute does.
+    pub(in crate::edge) fn listed_contact(&self) -> Option<ContactId> {
+        if self.attribute.is_some() { self.linked_contact() } else { self.contact }
+    }
+
     /// Whether a record belongs to the same customer, and to a unit that the caller may read.
     async fn covers(&self, router: &dyn StaffRouter, head: &Head) -> Result<bool, Problem> {
-        let has_attribute =
-            self.attribute.as_ref().is_some_and(|(key, value)| head.contact.get(key) == Some(value));
-        if self.units.contains(&head.unit) && (has_attribute || head.thread.unwrap_or(head.id) == self.thread)
-        {
+        let is_own_unit = self.units.contains(&head.unit);
+        if is_own_unit && head.thread.unwrap_or(head.id) == self.thread {
             return Ok(true);
         }
-        let Some(contact) = self.contact.filter(|_| self.who.units.contains(&head.unit)) else {
-            return Ok(false);
-        };
-        Ok(contact_id_of(router, head.id).await? == contact)
+        let has_attribute = is_own_unit
+            && self.attribute.as_ref().is_some_and(|(key, value)| head.contact.get(key) == Some(value));
+        let Some(contact) = self.contact else { return Ok(has_attribute) };
+        let other = contact_id_of(router, head.id).await?;
+        // Two contacts are two people, whatever they share.
+        let are_linked = self.linked_contact().is_some() && other != ContactId::from(head.id);
+        Ok((other == contact && self.who.units.contains(&head.unit)) || (has_attribute && !are_linked))
     }
 }

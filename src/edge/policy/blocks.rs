@@ -1,0 +1,110 @@
+//! Reads and changes the block of a conversation's customer.
+
+use super::contacts::require_level;
+use super::conversation::own_summary;
+use super::{Caller, Permission};
+use crate::contact::Change;
+use crate::edge::staff::contacts::errors::unavailable;
+use crate::json::errors::{Code, Problem};
+use crate::session::event::{Actor, ChannelOrigin, EventKind};
+use crate::session::input::{Act, ActRequest};
+use crate::session::{Head, Refusal};
+use crate::shard::api::{Principal, RequestError};
+use crate::store::addresses::Block;
+use crate::types::{MessageId, Seq, SessionId, Time};
+
+impl Caller {
+    /// The first checks of a conversation's blocks and CRM links, which bots may use too.
+    pub fn require_contact_features(&self) -> Result<(), Problem> {
+        self.rights().require(Permission::ReadConversation)?;
+        require_level(&self.shared.center())
+    }
+
+    pub async fn block_of(&self, session: SessionId) -> Result<Option<Block>, Problem> {
+        self.require_contact_features()?;
+        current_block(self, &self.conversation(session).await?.summary.head).await
+    }
+
+    /// Blocks the customer for `length` milliseconds and closes the chat, or without it lifts the block. Returns
+    /// the block that then applies.
+    pub async fn set_block(&self, session: SessionId, length: Option<u64>) -> Result<Option<Block>, Problem> {
+        self.require_contact_features()?;
+        let event = self.event(if length.is_some() { "customer_block" } else { "customer_unblock" });
+        let until = length.map(|length| self.shared.runtime.now().plus(length));
+        self.shared.audit_change(event.object(session), change_block(self, session, until)).await
+    }
+}
+
+async fn change_block(
+    caller: &Caller,
+    session: SessionId,
+    until: Option<Time>,
+) -> Result<Option<Block>, Problem> {
+    let head = own_summary(&caller.shared, caller, session).await?.0.head;
+    if !caller.rights().covers_record(Permission::Block, &head) {
+        let detail = "Only the conversation's agents and supervisors may block or unblock its customer.";
+        return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
+    }
+    if let Some(origin) = channel_origin(caller, &head).await? {
+        let block = until.map(|until| Block { until, by: caller.name() });
+        let addresses = [vec![origin.address], origin.aliases].concat();
+        caller.router.set_block(&origin.name, &addresses, block).await?;
+    } else {
+        let change = Change::Block { conversation: caller.router.contacts().conversation(&head), until };
+        caller.change_contact(request_id(caller), change).await.map_err(|problem| match problem.code {
+            Code::NoContact => Code::NoIdentifier.into(),
+            _ => problem,
+        })?;
+    }
+    let block = current_block(caller, &head).await?;
+    if until.is_some() {
+        close(caller, session).await?;
+    }
+    Ok(block)
+}
+
+async fn current_block(caller: &Caller, head: &Head) -> Result<Option<Block>, Problem> {
+    let now = caller.shared.runtime.now();
+    if let Some(origin) = channel_origin(caller, head).await? {
+        let flags = caller.router.address_flags(&origin.name, &origin.address).await?;
+        return Ok(flags.block.filter(|block| block.until > now));
+    }
+    let reader = caller.router.contacts();
+    let Some(link) = reader.link(head.id).await.map_err(unavailable)? else { return Ok(None) };
+    let contact = reader.contact(link.contact).await.map_err(unavailable)?;
+    let block = contact.as_ref().and_then(|contact| contact.block(&reader.conversation(head), &link, now));
+    Ok(block.map(|block| Block { until: block.until, by: block.by.clone() }))
+}
+
+/// The channel and address of a conversation, which only its first event holds; `None` for a web chat.
+async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOrigin>, Problem> {
+    if head.channel.is_none() {
+        return Ok(None);
+    }
+    let page = caller.shared.router.page(caller.who.clone(), head.id, Seq(0), 1).await?;
+    match page.events.first().map(|event| &event.what) {
+        Some(EventKind::Created(init)) => Ok(init.channel.as_deref().cloned()),
+        _ => Err(Code::Unknown.into()),
+    }
+}
+
+/// Closes the chat in the caller's name, or in the system's if the caller has left it.
+async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
+    let ask = |who: Principal| {
+        let request = ActRequest { by: who.by.clone(), id: request_id(caller), after: None, act: Act::Close };
+        caller.shared.router.ask(who, session, request)
+    };
+    let mut result = ask(caller.who.clone()).await;
+    if matches!(result, Err(RequestError::Refused(Refusal::NotInSession | Refusal::NotAllowed))) {
+        result = ask(Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() }).await;
+    }
+    match result {
+        Ok(_) | Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped)) => Ok(()),
+        Err(error) => Err(error.into()),
+    }
+}
+
+/// These requests set a state, so a client's retry needs no id of its own.
+fn request_id(caller: &Caller) -> MessageId {
+    MessageId(format!("block-{:032x}", caller.shared.runtime.random()))
+}

@@ -1,0 +1,104 @@
+//! The extractors from which staff handlers get their permits.
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use axum::extract::FromRequestParts;
+use axum::http::request::Parts;
+
+use super::{Permission, Rights};
+use crate::edge::ApiState;
+use crate::edge::auth::Staff;
+use crate::edge::auth::callers::authenticate;
+use crate::json::errors::{Code, Problem};
+use crate::shard::api::messaging::inbound::ChannelInbox;
+use crate::shard::api::{Principal, StaffRouter};
+
+/// The staff router, as a request extension that only the policy can open.
+#[derive(Clone)]
+pub struct Backend(Arc<dyn StaffRouter>);
+
+impl Backend {
+    pub fn new(router: Arc<dyn StaffRouter>) -> Self {
+        Self(router)
+    }
+
+    pub(super) fn of(parts: &Parts) -> Result<Arc<dyn StaffRouter>, Problem> {
+        Ok(parts.extensions.get::<Self>().ok_or(Code::Internal)?.0.clone())
+    }
+
+    pub async fn look_for_center(&self) {
+        self.0.look_for_center().await;
+    }
+}
+
+/// Rejects an authenticated caller who lacks a permission. It grants no access to data.
+pub fn permits(shared: &ApiState, staff: &Staff, permission: Permission) -> Result<(), Problem> {
+    Rights::new(&shared.center(), &staff.who).require(permission)
+}
+
+/// An authenticated account or API key.
+#[derive(Clone)]
+pub struct Caller {
+    pub(super) shared: Arc<ApiState>,
+    pub(super) router: Arc<dyn StaffRouter>,
+    staff: Arc<Staff>,
+}
+
+impl FromRequestParts<Arc<ApiState>> for Caller {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
+        let staff = Arc::new(Staff::from_request_parts(parts, shared).await?);
+        Ok(Self { shared: shared.clone(), router: Backend::of(parts)?, staff })
+    }
+}
+
+impl Deref for Caller {
+    type Target = Staff;
+
+    fn deref(&self) -> &Staff {
+        &self.staff
+    }
+}
+
+impl Caller {
+    pub fn rights(&self) -> Rights<'_> {
+        Rights::new(&self.shared.center(), &self.who)
+    }
+
+    /// The identity with which the caller acts on sessions. Reading needs [`Self::conversation`].
+    pub fn acting(&self, permission: Permission) -> Result<Principal, Problem> {
+        let rights = self.rights();
+        rights.require(permission)?;
+        Ok(rights.principal(permission))
+    }
+
+    /// The threads of channel addresses, for starting a conversation in a unit.
+    pub fn inbox(&self, unit: &str) -> Result<&(dyn ChannelInbox + Sync), Problem> {
+        if !self.rights().covers(Permission::Write, unit, true) {
+            return Err(Code::NotAllowed.into());
+        }
+        Ok(&*self.router)
+    }
+}
+
+/// An admin's access to everything that is stored, in all units.
+pub struct AdminAccess(pub Arc<dyn StaffRouter>);
+
+impl FromRequestParts<Arc<ApiState>> for AdminAccess {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
+        permits(shared, &authenticate(parts, shared).await?, Permission::Administer)?;
+        Backend::of(parts).map(Self)
+    }
+}
+
+impl Deref for AdminAccess {
+    type Target = Arc<dyn StaffRouter>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}

@@ -1,0 +1,334 @@
+//! Permits for one conversation. Routes under `/v1/sessions` and `/v1/records`, and the socket, share one rule.
+
+use std::sync::Arc;
+
+use axum::http::HeaderMap;
+use axum::response::Response;
+use holdfast_search::Excerpts;
+use holdfast_statistics::aggregate::Breakdown;
+
+use super::contacts::find_contact;
+use super::through::{related_summary, still_holds};
+use super::{Caller, Permission, Reach, Rights};
+use crate::contact::Contact;
+use crate::edge::ApiState;
+use crate::edge::api::stream::{self, Reader};
+use crate::edge::auth::Staff;
+use crate::edge::files::{self, Link};
+use crate::edge::http::{Params, wants_stream};
+use crate::edge::staff::admin::audit::{EVENTS_READ, Outcome, outcome};
+use crate::edge::staff::admin::privacy::privacy;
+use crate::edge::staff::admin::unavailable;
+use crate::edge::staff::records::by_contact::TextQuery;
+use crate::edge::staff::records::contact_links::link_head;
+use crate::edge::staff::records::search::excerpts;
+use crate::edge::staff::statistics::record::compute;
+use crate::json::errors::{Code, Problem};
+use crate::limits::PAGE_EVENTS;
+use crate::routing::WaitReport;
+use crate::session::event::{Actor, EventKind, MessageRedacted};
+use crate::session::{RecordState, Refusal};
+use crate::shard::api::background::Scan;
+use crate::shard::api::background::erasure::Holds as _;
+use crate::shard::api::messaging::replay::Replayed;
+use crate::shard::api::request::Request;
+use crate::shard::api::{Principal, RequestError, StaffRouter, Summary};
+use crate::shard::unlist_redacted;
+use crate::store::addresses::AddressFlags;
+use crate::types::{Seq, SessionId};
+
+/// What a caller reads of a conversation, which selects the audit entry.
+#[derive(Clone, Copy, Debug)]
+pub enum Read {
+    /// Its state, or anything that is derived from it.
+    Summary,
+    Transcript,
+    Matches,
+}
+
+/// A conversation that the caller may read.
+pub struct Conversation {
+    pub(super) caller: Caller,
+    who: Principal,
+    pub(super) summary: Summary,
+}
+
+/// Applies the table to a reader whose unit and membership the session's owner checks next.
+pub async fn admit_reader(
+    shared: &ApiState,
+    who: &Principal,
+    session: SessionId,
+) -> Result<(), RequestError> {
+    let rights = Rights::new(&shared.center(), who);
+    let is_admitted = match rights.reach(Permission::ReadConversation) {
+        // The table is about staff.
+        Reach::No | Reach::Held => matches!(who.by, Actor::Party(_) | Actor::System),
+        Reach::Open => {
+            let is_limited = rights.must_have_acted(&shared.router.summary(who.clone(), session).await?.head);
+            !is_limited || has_acted(shared, who, session).await?
+        }
+        Reach::Own | Reach::Unit | Reach::All => true,
+    };
+    if is_admitted { Ok(()) } else { Err(Refusal::NoSession.into()) }
+}
+
+async fn has_acted(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, RequestError> {
+    let mut from = Seq(0);
+    loop {
+        let page = shared.router.page(who.clone(), session, from, PAGE_EVENTS).await?;
+        let is_found = page.events.iter().any(|event| {
+            event.by == who.by || matches!(&event.what, EventKind::Created(init) if init.creator == who.by)
+        });
+        if is_found || !page.more || page.next <= from {
+            return Ok(is_found);
+        }
+        from = page.next;
+    }
+}
+
+/// The state of a conversation that the caller may read by their own rights, and the identity for reading it.
+pub(super) async fn own_summary(
+    shared: &ApiState,
+    staff: &Staff,
+    session: SessionId,
+) -> Result<(Summary, Principal), Problem> {
+    let who = own_reader(shared, staff, session).await?;
+    Ok((shared.router.summary(who.clone(), session).await?, who))
+}
+
+async fn own_reader(shared: &ApiState, staff: &Staff, session: SessionId) -> Result<Principal, Problem> {
+    let who = Rights::new(&shared.center(), &staff.who).principal(Permission::ReadConversation);
+    admit_reader(shared, &who, session).await?;
+    Ok(who)
+}
+
+impl Caller {
+    /// A conversation of the caller's own units.
+    pub async fn conversation(&self, session: SessionId) -> Result<Conversation, Problem> {
+        self.issue(session, Read::Summary, own_summary(&self.shared, self, session).await)
+    }
+
+    /// Like [`Self::conversation`], but also one in a customer's history, by `through` or a unit's `reads`.
+    pub async fn record(
+        &self,
+        session: SessionId,
+        through: Option<SessionId>,
+        read: Read,
+    ) -> Result<Conversation, Problem> {
+        let found =
+            match related_summary(&self.shared, &*self.router, self, through, session).await.transpose() {
+                Some(related) => related,
+                None => own_summary(&self.shared, self, session).await,
+            };
+        self.issue(session, read, found)
+    }
+
+    fn issue(
+        &self,
+        session: SessionId,
+        read: Read,
+        found: Result<(Summary, Principal), Problem>,
+    ) -> Result<Conversation, Problem> {
+        let event = |action| self.event(action).object(session);
+        match read {
+            Read::Summary => self.shared.audit_hourly(&event("record_read"), outcome(&found)),
+            Read::Transcript => self.shared.audit_access(&event("transcript_read"), found.is_ok()),
+            Read::Matches => self.shared.audit_access(&event("record_search"), found.is_ok()),
+        }
+        found.map(|(summary, who)| Conversation { caller: self.clone(), who, summary })
+    }
+
+    /// A conversation's events, as a page, long poll or stream.
+    pub async fn events(
+        &self,
+        session: SessionId,
+        headers: &HeaderMap,
+        params: &Params,
+    ) -> Result<Response, Problem> {
+        let event = self.event(EVENTS_READ).object(session);
+        // The owner checks a stream after its response has begun, and a client may leave before a long poll ends.
+        let is_live = wants_stream(headers) || params.text("wait").is_some();
+        if is_live {
+            self.shared.audit_hourly(&event, Outcome::Requested);
+        }
+        let response = async {
+            let who = own_reader(&self.shared, self, session).await?;
+            let reader = Reader { who, session, until: self.expires, staff: true };
+            stream::events(Arc::clone(&self.shared), reader, headers, params).await
+        };
+        let response = response.await;
+        if !is_live {
+            self.shared.audit_hourly(&event, outcome(&response));
+        }
+        response
+    }
+
+    /// A link to a file, under the rule of [`Self::record`]. It ends with the access by which it was obtained.
+    pub async fn file_link(
+        &self,
+        session: SessionId,
+        seq: Seq,
+        through: Option<SessionId>,
+    ) -> Result<Link, Problem> {
+        let link = async {
+            let who = match related_summary(&self.shared, &*self.router, self, through, session).await? {
+                Some((_, who)) => who,
+                None => own_reader(&self.shared, self, session).await?,
+            };
+            // During a rolling upgrade the link must also work on nodes that cannot read a grant.
+            let grant = self.router.all_nodes_support(3).then(|| Box::new(self.grant.clone()));
+            let held =
+                through.filter(|_| grant.is_some() && !self.rights().unit_wide(Permission::ReadHistory));
+            files::link(&self.shared, who, session, seq, grant, held).await
+        };
+        let link = link.await;
+        self.shared.audit_access(
+            &self.event("file_read").object(session).detail(format!("seq {seq}")),
+            link.is_ok(),
+        );
+        link
+    }
+
+    /// Checks that the caller may invite a customer into a conversation, which then opens to that customer.
+    pub async fn admit_invitation(&self, session: SessionId) -> Result<(), Problem> {
+        let result = async {
+            let (rights, who) = (self.rights(), self.acting(Permission::Invite)?);
+            let Summary { head, parties, .. } = self.router.summary(who, session).await?;
+            // An agent may read a conversation after leaving it, but must not add a customer to it.
+            let is_present = rights
+                .account()
+                .is_some_and(|own| parties.iter().any(|party| party.agent.as_ref() == Some(own)));
+            match head.state {
+                RecordState::Closed => Err(Code::SessionStopped.into()),
+                RecordState::Offline => Err(Code::SessionClosed.into()),
+                _ if !rights.covers(Permission::Invite, &head.unit, is_present) => {
+                    Err(Code::NotInSession.into())
+                }
+                _ if head.channel.is_some() => {
+                    let detail = "Nobody can be invited into a conversation on a channel.";
+                    Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() })
+                }
+                RecordState::New | RecordState::Open => Ok(()),
+            }
+        };
+        let result = result.await;
+        self.shared.audit_access(&self.event("invite").object(session), result.is_ok());
+        result
+    }
+
+    /// Posts a conversation's events to a webhook again, if `check` accepts the conversation.
+    pub async fn replay(
+        &self,
+        name: String,
+        (session, from): (SessionId, Seq),
+        check: impl FnOnce(&Summary) -> Result<(), Problem>,
+    ) -> Result<Replayed, Problem> {
+        let summary = self.router.summary(self.acting(Permission::ReplayWebhook)?, session).await?;
+        check(&summary)?;
+        Ok(Arc::clone(&self.router).replay_webhook(name, summary.head, from).await?)
+    }
+
+    /// A conversation in which the caller may redact. A rejection is audited here, and the change by the handler.
+    pub async fn redactable(&self, session: SessionId) -> Result<Redactable, Problem> {
+        let rejected =
+            |_: &Problem| self.shared.audit_access(&self.event("message_redact").object(session), false);
+        let who = self.acting(Permission::Redact).inspect_err(rejected)?;
+        crate::edge::staff::admin::require_level(&self.shared.center())?;
+        self.router.summary(who.clone(), session).await?;
+        Ok(Redactable { router: Arc::clone(&self.router), who, session })
+    }
+}
+
+impl Conversation {
+    pub const fn summary(&self) -> &Summary {
+        &self.summary
+    }
+
+    /// The identity for reading its events.
+    pub fn reader(&self) -> Reader {
+        Reader {
+            who: self.who.clone(),
+            session: self.summary.head.id,
+            until: self.caller.expires,
+            staff: true,
+        }
+    }
+
+    /// Sets the head's contact from its link, and returns the link's stamp.
+    pub async fn link(&mut self) -> Result<Option<u128>, Problem> {
+        link_head(&*self.caller.router, &mut self.summary.head).await
+    }
+
+    /// Its contact, if the caller may read that too.
+    pub async fn contact(&self) -> Result<Option<Contact>, Problem> {
+        let (caller, head) = (&self.caller, &self.summary.head);
+        let rights = caller.rights();
+        let is_held = rights.reach(Permission::UseContact) == Reach::Held
+            && still_holds(&caller.shared, &self.who, head.id).await?;
+        if !rights.covers(Permission::UseContact, &head.unit, is_held) {
+            return Ok(None);
+        }
+        find_contact(&*caller.router, head.contact_id.unwrap_or_else(|| head.id.into())).await
+    }
+
+    /// The flags of the customer's address on the conversation's channel.
+    pub async fn address_flags(&self) -> Result<AddressFlags, Problem> {
+        let Summary { head, staffing, .. } = &self.summary;
+        let (name, state) =
+            head.channel.as_deref().zip(staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
+        Ok(self.caller.router.address_flags(name, &state.address).await?)
+    }
+
+    /// Why it is waiting.
+    pub async fn wait_report(&self) -> Result<Option<Box<WaitReport>>, RequestError> {
+        self.caller
+            .router
+            .send(Request::WaitReport { session: self.summary.head.id })
+            .await?
+            .into_wait_report()
+    }
+
+    /// Where a query matches the text that the caller may read.
+    pub async fn matches(&self, text: &TextQuery) -> Result<Option<Excerpts>, Problem> {
+        let (router, session) = (&*self.caller.router, self.summary.head.id);
+        let query = text.for_conversation(&router.contacts(), session).await?;
+        excerpts(router, &self.who, session, &query).await
+    }
+
+    /// Its figures as the caller sees them, and the last event that they include.
+    pub async fn figures(&self) -> Result<(Breakdown, Seq), Problem> {
+        compute(&*self.caller.router, &self.who, self.summary.head.id).await
+    }
+}
+
+/// A conversation in which the caller may redact. Its text must not reach the response.
+pub struct Redactable {
+    router: Arc<dyn StaffRouter>,
+    who: Principal,
+    session: SessionId,
+}
+
+impl Redactable {
+    pub const fn who(&self) -> &Principal {
+        &self.who
+    }
+
+    pub async fn is_held(&self) -> Result<bool, Problem> {
+        privacy(&*self.router).is_held(self.session).await.map_err(unavailable)
+    }
+
+    pub async fn scan(&self) -> Result<Scan, Problem> {
+        Ok(self
+            .router
+            .journals()
+            .scan(self.session)
+            .await
+            .map_err(unavailable)?
+            .ok_or(Code::SessionErased)?)
+    }
+
+    /// See [`unlist_redacted`].
+    pub async fn unlist(&self, redaction: &MessageRedacted) -> Result<(), RequestError> {
+        unlist_redacted(&*self.router, self.session, redaction).await
+    }
+}

@@ -1,0 +1,93 @@
+//! The board, the staff socket, workbins and threads, each limited to what the caller may see.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::response::{IntoResponse as _, Response};
+
+use super::{Caller, Conversation, Permission};
+use crate::center::{Agent, StaffRole};
+use crate::edge::live::agent_side::AgentSide;
+use crate::edge::live::connection::{AtWork, Peer};
+use crate::edge::live::follows::Follows;
+use crate::edge::staff::admin::audit::Outcome;
+use crate::edge::staff::board::{board, recent_overview};
+use crate::edge::staff::statistics::today;
+use crate::json::errors::{Code, Problem};
+use crate::shard::api::RecordPage;
+use crate::shard::api::parking::Paging;
+use crate::types::{AgentId, WorkbinId};
+
+impl Caller {
+    /// Records the read of a list that clients poll.
+    pub(super) fn audit_list(&self, list: impl ToString) {
+        self.shared.audit_hourly(&self.event("record_list").object(list), Outcome::Done);
+    }
+
+    pub async fn board(&self) -> Response {
+        let (shared, router) = (&self.shared, &*self.router);
+        let (seen, today) =
+            tokio::join!(recent_overview(shared, router), today::recent(shared, router, &self.who));
+        self.audit_list("board");
+        Json(board(&router.center(), &self.who, &seen, &router.queues(), today.as_deref())).into_response()
+    }
+
+    /// The caller's end of the staff socket, which applies the policy to each frame.
+    pub fn socket_peer(&self, watches: usize) -> Result<Peer, Problem> {
+        let at_work = |(agent, device): (&AgentId, &str)| {
+            Box::new(AtWork {
+                side: AgentSide::new(agent.clone(), device.to_owned()),
+                router: Arc::clone(&self.router),
+                watches,
+                follows: Follows::default(),
+                renewal: self.renewal,
+            })
+        };
+        let (who, agent) = (self.acting(Permission::Connect)?, self.agent().ok().map(at_work));
+        let grant = Some(Box::new(self.grant.clone().without_expiry()));
+        Ok(Peer { who, only: None, agent, grant, expires: self.expires })
+    }
+
+    /// A group workbin belongs to everyone in its unit.
+    pub fn may_open_group(&self, unit: &str) -> bool {
+        self.rights().covers(Permission::OpenWorkbins, unit, true)
+    }
+
+    /// Only an account with the role agent has a personal workbin.
+    pub fn may_open_personal(&self, id: &AgentId, agent: &Agent) -> bool {
+        let rights = self.rights();
+        let is_covered =
+            |unit: &String| rights.covers(Permission::OpenWorkbins, unit, rights.account() == Some(id));
+        agent.roles.contains(&StaffRole::Agent) && agent.units.iter().any(is_covered)
+    }
+
+    pub async fn workbin(&self, workbin: WorkbinId, paging: Paging) -> Result<RecordPage, Problem> {
+        let center = self.shared.center();
+        let is_open = match &workbin {
+            WorkbinId::Agent(id) => {
+                center.agents.get(id).is_some_and(|agent| self.may_open_personal(id, agent))
+            }
+            WorkbinId::Group(name) => {
+                center.workbins.get(name).is_some_and(|it| self.may_open_group(&it.unit))
+            }
+        };
+        if !is_open {
+            let detail =
+                "There is no such workbin, or it is not open to you. `GET /v1/workbins` lists yours.";
+            return Err(Problem::field(Code::NoTarget, "workbin", detail));
+        }
+        self.audit_list(format!("workbin:{workbin}"));
+        Ok(self.router.workbin(workbin, self.who.units.clone(), paging).await?)
+    }
+}
+
+impl Conversation {
+    /// A page of its thread.
+    pub async fn thread(&self, paging: Paging) -> Result<RecordPage, Problem> {
+        let (head, rights) = (&self.summary.head, self.caller.rights());
+        let mut page = self.caller.router.thread(head.thread.unwrap_or(head.id), paging).await?;
+        // A service may have moved to another unit between two conversations.
+        page.heads.retain(|(_, head)| rights.covers(Permission::OpenWorkbins, &head.unit, true));
+        Ok(page)
+    }
+}

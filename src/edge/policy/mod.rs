@@ -1,0 +1,27 @@
+//! The access policy. [`rules`] decides what staff may do; the other modules apply it, and audit reads.
+//!
+//! A handler has no router, store or index. It takes a `Caller` and asks it for a permit, such as a
+//! `Conversation` or `Records`, whose methods reach only what the rules grant. A session's owner then
+//! checks the unit, membership and the audience of each event (`session::view`).
+//!
+//! The released ways around the policy stay public, but are deprecated, which is an error in the rest of `edge`.
+#![expect(deprecated, reason = "only the policy uses the raw router and the caller's roles")]
+
+mod blocks;
+mod caller;
+pub(crate) mod contacts;
+mod conversation;
+mod lists;
+mod records;
+mod reports;
+mod roster;
+pub mod rules;
+mod sessions;
+pub mod through;
+
+pub(crate) use caller::{AdminAccess, Backend, Caller, permits};
+pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
+pub(crate) use records::{ListUse, Records, ScopedSearch};
+pub(crate) use reports::Contributor;
+pub(crate) use roster::Roster;
+pub use rules::{Permission, Reach, Rights};

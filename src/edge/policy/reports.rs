@@ -1,0 +1,122 @@
+//! Permits for reports and their datasets.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use holdfast_reports::Dimension;
+use holdfast_reports::local::{Period, Step};
+use holdfast_statistics::export::{Dataset, DatasetReader};
+use holdfast_statistics::progress::{self, Status};
+use holdfast_statistics::query::{self, ContributionPage, Cursor, DrillDown, Report, Selection};
+
+use super::{Caller, Permission};
+use crate::edge::staff::records::contact_links::link_head;
+use crate::edge::staff::statistics::{query_problem, unavailable};
+use crate::json::errors::{Code, Problem};
+use crate::session::Head;
+use crate::store::rows::Rows;
+use crate::types::{AgentId, SessionId};
+
+/// The figures that a caller may read.
+pub struct Reports {
+    caller: Caller,
+    rows: Arc<dyn Rows>,
+}
+
+/// The record behind a contribution to a figure.
+pub enum Contributor {
+    Erased,
+    Hidden,
+    /// With its contact, and the stamp of that link.
+    Visible(Box<Head>, Option<u128>),
+}
+
+impl Caller {
+    pub fn reports(&self) -> Result<Reports, Problem> {
+        self.rights().require(Permission::ReadReports)?;
+        Ok(Reports { caller: self.clone(), rows: self.router.journals().rows() })
+    }
+
+    /// The units of a report or export: those that are named, or else all of the caller's.
+    pub fn report_units(
+        &self,
+        permission: Permission,
+        named: BTreeSet<String>,
+    ) -> Result<BTreeSet<String>, Problem> {
+        let rights = self.rights();
+        rights.require(permission)?;
+        if !named.iter().all(|unit| rights.covers(permission, unit, true)) {
+            return Err(Problem::field(Code::NotAllowed, "unit", "`unit` must be one of your units"));
+        }
+        Ok(if named.is_empty() { self.who.units.iter().cloned().collect() } else { named })
+    }
+
+    pub fn dataset(
+        &self,
+        dataset: Dataset,
+        period: Period,
+        units: BTreeSet<String>,
+    ) -> Result<DatasetReader, Problem> {
+        let units = self.report_units(Permission::ExportReports, units)?;
+        Ok(DatasetReader::new(self.router.journals().rows(), dataset, period, Some(units)))
+    }
+}
+
+impl Reports {
+    /// Limits a selection to the caller's scope, and rejects one that asks for more.
+    fn narrowed(&self, mut selection: Selection) -> Result<Selection, Problem> {
+        if let Some(AgentId(own)) = self.caller.rights().limited_to(Permission::ReadReports)? {
+            let named =
+                selection.filters.insert(Dimension::Agent, BTreeSet::from([own.clone()])).unwrap_or_default();
+            let listed = selection.ids.iter().filter(|_| selection.of == Some(Dimension::Agent));
+            if named.iter().chain(listed).any(|name| name != own) {
+                return Err(Problem::field(
+                    Code::NotAllowed,
+                    "agent",
+                    "Agents can see only their own figures.",
+                ));
+            }
+        }
+        selection.units = self.caller.report_units(Permission::ReadReports, selection.units)?;
+        Ok(selection)
+    }
+
+    pub async fn status(&self) -> Result<Status, Problem> {
+        progress::status(&*self.rows).await.map_err(unavailable)
+    }
+
+    pub async fn is_sample(&self) -> Result<bool, Problem> {
+        holdfast_sample::is_present(&*self.rows).await.map_err(unavailable)
+    }
+
+    pub async fn report(
+        &self,
+        selection: Selection,
+        period: &Period,
+        step: Option<Step>,
+    ) -> Result<Report, Problem> {
+        query::report(&*self.rows, &self.narrowed(selection)?, period, step).await.map_err(query_problem)
+    }
+
+    pub async fn drill_down(
+        &self,
+        mut query: DrillDown,
+        cursor: Option<Cursor>,
+    ) -> Result<ContributionPage, Problem> {
+        query.selection = self.narrowed(query.selection)?;
+        self.caller.audit_list("statistics");
+        query.page(&*self.rows, cursor).await.map_err(query_problem)
+    }
+
+    pub async fn contributor(&self, session: SessionId) -> Result<Contributor, Problem> {
+        let router = &*self.caller.router;
+        let Some(mut head) = router.contacts().head(session).await.map_err(unavailable)? else {
+            return Ok(Contributor::Erased);
+        };
+        if !self.caller.rights().covers_record(Permission::ListRecords, &head) {
+            return Ok(Contributor::Hidden);
+        }
+        let stamp = link_head(router, &mut head).await?;
+        Ok(Contributor::Visible(Box::new(head), stamp))
+    }
+}

@@ -1,0 +1,105 @@
+//! The part of the staff router that has no customer data: accounts, agents' days and standard responses.
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use axum::extract::FromRequestParts;
+use axum::http::request::Parts;
+
+use super::Backend;
+use super::sessions::{Reply, forward};
+use crate::agent::event::AgentAct;
+use crate::center::{Center, Person};
+use crate::edge::ApiState;
+use crate::edge::live::jobs;
+use crate::edge::staff::admin::sign_out_devices;
+use crate::edge::staff::board::recent_overview;
+use crate::json::errors::Problem;
+use crate::shard::api::access::{Access, Accounts};
+use crate::shard::api::overview::Overview;
+use crate::shard::api::{
+    AgentSummary, ApplyError, Document, Mailbox, Receipt, RequestError, StaffRouter, Wait,
+};
+use crate::types::{AgentId, MessageId};
+
+/// See [`StaffRouter`] for the methods. It needs no caller, because signing in uses it.
+#[derive(Clone)]
+pub struct Roster(Arc<dyn StaffRouter>);
+
+impl<S: Sync> FromRequestParts<S> for Roster {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        Backend::of(parts).map(Self)
+    }
+}
+
+impl Deref for Roster {
+    type Target = dyn Accounts + Sync;
+
+    fn deref(&self) -> &Self::Target {
+        &*self.0
+    }
+}
+
+impl Roster {
+    pub fn new(router: &Arc<dyn StaffRouter>) -> Self {
+        Self(Arc::clone(router))
+    }
+
+    forward! {
+        fn center() -> Arc<Center>;
+        fn access() -> Option<&Access>;
+        fn agent(agent: AgentId) -> Reply<AgentSummary>;
+        fn ask_agent(agent: AgentId, id: MessageId, act: AgentAct) -> Reply<Receipt>;
+        fn detach_agent(agent: &AgentId, to: &Mailbox);
+        fn is_person(agent: &AgentId) -> bool;
+        fn put_person(agent: AgentId, person: Person) -> Reply<()>;
+        fn responses() -> Arc<Document>;
+        fn responses_text(version: u64) -> Reply<Option<String>>;
+        fn apply_responses(base: u64, text: String) -> Wait<Result<u64, ApplyError>>;
+    }
+
+    /// See [`jobs::sign_in`].
+    pub async fn sign_in(
+        &self,
+        shared: &Arc<ApiState>,
+        agent: &AgentId,
+        device: &str,
+    ) -> Result<Receipt, RequestError> {
+        jobs::sign_in((shared, &self.0), agent, device).await
+    }
+
+    /// See [`jobs::present`].
+    pub async fn present(
+        &self,
+        shared: &Arc<ApiState>,
+        agent: AgentId,
+        device: String,
+        to: Mailbox,
+    ) -> Result<AgentSummary, RequestError> {
+        jobs::present((shared, &self.0), agent, device, to).await
+    }
+
+    /// Signs out all of an agent's devices but one.
+    pub async fn sign_out_others(
+        &self,
+        shared: &ApiState,
+        agent: &AgentId,
+        device: &str,
+    ) -> Result<(), RequestError> {
+        sign_out_devices(shared, &*self.0, agent, Some(device)).await
+    }
+
+    /// The overview of all nodes, without its conversations.
+    pub async fn availability(&self, shared: &ApiState) -> Overview {
+        let all = recent_overview(shared, &*self.0).await.overview;
+        Overview {
+            agents: all.agents.clone(),
+            queues: all.queues.clone(),
+            silent: all.silent.clone(),
+            shards: all.shards,
+            ..Overview::default()
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! The part of the router that needs a [`Principal`]. A customer's comes from their token, and that of staff
+//! from the policy.
+
+use std::sync::Arc;
+
+use crate::center::Center;
+use crate::edge::ApiState;
+use crate::edge::auth::Customer;
+use crate::session::event::Demand;
+use crate::session::input::ActRequest;
+use crate::shard::api::access::Access;
+use crate::shard::api::request::Request;
+use crate::shard::api::{
+    EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Summary, Wait, capacity,
+};
+use crate::types::{Seq, SessionId};
+
+pub(super) type Reply<T> = Wait<Result<T, RequestError>>;
+
+/// Declares methods that call the same method of `self.0`.
+macro_rules! forward {
+    ($(fn $name:ident($($argument:ident: $kind:ty),*) $(-> $result:ty)?;)+) => {$(
+        pub fn $name(&self, $($argument: $kind),*) $(-> $result)? {
+            self.0.$name($($argument),*)
+        }
+    )+};
+}
+pub(super) use forward;
+
+/// See [`SessionRouter`] for the methods.
+#[derive(Clone, Copy)]
+pub struct Sessions<'a>(&'a Arc<dyn SessionRouter>);
+
+impl ApiState {
+    /// The active configuration.
+    #[must_use]
+    pub fn center(&self) -> Arc<Center> {
+        self.router.center()
+    }
+
+    pub(crate) const fn sessions(&self) -> Sessions<'_> {
+        Sessions(&self.router)
+    }
+}
+
+impl<'a> Sessions<'a> {
+    forward! {
+        fn renewed(known: u64) -> Wait<()>;
+        fn access() -> Option<&'a Access>;
+        fn ask(who: Principal, session: SessionId, request: ActRequest) -> Reply<Receipt>;
+        fn submit(who: Principal, session: SessionId, request: ActRequest, reply: (Mailbox, u64));
+        fn attach(who: Principal, session: SessionId, from: Seq, to: Mailbox) -> Reply<Seq>;
+        fn detach(session: SessionId, to: &Mailbox);
+        fn stream_ended(session: SessionId, to: &Mailbox);
+        fn page(who: Principal, session: SessionId, from: Seq, limit: usize) -> Reply<EventPage>;
+        fn summary(who: Principal, session: SessionId) -> Reply<Summary>;
+    }
+
+    /// See [`capacity::ask`].
+    pub async fn perform(
+        self,
+        who: Principal,
+        session: SessionId,
+        request: ActRequest,
+    ) -> Result<Receipt, RequestError> {
+        capacity::ask(&**self.0, who, session, request).await
+    }
+
+    /// See [`capacity::complete`].
+    pub fn complete(
+        self,
+        who: Principal,
+        session: SessionId,
+        request: ActRequest,
+        demand: Demand,
+    ) -> Reply<Receipt> {
+        let router = Arc::clone(self.0);
+        Box::pin(async move { capacity::complete(&*router, who, session, request, demand).await })
+    }
+
+    /// Starts the next conversation of a customer's thread.
+    pub async fn reopen(self, customer: &Customer) -> Result<(SessionId, Receipt), RequestError> {
+        self.0
+            .send(Request::Reopen { session: customer.session, party: customer.party })
+            .await?
+            .into_reopened()
+    }
+}

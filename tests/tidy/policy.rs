@@ -1,0 +1,60 @@
+//! The manual shows the policy's permission table, and no staff handler goes around the policy.
+
+use holdfast::center::{Center, StaffRole};
+use holdfast::edge::policy::{Permission, Reach, Rights};
+use holdfast::session::event::Actor;
+use holdfast::shard::api::Principal;
+use holdfast::types::AgentId;
+
+use super::tree::{Tree, expect_none};
+
+/// What the compiler cannot reject: silencing its error, forging an identity, testing a role, and the router of
+/// the messaging channels.
+const BYPASSES: [&str; 4] = ["deprecated", "Principal{by", ".roles.contains(&StaffRole", ".router()"];
+
+fn cell(rights: Rights<'_>, permission: Permission) -> String {
+    match rights.reach(permission) {
+        Reach::No => "-".to_owned(),
+        reach => format!("{reach:?}").to_lowercase(),
+    }
+}
+
+#[test]
+fn the_manual_has_the_permission_table_of_the_policy() {
+    let with_each_role = |by: Actor| {
+        let roles = [StaffRole::Agent, StaffRole::Supervisor, StaffRole::Admin];
+        roles.map(|role| Principal { by: by.clone(), roles: vec![role], units: Vec::new() })
+    };
+    let accounts = with_each_role(Actor::Staff(AgentId("ann".into())));
+    let keys = with_each_role(Actor::Integration("crm".into()));
+    let mut columns: Vec<_> =
+        accounts.iter().chain(&keys).map(|who| Rights::new(&Center::default(), who)).collect();
+    columns.insert(1, Rights::at_least(&accounts[0]));
+    let mut table =
+        "| Permission | Agent | Bot | Supervisor | Admin | Agent key | Supervisor key | Admin key |\n\
+                     |---|---|---|---|---|---|---|---|\n"
+            .to_owned();
+    for (permission, text) in Permission::ALL {
+        let cells: Vec<_> = columns.iter().map(|rights| cell(*rights, *permission)).collect();
+        table += &format!("| {text} | {} |\n", cells.join(" | "));
+    }
+    let page = Tree::repository().ending("docs/reference/permissions.md").next().expect("the page");
+    assert!(page.text.contains(&format!("{table}\n")), "{} must have this table:\n{table}", page.path);
+}
+
+fn bypasses(tree: &Tree) -> Vec<String> {
+    let mut findings = Vec::new();
+    for file in tree.server().filter(|file| file.path.starts_with("src/edge/staff/")) {
+        let code: String = file.code().flat_map(|(_, line)| line.split_whitespace()).collect();
+        let found = BYPASSES.iter().filter(|word| code.contains(**word));
+        findings.extend(found.map(|word| format!("{}: `{word}` belongs in src/edge/policy", file.path)));
+    }
+    findings
+}
+
+#[test]
+fn staff_handlers_do_not_bypass_the_policy() {
+    expect_none(&bypasses(Tree::repository()));
+    let forged = [("src/edge/staff/a.rs", "let who = Principal {\n    by: Actor::System,\n")];
+    assert_eq!(bypasses(&Tree::of(&forged)).len(), 1);
+}
