@@ -7,7 +7,7 @@ Starts one node on loopback with a 1 GiB memory limit (RLIMIT_DATA), and fills a
 transport, 500 clients request it and read nothing, first while it is open and then after it is closed. They may
 add 200 MB, counting the node's peak resident memory and the kernel's send queues. Meanwhile another chat sends
 messages and reads its history. The node restarts before each measurement, so that it cannot reuse memory.
-Linux only.
+Finally, the conversation is exported, and imported into a second node. Linux only.
 """
 
 import argparse
@@ -18,6 +18,7 @@ import resource
 import secrets
 import socket
 import struct
+import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -81,6 +82,12 @@ def stall(node, listener, line, headers, body=""):
     return wire
 
 
+def answered(wire):
+    """Waits for the response to start. GMS requests that queue for too long would only be told to retry."""
+    wire.recv(1, socket.MSG_PEEK)
+    return wire
+
+
 def websocket(node, listener, path, token, frame=None):
     wire, response = stall(node, listener, f"GET {path}", UPGRADE | bearer(token)), b""
     if frame:
@@ -119,7 +126,7 @@ def transports(chat, staff):
         "staff-websocket": lambda node: websocket(node, "staff", "/v1/agents/me/ws", staff, watch),
         "transcript": get(f"{chat.path}/transcript"),
         "record": get(f"/v1/records/{chat.id}/transcript?format=xml", "staff", staff),
-        "gms": lambda node: stall(node, "public", refresh, FORM, position),
+        "gms": lambda node: answered(stall(node, "public", refresh, FORM, position)),
         "cometd": lambda node: cometd(node, chat, is_socket=False),
         "cometd-websocket": lambda node: cometd(node, chat, is_socket=True),
     }
@@ -174,6 +181,22 @@ def measure(node, open_reader, readers):
         return (node.peak_mib() - before) * 2**20 / 1e6, sum(queues.values()) / 1e6, len(queues), slowest
 
 
+def move(stack, source, chat):
+    """Exports the conversation and imports it into a new node. Returns whether the transcripts are equal."""
+    binary, settings = source.command[0], {"PATH": os.environ["PATH"]}
+    target = start(stack, binary, settings, source.key, SERVICE)
+    for node, action in ((source, "export"), (target, "import")):
+        access = {"HOLDFAST_OPS_URL": f"http://127.0.0.1:{port(node, 'ops')}", "HOLDFAST_KEY": node.key}
+        command, before = [binary, "records", action, source.directory / "archive"], node.peak_mib()
+        done = subprocess.run(command, env=access, capture_output=True, text=True, check=False)
+        if done.returncode:
+            print(f"records {action} FAILED: {done.stderr}")
+            return False
+        print(f"{'closed':8}{'records ' + action:18}{(node.peak_mib() - before) * 2**20 / 1e6:8.0f}")
+    line = f"GET /v1/records/{chat.id}/transcript"
+    return call(source, line, source.key, listener="staff") == call(target, line, target.key, listener="staff")
+
+
 def run(stack, arguments):
     key = "hk_" + secrets.token_hex(32)
     node = start(stack, arguments.binary.resolve(), {"PATH": os.environ["PATH"]}, key, SERVICE)
@@ -197,7 +220,7 @@ def run(stack, arguments):
                 passed, figures = False, str(error)
             print(f"{state:8}{name:18}{figures}{'' if passed else '  FAILED'}", flush=True)
             ok &= passed
-    return ok
+    return move(stack, restart(stack, node), chat) and ok
 
 
 def main():

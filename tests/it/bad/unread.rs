@@ -5,10 +5,12 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpSocket, TcpStream};
 
-use crate::support::http::ask;
+use crate::support::customer::texts;
+use crate::support::http::{ask, sse_events};
 use crate::support::large::{self, TEXT_BYTES};
+use crate::support::socket::Next;
 use crate::support::wait::until;
-use crate::support::{Customer, Node};
+use crate::support::{Customer, Node, Socket};
 
 const PAGE_LIMIT: usize = 1_100_000;
 
@@ -109,7 +111,7 @@ async fn a_full_budget_disconnects_only_stalled_readers() {
     let url = format!("{}/v1/sessions/{}/ws", node.public(), customer.session);
     let mut stalled = Vec::new();
     for _ in 0..60 {
-        stalled.push(crate::support::Socket::open_narrow(&url, &customer.token).await);
+        stalled.push(Socket::open_narrow(&url, &customer.token).await);
     }
     let mut reader = customer.socket(0).await.expect("a socket");
     for round in 0..35 {
@@ -121,4 +123,37 @@ async fn a_full_budget_disconnects_only_stalled_readers() {
     let count = metrics.lines().find_map(|line| line.strip_prefix("holdfast_shed_total{reason=\"unread\"} "));
     let count: usize = count.expect("evictions").parse().expect("a number");
     assert!((1..stalled.len()).contains(&count), "{count} evictions");
+}
+
+#[tokio::test]
+async fn streams_deliver_every_page_of_a_long_conversation() {
+    let node = large::start().await;
+    let customer = Customer::create(&node, "bulk").await;
+    large::fill(&customer, 70).await;
+    large::close(&customer).await;
+    let expected = texts(&customer.events().await);
+    assert_eq!(expected.iter().filter(|text| text.len() == TEXT_BYTES).count(), 70);
+
+    let (_, _, body) = customer.ask("GET", "/events").header("accept", "text/event-stream").raw().await;
+    assert!(texts(&sse_events(&body)) == expected, "SSE");
+    let (mut socket, mut events) = (customer.socket(0).await.expect("a socket"), Vec::new());
+    while let Next::Frame(mut frame) = socket.next().await {
+        events.push(frame["event"].take());
+    }
+    assert!(texts(&events) == expected, "WebSocket");
+
+    let url = format!("{}/genesys/cometd", node.public());
+    let mut socket = Socket::open(&url, &customer.token).await.expect("a socket");
+    socket.send(&json!([{"channel": "/meta/handshake"}])).await;
+    let client = socket.find(|frame| frame[0].get("clientId").cloned()).await;
+    let data = json!({"operation": "requestNotifications", "secureKey": customer.token});
+    let follow = json!({"channel": "/service/chatV2/bulk", "clientId": client, "data": data});
+    socket.send(&json!([{"channel": "/meta/connect", "clientId": client}, follow])).await;
+    let mut pushed: Vec<Value> = Vec::new();
+    while !pushed.iter().any(|message| message["data"]["chatEnded"] == true) {
+        pushed.extend(socket.find(|frame| frame.as_array().cloned()).await);
+    }
+    let messages = pushed.iter().filter_map(|message| message["data"]["messages"].as_array()).flatten();
+    let messages = messages.filter(|message| message["type"] == "Message");
+    assert!(messages.filter_map(|message| message["text"].as_str()).eq(&expected), "CometD");
 }

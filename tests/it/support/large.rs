@@ -8,7 +8,7 @@ use super::node::{KEY, Plan, center};
 use super::{Agent, Customer, Node};
 
 /// The bytes of each message.
-pub const TEXT_BYTES: usize = 32_000;
+pub const TEXT_BYTES: usize = 32_001;
 
 /// A node whose service `bulk` has no rate limit.
 pub async fn start() -> Node {
@@ -17,9 +17,9 @@ pub async fn start() -> Node {
     Plan::new().center(&format!("{}\n{service}", center())).start().await
 }
 
-/// Sends this many messages of [`TEXT_BYTES`].
+/// Sends this many messages of [`TEXT_BYTES`]. Multibyte characters take less time to mask.
 pub async fn fill(customer: &Customer, messages: usize) {
-    let body = format!(r#"{{"text":"{}"}}"#, "x".repeat(TEXT_BYTES));
+    let body = format!(r#"{{"text":"{}"}}"#, "€".repeat(TEXT_BYTES / 3));
     let send = |_| async {
         let request = customer.ask("POST", "/messages").header("content-type", "application/json");
         request.text(body.clone()).send().await.good();

@@ -1,29 +1,64 @@
 //! A conversation of more than 32 MiB reaches every consumer of whole conversations.
+//! `tests/fuzz/stalled_readers.py` also moves all of one to another store, which takes too long here.
 
 use std::io::{Cursor, Read as _};
+use std::path::Path;
 
+use holdfast_records::api::ExportPage;
+use holdfast_records::archive::{ArchiveWriter, FileName, Filter, Origin};
+use holdfast_records::entry::{Entry, Section};
 use serde_json::{Value, json};
 
-use super::{admin, expect, expect_hits, expect_totals, export_with, get, post};
+use super::{admin, expect, expect_hits, expect_totals, get, post};
 use crate::support::wait::until;
 use crate::support::{Customer, Node, large};
 
 const MESSAGES: usize = 1_060;
 
-/// A closed conversation, and the seqs of its file and its last message.
-async fn conversation(node: &Node) -> (String, Value, Value) {
+/// A closed conversation with a file, and the seq of its last message.
+async fn conversation(node: &Node, messages: usize) -> (String, u64) {
     let customer = Customer::create(node, "bulk").await;
-    let file = customer.ask("POST", "/files?name=order.txt").text("file content").send().await.good();
-    large::fill(&customer, MESSAGES).await;
+    customer.ask("POST", "/files?name=order.txt").text("file content").send().await.good();
+    large::fill(&customer, messages).await;
     let last = customer.send("last", "finalword").await.good();
     large::close(&customer).await;
-    (customer.session, file["seq"].clone(), last["seq"].clone())
+    (customer.session, last["seq"].as_u64().expect("a seq"))
+}
+
+/// The first entries of an export. `in_pieces` skips the attempt to fit a large conversation in one entry.
+async fn export(node: &Node, in_pieces: bool, most: usize) -> Vec<Entry> {
+    let run =
+        node.admin("POST", "/v1/admin/records/runs").json(&json!({"action": "export"})).send().await.good();
+    let path =
+        format!("/v1/admin/records/sections/conversations?run={}", run["run"].as_str().expect("a run"));
+    until("the record", || async {
+        let (mut entries, mut next) = (Vec::new(), Some(String::new()));
+        while let Some(cursor) = next.filter(|_| entries.len() < most) {
+            let cursor = if in_pieces && cursor.ends_with(".0") { cursor + "1" } else { cursor };
+            let page = node.admin("GET", &format!("{path}&cursor={cursor}")).send().await.good();
+            let page: ExportPage = serde_json::from_value(page).expect("a page");
+            assert!(page.problems.is_empty(), "{:?}", page.problems);
+            entries.extend(page.entries.into_iter().map(|exported| exported.entry));
+            next = page.cursor;
+        }
+        (!entries.is_empty()).then_some(entries)
+    })
+    .await
+}
+
+fn write(archive: &Path, entries: &[Entry]) {
+    let origin = Origin::Exported { store: "source".to_owned(), filter: Filter::default() };
+    let mut writer = ArchiveWriter::create(archive, origin).expect("an archive");
+    let name =
+        FileName::try_from(format!("{}-2026-01.jsonl", Section::Conversations.name())).expect("a name");
+    entries.iter().for_each(|entry| writer.append(name, entry).expect("a line"));
+    writer.finish().expect("a manifest");
 }
 
 #[tokio::test]
 async fn a_very_large_conversation_is_counted_found_disclosed_and_erased() {
     let node = large::start().await;
-    let (session, ..) = conversation(&node).await;
+    let (session, _) = conversation(&node, MESSAGES).await;
     let record = get(&node, &format!("/v1/records/{session}/statistics")).await;
     assert_eq!(record["metrics"]["customer_messages"], MESSAGES + 1);
     expect_hits(&node, "finalword", 1).await;
@@ -35,6 +70,8 @@ async fn a_very_large_conversation_is_counted_found_disclosed_and_erased() {
         &json!({"closed": 1}),
     )
     .await;
+
+    assert!(export(&node, false, 1).await[0].data.len() < 1_100_000, "the export starts with a piece");
 
     let subject = json!({"session": session});
     let (_, _, bytes) = admin(&node, "POST", "/v1/admin/access-exports").json(&subject).raw().await;
@@ -55,14 +92,24 @@ async fn a_very_large_conversation_is_counted_found_disclosed_and_erased() {
 }
 
 #[tokio::test]
-async fn a_very_large_conversation_moves_to_another_store() {
+async fn a_conversation_in_pieces_is_imported_only_when_it_is_complete() {
     let (source, target) = tokio::join!(large::start(), large::start());
-    let (session, file, last) = conversation(&source).await;
-    let archive = source.scratch().join("archive");
-    export_with(&source, &archive, &["Conversations: 1", "Files: 1"]).await;
-    expect(&target, &archive, "import", 0, &["Conversations: 1 added", "Files: 1 added"]).await;
-    expect(&target, &archive, "compare", 0, &["Conversations: 1 equal"]).await;
-    let end = format!("/v1/sessions/{session}/events?from={}", last.as_u64().expect("a seq") - 1);
+    let (session, last) = conversation(&source, 34).await;
+    let (archive, pieces) = (source.scratch().join("archive"), export(&source, true, usize::MAX).await);
+    assert_eq!(pieces.len(), 2);
+    let end = format!("/v1/sessions/{session}/events?from={}", last - 1);
+    for (some, problem) in [(&pieces[1..], "an earlier piece"), (&pieces[..1], "its last piece is missing")] {
+        write(&archive, some);
+        expect(&target, &archive, "import", 1, &["Conversations: 1 rejected", problem]).await;
+        assert_ne!(admin(&target, "GET", &end).send().await.status, 200);
+    }
+    // The last piece lists the file that the first one shares. This archive does not have its bytes.
+    write(&archive, &pieces);
+    expect(&target, &archive, "import", 1, &["Conversations: 1 added", "the archive lacks this file"]).await;
     assert_eq!(get(&target, &end).await, get(&source, &end).await);
-    assert!(get(&target, &format!("/v1/sessions/{session}/files/{file}")).await["url"].is_string());
+
+    post(&source, &format!("/v1/sessions/{session}/messages/{last}/redact"), json!({})).await;
+    write(&archive, &export(&source, true, usize::MAX).await);
+    expect(&target, &archive, "import", 1, &["Conversations: 1 updated"]).await;
+    assert_eq!(get(&target, &end).await["events"][0]["text"], "*********");
 }
