@@ -164,7 +164,7 @@ async fn parked_and_newly_archived_conversations_are_erased_on_a_full_store() {
     act("park").json(&json!({"after": after})).send().await.good();
     preview(&node, &contact).await;
     let (archived, _) = chat(&node, "support", "quokka").await;
-    let full = json!({"drill": "a", "harm": "full_store", "for_ms": 120_000});
+    let full = json!({"drill": "a", "harm": "full_store", "for_ms": 60_000});
     node.admin("POST", "/v1/drill").json(&full).send().await.good();
     assert_eq!(parked.send("m2", "Hello?").await.code(), "store_full");
     reaches(&node, &erase(&node, json!({"contact_id": contact})).await, "complete").await;

@@ -14,6 +14,9 @@ const FLOW: &str = r#"
 unit = "demo"
 queue = "support"
 flow = "asking"
+[crm_link.crm]
+title = "CRM"
+url = "https://crm.example/?code={{ customer.code }}&age={{ customer.age }}"
 [flow]
 asking = [
   { step = "code", ask = "Your code?", save = "customer.code" },
@@ -28,9 +31,14 @@ asking = [
 /// Everything that staff can read of the conversation, in lower case.
 async fn everything(node: &Node, session: &str) -> String {
     let mut all = String::new();
-    for path in
-        ["sessions/{}", "sessions/{}/events", "records/{}/transcript?format=xml", "records/{}", "records"]
-    {
+    for path in [
+        "sessions/{}",
+        "sessions/{}/events",
+        "sessions/{}/links",
+        "records/{}/transcript?format=xml",
+        "records/{}",
+        "records",
+    ] {
         let read = admin(node, "GET", &format!("/v1/{}", path.replace("{}", session))).send().await;
         assert_eq!(read.status, 200, "{path}: {}", read.text);
         all += &read.text.to_lowercase();
@@ -68,8 +76,11 @@ async fn expect_no_copies(node: &Node, session: &str) {
         !all.contains("canary") && all.contains("got 😀 ********** ok from ******************, ticket 42"),
         "{all}"
     );
-    let data = admin(node, "GET", &format!("/v1/sessions/{session}")).send().await.good()["data"].take();
-    assert_eq!((&data["customer.code"], &data["customer.age"]), (&json!("😀 ********** ok"), &json!("**")));
+    assert!(all.contains(r#""customer.age":"**""#), "{all}");
+    assert!(
+        all.contains("crm.example") && !all.contains("age=42"),
+        "the link shows the current userdata: {all}"
+    );
 }
 
 #[tokio::test]
@@ -111,7 +122,7 @@ async fn a_repeated_import_carries_over_the_redaction_of_copies() {
 async fn every_kind_of_typed_text_can_be_redacted() {
     let node = start("").await;
     let sue = Agent::sign_in(&node, "sue").await;
-    for is_archived in [false, true] {
+    for is_archived in [true, false] {
         let contact = json!({"order": "canary0", "town": "canary1", "country": "kept"});
         let body = json!({"service": "support", "nick": "canary2", "contact": contact});
         let customer = Customer::create_with(&node, &body).await;
