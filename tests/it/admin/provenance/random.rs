@@ -1,5 +1,5 @@
 //! Three people chat, often under each other's email address, while staff tag, link, merge, split, import and
-//! erase. `HOLDFAST_SEED` selects other runs.
+//! erase. `CONTACTS_SEED` selects other runs.
 
 use serde_json::{Value, json};
 
@@ -222,8 +222,8 @@ async fn run(seed: u64) {
 
 #[tokio::test]
 async fn no_value_reaches_another_person_or_survives_an_erasure() {
-    match std::env::var("HOLDFAST_SEED") {
-        Ok(seed) => run(seed.parse().expect("HOLDFAST_SEED is a number")).await,
+    match std::env::var("CONTACTS_SEED") {
+        Ok(seed) => run(seed.parse().expect("CONTACTS_SEED is a number")).await,
         Err(_) => drop(futures_util::future::join_all([1, 2].map(run)).await),
     }
 }
