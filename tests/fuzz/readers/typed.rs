@@ -32,7 +32,11 @@ fn identifiers(text: &str) {
     for kind in [IdentifierKind::Customer, IdentifierKind::Email, IdentifierKind::Phone] {
         for region in [None, Some("DE"), Some("BR")] {
             let read = |text: &str| Reading::of(kind, text, region).ok().map(|read| read.identifier.value);
-            if let Some(value) = read(text) {
+            let Some(value) = read(text) else { continue };
+            if kind == IdentifierKind::Phone {
+                // Each pass of libphonenumber can remove another trunk prefix from a number that is not in use.
+                assert!(value.starts_with('+') && value[1..].bytes().all(|byte| byte.is_ascii_digit()));
+            } else {
                 assert_eq!(read(&value), Some(value));
             }
         }
