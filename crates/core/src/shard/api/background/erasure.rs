@@ -52,7 +52,10 @@ pub trait Eraser: Send + Sync + 'static {
     fn stop(&self, session: SessionId) -> Wait<Result<Stopped, RequestError>>;
 
     /// Removes from a conversation's contact what only that conversation supplied. Requires level 4.
-    fn withdraw(&self, conversation: Conversation) -> Wait<Result<(), DirectoryError>>;
+    /// The default suits an implementation whose profiles record no sources.
+    fn withdraw(&self, _conversation: Conversation) -> Wait<Result<(), DirectoryError>> {
+        Box::pin(async { Ok(()) })
+    }
 
     /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
     /// `Refusal::SessionOpen` for a conversation that must be stopped first, and for an agent's current or newest
