@@ -8,7 +8,7 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
 use crate::center::{Service, meant};
-use crate::contact::{provenance, signed};
+use crate::contact::signed;
 use crate::edge::ApiState;
 use crate::edge::auth::token::Claim;
 use crate::edge::auth::{Customer, Session, identity};
@@ -59,7 +59,7 @@ async fn create(
     let mut legacy_id = key.create(&(&customer, &contact, &data, &body.text));
     let text = body.text.as_deref().map(lines);
     let mut id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
-    if let Some(claims) = claims.filter(|claims| !claims.is_empty() && center.level >= provenance::LEVEL) {
+    if let Some(claims) = claims.filter(|claims| !claims.is_empty() && service.identity_claims) {
         if data.keys().any(|key| signed::is_key(key)) {
             return Err(Refusal::WrongNamespace.into());
         }

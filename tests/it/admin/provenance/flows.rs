@@ -92,3 +92,11 @@ async fn a_tag_that_may_describe_an_unverified_customer_reaches_no_other_flow() 
     post(&node, &format!("/v1/sessions/{}/identify", vera.session), json!({"contact_id": contact})).await;
     assert_eq!(eve().await.greeting, "agent= tags=debtor,partner,vip");
 }
+
+#[tokio::test]
+async fn claims_open_nothing_unless_the_service_trusts_them() {
+    let node = super::released_plan().start().await;
+    import(&node, "4711,Vera,vera@example.com,").await;
+    tag(&node, &find(&node, "customer=4711").await[0], None, "vip").await;
+    assert_eq!(as_vera(&node, json!({"sub": "eve", "email": "vera@example.com"})).await.greeting, NOTHING);
+}

@@ -42,8 +42,15 @@ queue = "support"
 flow = "portal"
 "#;
 
+const TRUST_CLAIMS: &str = "identity_claims = true\n";
+
 fn tables() -> String {
-    format!("{TABLES}identity_key = \"{SECRET}\"\n")
+    format!("{TABLES}identity_key = \"{SECRET}\"\n{TRUST_CLAIMS}")
+}
+
+/// The configuration as it was written for the previous release.
+fn released_plan() -> Plan {
+    Plan::new().center(&(center() + &tables().replace(TRUST_CLAIMS, "")))
 }
 
 fn plan() -> Plan {

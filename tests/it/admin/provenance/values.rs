@@ -76,7 +76,7 @@ async fn a_value_stays_until_its_last_conversation_is_erased() {
 
 #[tokio::test]
 async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_contact() {
-    for plan in [plan(), plan().at_level_3()] {
+    for plan in [plan(), super::released_plan().at_level_3()] {
         let node = plan.start().await;
         let moved = stranger(&node).await;
         let notes = format!("/v1/contacts/{}/notes", moved.contact);
@@ -90,7 +90,7 @@ async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_co
 
 #[tokio::test]
 async fn values_from_level_3_are_traced_to_their_conversation() {
-    let node = plan().at_level_3().start().await;
+    let node = super::released_plan().at_level_3().start().await;
     import(&node, "c-1,Cora,cora@example.com,").await;
     import(&node, "c-2,Ida,ida@example.com,").await;
     let stranger = stranger(&node).await;
@@ -99,7 +99,7 @@ async fn values_from_level_3_are_traced_to_their_conversation() {
     tag(&node, &find(&node, "customer=c-2").await[0], None, "vip").await;
 
     let active = node.admin("GET", "/v1/config").send().await;
-    let raised = format!("{}\n[storage]\nlevel = 4\n", active.text);
+    let raised = super::center() + &super::tables();
     node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
     assert_moves(&node, &stranger).await;
     let ida = chat(&node, "Ida", json!({"sub": "ida", "email": "ida@example.com"}), json!({})).await;

@@ -73,6 +73,7 @@ export default {
   hours: "Öffnungszeiten",
   human_agent: "Human-Agent-Funktion",
   identify: "Kennungen",
+  identity_claims: "Signierten Kennungen vertrauen",
   identity_key: "Identitätsschlüssel",
   identity_realm: "Identitätsbereich",
   idle: "Inaktivitätshinweis",

@@ -73,6 +73,7 @@ export default {
   hours: "Opening hours",
   human_agent: "Human Agent feature",
   identify: "Identifiers",
+  identity_claims: "Trust signed identifiers",
   identity_key: "Identity key",
   identity_realm: "Identity realm",
   idle: "Idle alert",

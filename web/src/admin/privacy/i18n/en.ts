@@ -24,7 +24,7 @@ export default {
   "preview.title": "Conversations",
   "preview.hint": "Exclude conversations of other people. Anyone could have typed the address of an unverified one.",
   "preview.none": "There are no conversations.",
-  "preview.merged": "This covers {count} merged contacts.",
+  "preview.merged": "This covers {count} profiles of this person.",
   "preview.duplicates": "These contacts may be the same person, and are not included. Merge them first, or make a request for each.",
   "preview.include": "Include",
   "preview.includeOne": "Include the conversation of {time}",
