@@ -194,7 +194,9 @@ def move(stack, source, chat):
             return False
         print(f"{'closed':8}{'records ' + action:18}{(node.peak_mib() - before) * 2**20 / 1e6:8.0f}")
     line = f"GET /v1/records/{chat.id}/transcript"
-    return call(source, line, source.key, listener="staff") == call(target, line, target.key, listener="staff")
+    return call(source, line, source.key, listener="staff") == call(
+        target, line, target.key, listener="staff"
+    )
 
 
 def run(stack, arguments):
@@ -212,7 +214,9 @@ def run(stack, arguments):
             if (chat.page(node)["state"] == "online") != (state == "open"):
                 sys.exit(f"the conversation is not {state}")
             try:
-                added, kernel, stalled, slowest = measure(node, transports(chat, key)[name], arguments.readers)
+                added, kernel, stalled, slowest = measure(
+                    node, transports(chat, key)[name], arguments.readers
+                )
                 passed = added + kernel <= ADDED_MB and slowest <= OTHER_CHAT_SECONDS
                 passed &= stalled >= arguments.readers
                 figures = f"{added:8.0f}{kernel:11.0f}{stalled:9}{slowest * 1000:15.0f}"
