@@ -79,7 +79,14 @@ async fn deliver_sms_part(node: &Node, folder: &Path, part: usize) {
     let simulator = Simulator::start(0, 1).await.expect("the simulator starts");
     apply(node, center(folder) + &simulator.channel_toml(Kind::Smpp, "inbox")).await;
     until("the bind", || ready((simulator.smpp_binds().0 == 1).then_some(()))).await;
-    let parts = simulator.phone(Kind::Smpp, 1).webhooks(Action::text(&long_text()));
+    let mut parts = simulator.phone(Kind::Smpp, 1).webhooks(Action::text(&long_text()));
+    // The parts' reference number differs in every run, so the second part is archived with the store.
+    let second = node.data().join("second-sms-part");
+    if part == 0 {
+        std::fs::write(second, &parts[1].body).expect("written");
+    } else {
+        parts[1].body = std::fs::read_to_string(second).expect("the recorded part");
+    }
     assert_eq!(simulator.post(&parts[part]).await, Some(200));
 }
 
