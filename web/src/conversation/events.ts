@@ -26,19 +26,6 @@ export function withoutRetracted(events: readonly Event[]): Event[] {
 export const redactText = (text: string, ranges: readonly TextRange[]): string =>
   [...text].map((shown, at) => (!ranges[0] || ranges.some(({ start, end }) => at >= start && at < end) ? "*" : shown)).join("");
 
-/** The event after a redaction that names it. */
-export function redactEvent(event: Event, { field, ranges }: EventOf<"message_redacted">): Event {
-  const { content, answer, template, attributes, ...plain } = event as EventOf<"message">;
-  const kept = !field || field === "content" ? plain : event;
-  const hide = (within: object = {}, name: string) =>
-    Object.fromEntries(Object.entries(within).map(([key, value]) => [key, key === name ? redactText(value, ranges) : value]));
-  const [, group, key = ""] = /^(\w+)\.(.*)/s.exec(field ?? "") ?? [];
-  if (event.type === "joined") return { ...event, party: { ...event.party, nick: redactText(event.party.nick, ranges) } };
-  if (event.type === "data") return { ...event, set: hide(event.set, key) };
-  if (event.type === "created" && (group === "data" || group === "contact")) return { ...event, [group]: hide(event[group], key) };
-  return hide(kept, field ?? "text") as Event;
-}
-
 const RESETS_IDLE: Record<NoticeKind, boolean> = { url: true, custom: true, file: true, nick: false, read: false };
 
 /** Whether a notice dismisses the idle countdown. An unknown kind does. */

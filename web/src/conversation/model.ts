@@ -6,7 +6,7 @@
 import { batch, signal } from "@preact/signals";
 import type { Answer, Event, EventOf, Frame, OriginalText, Party, SendOp, TypingIndicator, Write } from "../api/index.ts";
 import { dispatch, type OutboxEntry, type Store, Thread } from "../transport/index.ts";
-import { messageText, redactEvent } from "./events.ts";
+import { messageText, redactText } from "./events.ts";
 import { Files } from "./files/files.ts";
 
 export interface ModelOptions {
@@ -53,7 +53,8 @@ export class ConversationModel {
   readonly files: Files | null;
   protected readonly options: ModelOptions;
   private readonly mine = new Set<number>();
-  protected eventList: Event[] = [];
+  /** All events so far, including those that `events` does not have yet. */
+  eventList: Event[] = [];
   private partyMap = new Map<number, Party>();
   private answerMap = new Map<number, Answer>();
   private readUpTo = 0;
@@ -78,7 +79,7 @@ export class ConversationModel {
         reconnect();
       },
       onUnverified: reconnect,
-      ...(probe ? { onOffline: probe } : {}),
+      ...(probe && { onOffline: probe }),
     });
     this.outbox.value = [...this.thread.outbox];
   }
@@ -153,39 +154,35 @@ export class ConversationModel {
     this.thread.dispose();
   }
 
-  /** All events so far, including those that `events` does not have yet. */
-  get received(): readonly Event[] {
-    return this.eventList;
-  }
-
-  protected redact(redaction: EventOf<"message_redacted">): void {
-    this.eventList = this.eventList.map((event) => (event.seq === redaction.of ? redactEvent(event, redaction) : event));
-    this.answerMap = new Map();
-    for (const event of this.eventList) this.derive(event);
-  }
-
-  /** Updates the parties, read marks and answers. */
-  private derive(event: Event): void {
-    if (event.type === "joined") this.addParty(event.party);
-    if (event.type === "notice") this.applyNotice(event);
-    if (event.type === "message" && event.answer) this.answerMap = new Map(this.answerMap).set(event.answer.to, event.answer);
+  protected redact({ of, ranges, field }: EventOf<"message_redacted">): void {
+    this.eventList = this.eventList.map((event) => {
+      if (event.seq !== of) return event;
+      const { content, answer, ...plain } = event as EventOf<"message">;
+      // Only the copy in a flow's or bot's message names `text`, and that message keeps its buttons.
+      const kept = field === "text" ? (event as typeof plain) : plain;
+      const name = (field ?? "text") as "text";
+      this.answerMap = new Map([...this.answerMap].filter(([, given]) => given !== answer));
+      return { ...kept, [name]: kept[name] && redactText(kept[name], ranges) };
+    });
   }
 
   private apply(event: Event): void {
     if (event.type === "message_redacted") this.redact(event);
-    this.derive(event);
+    if (event.type === "joined") this.addParty(event.party);
+    if (event.type === "notice") this.applyNotice(event);
     if (messageText(event) !== null && event.by !== undefined) this.setTyping({ party: event.by, on: false });
+    if (event.type === "message" && event.answer) this.answerMap = new Map(this.answerMap).set(event.answer.to, event.answer);
     this.eventList.push(event);
     this.options.onEvent?.(event);
     this.scheduleFlush();
   }
 
-  private addParty(party: Party): void {
+  protected addParty(party: Party): void {
     this.partyMap = new Map(this.partyMap).set(party.party, party);
     if (this.options.isMe(party)) this.mine.add(party.party);
   }
 
-  private applyNotice(event: Extract<Event, { type: "notice" }>): void {
+  protected applyNotice(event: Extract<Event, { type: "notice" }>): void {
     const party = this.party(event.by);
     if (event.kind === "nick" && party && event.nick) {
       this.partyMap = new Map(this.partyMap).set(party.party, { ...party, nick: event.nick });
@@ -221,7 +218,7 @@ export class ConversationModel {
       this.parties.value = this.partyMap;
       this.read.value = this.readUpTo;
       this.answers.value = this.answerMap;
-      if (this.events.value.length !== this.eventList.length || this.eventList.length === 0)
+      if (this.events.value.length !== this.eventList.length || !this.eventList.length)
         this.events.value = [...this.eventList];
       // Copied because the thread mutates its entries.
       this.outbox.value = this.thread.outbox.map((entry) => ({ ...entry }));

@@ -1,10 +1,26 @@
 /** What only staff pages need of a conversation. It is kept apart, so that the customer's bundle omits it. */
 
 import type { Event, EventOf, Frame, OriginalText } from "../api/index.ts";
+import { redactText } from "./events.ts";
 import { ConversationModel } from "./model.ts";
 
 /** The longest time that unmasked text is shown, even if the local clock is wrong. */
 const ORIGINAL_MAX_MS = 900_000;
+
+/** Redacts what only staff pages show: templates, attributes, userdata and the customer's nickname. */
+function redactNested(event: Event, { field, ranges }: EventOf<"message_redacted">): Event {
+  const hide = (group: string, values: Record<string, string> = {}) =>
+    Object.fromEntries(
+      Object.entries(values).map(([key, value]) => [key, `${group}.${key}` === field ? redactText(value, ranges) : value]),
+    );
+  if (event.type === "message" && field !== "text") {
+    const { template, attributes, ...plain } = event;
+    return plain;
+  }
+  if (event.type === "joined") return { ...event, party: { ...event.party, nick: redactText(event.party.nick, ranges) } };
+  if (event.type === "data") return { ...event, set: hide("data", event.set) };
+  return event.type === "created" ? { ...event, contact: hide("contact", event.contact), data: hide("data", event.data) } : event;
+}
 
 export class StaffConversationModel extends ConversationModel {
   private readonly originalTimers = new Map<number, ReturnType<typeof setTimeout>>();
@@ -31,6 +47,11 @@ export class StaffConversationModel extends ConversationModel {
 
   protected override redact(redaction: EventOf<"message_redacted">): void {
     super.redact(redaction);
+    this.eventList = this.eventList.map((event) => (event.seq === redaction.of ? redactNested(event, redaction) : event));
+    for (const event of redaction.field === "nick" ? this.eventList : []) {
+      if (event.type === "joined") this.addParty(event.party);
+      if (event.type === "notice") this.applyNotice(event);
+    }
     this.hideOriginal(redaction.of);
   }
 

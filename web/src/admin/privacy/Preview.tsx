@@ -4,9 +4,9 @@ import { useSignal } from "@preact/signals";
 import type { ErasureCandidate, ErasurePreview } from "../../api/index.ts";
 import { callStaff } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
+import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { dateTime, ReadError, SessionLink, Table } from "./parts.tsx";
-import { Notice } from "../parts/Notice.tsx";
 import { ContactChoice, type Subject } from "./Subject.tsx";
 
 /** A contact can have thousands of conversations, each of which is read. */

@@ -27,7 +27,9 @@ export function RedactDataMenu({ model }: { model: ConversationModel }) {
           </div>
         </Menu>
       )}
-      {chosen.value && <RedactDialog model={model} message={{ ...chosen.value, selected: null }} onClose={() => (chosen.value = null)} />}
+      {chosen.value && (
+        <RedactDialog model={model} message={{ ...chosen.value, selected: null }} onClose={() => (chosen.value = null)} />
+      )}
     </>
   );
 }

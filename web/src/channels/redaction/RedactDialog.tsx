@@ -5,8 +5,8 @@ import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import type { TextRange } from "../../api/index.ts";
 import { redactText } from "../../conversation/events.ts";
 import type { ConversationModel } from "../../conversation/model.ts";
-import { hasLevel3 } from "../../staff/choices.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
+import { hasLevel3 } from "../../staff/choices.ts";
 import { callStaff, isAdmin, isSupervisor } from "../../staff/me.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
@@ -46,7 +46,10 @@ async function redact(model: StaffConversationModel, { versions, field }: Redact
     // The positions apply only to the last version, and an earlier one probably has the same secret.
     const ranges = seq === versions.at(-1) ? selected : [];
     const path = { session: model.session, seq };
-    await callStaff("POST /v1/sessions/{session}/messages/{seq}/redact", { path, body: ranges.length ? { ...named, ranges } : named });
+    await callStaff("POST /v1/sessions/{session}/messages/{seq}/redact", {
+      path,
+      body: ranges.length ? { ...named, ranges } : named,
+    });
     model.showRedaction({ ...named, of: seq, ranges });
     redactionCount.value += 1;
   }

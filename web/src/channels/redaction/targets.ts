@@ -19,7 +19,9 @@ export function targetOf(event: Event, { edits = [], caption, file }: Amendment 
   if (caption) return { versions: edits, text: caption };
   if (event.type === "consult_requested") return own("note", event.note);
   if (event.type === "attachment_pending") {
-    return file ? { versions: [...(event.name ? [event.seq] : []), file.seq], text: file.name, field: "name" } : own("name", event.name);
+    return file
+      ? { versions: [...(event.name ? [event.seq] : []), file.seq], text: file.name, field: "name" }
+      : own("name", event.name);
   }
   if (event.type !== "notice") return null;
   if (event.kind === "url") return own("url", event.url);

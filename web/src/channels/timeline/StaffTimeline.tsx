@@ -5,7 +5,7 @@ import type { ComponentChildren } from "preact";
 import { useCallback, useMemo } from "preact/hooks";
 import { type ConversationModel, type DescribeEvent, Timeline } from "../../conversation/index.ts";
 import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
-import { StaffConversationModel } from "../../conversation/staffModel.ts";
+import type { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { describeWithNames } from "../../staff/describe.ts";
 import { useResource } from "../../staff/requests.ts";

@@ -37,7 +37,7 @@ export class Conversation {
       serverStarts,
       onEvent: (event) => {
         // A redacted field can be the source of any fact, and `created` starts them again.
-        const events = event.type === "message_redacted" && event.field ? this.model.received : [event];
+        const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
         this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);
       },
     });

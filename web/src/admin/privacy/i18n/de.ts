@@ -28,7 +28,8 @@ export default {
     "Schließen Sie Gespräche anderer Personen aus. Bei unbestätigten Gesprächen kann jeder die Adresse eingegeben haben.",
   "preview.none": "Es gibt keine Gespräche.",
   "preview.merged": "Das umfasst {count} Profile dieser Person.",
-  "preview.duplicates": "Diese Kontakte könnten dieselbe Person sein und sind nicht enthalten. Führen Sie sie zuerst zusammen, oder bearbeiten Sie jeden einzeln.",
+  "preview.duplicates":
+    "Diese Kontakte könnten dieselbe Person sein und sind nicht enthalten. Führen Sie sie zuerst zusammen, oder bearbeiten Sie jeden einzeln.",
   "preview.include": "Einbeziehen",
   "preview.includeOne": "Gespräch vom {time} einbeziehen",
   "preview.started": "Beginn",

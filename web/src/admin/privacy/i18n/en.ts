@@ -25,7 +25,8 @@ export default {
   "preview.hint": "Exclude conversations of other people. Anyone could have typed the address of an unverified one.",
   "preview.none": "There are no conversations.",
   "preview.merged": "This covers {count} profiles of this person.",
-  "preview.duplicates": "These contacts may be the same person, and are not included. Merge them first, or make a request for each.",
+  "preview.duplicates":
+    "These contacts may be the same person, and are not included. Merge them first, or make a request for each.",
   "preview.include": "Include",
   "preview.includeOne": "Include the conversation of {time}",
   "preview.started": "Started",
@@ -70,7 +71,8 @@ export default {
   "export.running": "Downloading…",
   "export.interrupted": "The export was interrupted, and nothing was saved. Try again.",
   "holds.title": "Place a legal hold",
-  "holds.intro": "A hold blocks erasure, retention, redaction and the deletion of files and contact data. It covers whole threads.",
+  "holds.intro":
+    "A hold blocks erasure, retention, redaction and the deletion of files and contact data. It covers whole threads.",
   "holds.place": "Place hold",
   "holds.tooLate": "The hold is active, but the erasure of these had already begun: {ids}",
   "holds.active": "Active holds",
