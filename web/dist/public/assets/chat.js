@@ -2544,7 +2544,7 @@ var sf = 30, cf = 8e3, lf = class {
 				this.clear(), i();
 			},
 			onUnverified: i,
-			...a ? { onOffline: a } : {}
+			...a && { onOffline: a }
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
@@ -2594,13 +2594,13 @@ var sf = 30, cf = 8e3, lf = class {
 		for (let e of this.typingTimers.values()) clearTimeout(e);
 		this.thread.dispose();
 	}
-	redact({ of: e, ranges: t }) {
-		this.eventList = this.eventList.map((n) => {
-			if (n.seq !== e || !("text" in n)) return n;
-			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
-			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
+	redact({ of: e, ranges: t, field: n }) {
+		this.eventList = this.eventList.map((r) => {
+			if (r.seq !== e) return r;
+			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
+			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				text: ud(s.text, t)
+				[c]: s[c] && ud(s[c], t)
 			};
 		});
 	}
@@ -2630,7 +2630,7 @@ var sf = 30, cf = 8e3, lf = class {
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
-			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
+			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };

@@ -2774,14 +2774,14 @@ function e1() {
 	return S(O, {
 		title: D("page.home"),
 		children: [
-			ia.value < 3 && S(E, {
+			ia.value < 4 && S(E, {
 				kind: "warning",
 				children: [
-					D("level.low"),
+					D(ia.value < 3 ? "level.low" : "level.previous"),
 					" ",
 					S(k, {
-						to: { section: "privacy" },
-						children: K("privacy")
+						to: { section: "storage" },
+						children: K("storage")
 					})
 				]
 			}),
@@ -3053,7 +3053,11 @@ var u1 = {
 		"key",
 		"sign_in"
 	],
-	data: ["mask", "privacy"]
+	data: [
+		"mask",
+		"privacy",
+		"storage"
+	]
 };
 function d1() {
 	let e = m(!1), { section: t = "", page: n } = lt.value;

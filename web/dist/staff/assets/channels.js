@@ -1,24 +1,24 @@
-import { Bn as e, C as t, Dn as n, F as r, Ft as i, G as a, Hn as o, In as s, It as c, J as l, Jt as u, Kn as d, Lt as f, Mn as p, On as m, Ot as h, P as g, Pt as _, Qt as v, Rn as ee, S as y, Sn as te, T as b, U as ne, Un as re, V as ie, Vn as ae, Vt as oe, W as se, Wn as ce, Xt as le, Y as ue, Yn as de, Yt as et, an as tt, bn as nt, cn as rt, g as it, gn as at, gt as ot, h as x, j as st, jt as S, kn as ct, kt as lt, m as ut, mt as dt, nt as en, pt as tn, q as C, qn as w, tt as nn, un as T, w as rn, wn as an, x as E, xt as D, yn as O, z as on, zn as k } from "./shared.js";
-import { E as A, b as sn, d as cn, f as j, h as ln, l as un, o as dn, p as er, s as tr, u as nr } from "./talk.js";
+import { Bn as e, C as t, Dn as n, F as r, Ft as i, G as a, Hn as o, In as s, It as c, J as l, Jt as u, Kn as d, Lt as f, Mn as p, On as m, Ot as h, P as g, Pt as _, Qt as v, Rn as ee, S as y, Sn as te, T as b, U as ne, Un as re, V as x, Vn as ie, Vt as ae, W as oe, Wn as se, Xt as ce, Y as le, Yn as ue, Yt as de, _ as et, an as tt, bn as nt, cn as rt, f as it, gn as at, gt as ot, j as st, jt as S, kn as C, kt as ct, m as lt, mt as ut, nt as dt, p as w, pt as en, q as T, qn as E, tt as D, un as O, w as tn, wn as nn, x as k, xt as A, yn as j, z as rn, zn as M } from "./shared.js";
+import { E as N, b as an, d as on, f as P, h as sn, l as cn, o as ln, p as un, s as dn, u as F } from "./talk.js";
 // src/channels/Badge.tsx
-var rr = new Map([
-	["whatsapp", tn],
-	["twilio", D],
-	["smpp", D],
-	["telegram", dt],
+var er = new Map([
+	["whatsapp", en],
+	["twilio", A],
+	["smpp", A],
+	["telegram", ut],
 	["instagram", ne]
 ]);
-function ir({ channel: e, ...t }) {
-	let n = e ? rr.get(_(e)?.kind) ?? ie : lt;
+function I({ channel: e, ...t }) {
+	let n = e ? er.get(_(e)?.kind) ?? x : ct;
 	return S(n, { ...t });
 }
-function ar({ channel: e, bare: t }) {
+function tr({ channel: e, bare: t }) {
 	if (!e) return null;
 	let n = i(e);
 	return S("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && S(ir, {
+		children: [!t && S(I, {
 			channel: e,
 			size: "small"
 		}), S("span", {
@@ -29,63 +29,63 @@ function ar({ channel: e, bare: t }) {
 	});
 }
 // src/channels/composer/fallback.ts
-var M = (e) => e.filter((e) => e?.trim()).join("\n");
-function N(e, t, n) {
+var L = (e) => e.filter((e) => e?.trim()).join("\n");
+function R(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return or(t, n) ? null : {
+		case "time": return nr(t, n) ? null : {
 			kind: "menu",
-			text: M([A(e, t), cr(t.items)])
+			text: L([N(e, t), z(t.items)])
 		};
-		case "cards": return sr(t, n) ? null : {
+		case "cards": return rr(t, n) ? null : {
 			kind: "cards",
-			text: lr(A(e, t), t)
+			text: ir(N(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : ur(e, r);
-		case "media": return r.file || dr(r.url) && n.files.length > 0 ? null : ur(e, r);
+		case "link": return n.link && r.url ? null : B(e, r);
+		case "media": return r.file || ar(r.url) && n.files.length > 0 ? null : B(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function or({ type: e, items: t, multiple: n }, r) {
+function nr({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function sr({ items: e }, { cards: t }) {
+function rr({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function cr(e, t = 1) {
-	return M(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function z(e, t = 1) {
+	return L(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function lr(e, { items: t }) {
+function ir(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, M([
+		return n += a.length, L([
 			e,
 			t,
 			r,
 			...o,
-			cr(a, n - a.length)
+			z(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function ur(e, { title: t, text: n, url: r }) {
+function B(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: M([e, ...[
+		text: L([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var dr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), P = {
+var ar = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), V = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -120,6 +120,9 @@ var dr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), P = {
 	"message.retractSure": "Retract this message?",
 	"message.redact": "Redact",
 	"redact.title": "Redact a message",
+	"redact.titleField": "Redact a text",
+	"redact.wholeField": "Redact whole text",
+	"redact.data": "Redact customer data",
 	"redact.select": "Select the text to remove, or select nothing to remove all of it",
 	"redact.result": "Result",
 	"redact.selection": "Redact selection",
@@ -195,51 +198,51 @@ var dr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), P = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, F = m(P, { de: () => n(() => import("./channels-de.js"), [], import.meta.url) });
+}, H = m(V, { de: () => n(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
-function ei(e, t) {
+function or(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/sms.ts
-var ti = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, I = /[\f^{}\\[~\]|€]/, ni = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function ri(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !ti.test(e) && !I.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => I.test(e)).length);
+var sr = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, U = /[\f^{}\\[~\]|€]/, cr = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function lr(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !sr.test(e) && !U.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => U.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of ni(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of cr(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var L = (e) => e === "twilio" || e === "smpp";
+var W = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function ii({ obstacle: e, onTemplate: t }) {
+function ur({ obstacle: e, onTemplate: t }) {
 	let n = e === "optedOut";
 	return S("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			S(n ? h : C, {}),
-			S("p", { children: n ? F("closed.optedOut") : S(w, { children: [
-				S("b", { children: F(`closed.${e}`) }),
+			S(n ? h : T, {}),
+			S("p", { children: n ? H("closed.optedOut") : S(E, { children: [
+				S("b", { children: H(`closed.${e}`) }),
 				" ",
-				F(t ? "closed.useTemplate" : "closed.wait")
+				H(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
 			!n && t && S(g, {
 				small: !0,
 				onClick: t,
-				children: F("template.choose")
+				children: H("template.choose")
 			})
 		]
 	});
 }
-function ai({ channel: e, text: t, content: n }) {
+function dr({ channel: e, text: t, content: n }) {
 	let { window: r, quota: i, kind: a, capabilities: o } = e, s = r?.closes_at, c = s && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
@@ -258,62 +261,62 @@ function ai({ channel: e, text: t, content: n }) {
 		children: [
 			s && c && S("span", {
 				class: c.unit === "minutes" ? "running-out" : "",
-				title: O(s),
-				children: F(`window.${c.unit}`, { count: c.count })
+				title: j(s),
+				children: H(`window.${c.unit}`, { count: c.count })
 			}),
 			i && S("span", {
 				class: i.left <= 1 ? "running-out" : "",
-				children: F("window.quota", i)
+				children: H("window.quota", i)
 			}),
-			L(a) && S(R, { text: (o && N(t, n, o)?.text) ?? t })
+			W(a) && S(ei, { text: (o && R(t, n, o)?.text) ?? t })
 		]
 	});
 }
-function R({ text: e }) {
+function ei({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: n } = ri(e.trim());
-	return S(w, { children: [S("span", { children: F("sms.segments", { count: t }) }), n && S("span", { children: F("sms.ucs2", { character: ct(function(e) {
+	let { segments: t, forcesUcs2: n } = lr(e.trim());
+	return S(E, { children: [S("span", { children: H("sms.segments", { count: t }) }), n && S("span", { children: H("sms.ucs2", { character: C(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
 	}(n)) }) })] });
 }
-function oi({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
-	let i = e && N(t, n, e);
-	return S(w, { children: [i && S("figure", {
+function ti({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
+	let i = e && R(t, n, e);
+	return S(E, { children: [i && S("figure", {
 		class: "channel-preview",
-		children: [S("figcaption", { children: F(`fallback.${i.kind}`) }), S("p", {
+		children: [S("figcaption", { children: H(`fallback.${i.kind}`) }), S("p", {
 			dir: "auto",
 			tabIndex: 0,
 			children: i.text
 		})]
 	}), r && e?.files.length === 0 && S("p", {
 		class: "channel-status",
-		children: F("fallback.file")
+		children: H("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var z = /\{\{\s*(\d+)\s*\}\}/g, si = (e) => Math.max(0, ...Array.from(e.matchAll(z), ([, e]) => Number(e))), ci = (e, t) => e.replace(z, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), B = (e) => ({
+var ni = /\{\{\s*(\d+)\s*\}\}/g, ri = (e) => Math.max(0, ...Array.from(e.matchAll(ni), ([, e]) => Number(e))), ii = (e, t) => e.replace(ni, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), ai = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function V({ templates: e }) {
+function oi({ templates: e }) {
 	let t = p(""), n = p({}), i = e.find((e) => e.key === t.value) ?? e[0];
 	if (!i) return null;
 	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => n.value[a(t)] ?? e);
-	return S(w, { children: [
+	return S(E, { children: [
 		S(r, {
 			name: "template",
-			label: F("template.open"),
+			label: H("template.open"),
 			value: i.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${T(e.key)} (${nt(e.language.replace("_", "-"))})`
+				label: `${O(e.key)} (${nt(e.language.replace("_", "-"))})`
 			})),
 			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
 		o.map((e, t) => S(r, {
 			name: "value",
-			label: F("template.value", { number: t + 1 }),
+			label: H("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
@@ -324,34 +327,34 @@ function V({ templates: e }) {
 		}, a(t))),
 		S("figure", {
 			class: "channel-preview",
-			children: [S("figcaption", { children: F("template.preview") }), S("p", {
+			children: [S("figcaption", { children: H("template.preview") }), S("p", {
 				dir: "auto",
-				children: ci(i.text, o)
+				children: ii(i.text, o)
 			})]
 		})
 	] });
 }
-function li({ templates: e, onSend: t, onClose: n }) {
+function si({ templates: e, onSend: t, onClose: n }) {
 	return S(b, {
-		title: F("template.title"),
-		action: F("template.send"),
+		title: H("template.title"),
+		action: H("template.send"),
 		onSubmit: (e) => {
-			t(B(e)), n();
+			t(ai(e)), n();
 		},
 		onClose: n,
-		children: S(V, { templates: e })
+		children: S(oi, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var ui = [
+var ci = [
 	1,
 	7,
 	30,
 	90,
 	365
-], di = 7;
-function ea({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let i = { session: e }, a = y(() => u("GET /v1/sessions/{session}/block", { path: i }), e, r), o = p(!1), { busy: s, error: c, run: l } = E(), d = (e) => l(async () => {
+], li = 7;
+function ui({ session: e, name: t, isOnChannel: n, revision: r }) {
+	let i = { session: e }, a = y(() => u("GET /v1/sessions/{session}/block", { path: i }), e, r), o = p(!1), { busy: s, error: c, run: l } = k(), d = (e) => l(async () => {
 		let t = await e();
 		a.cancel(), a.data.value = t, o.value = !1;
 	}), f = (e) => () => {
@@ -362,72 +365,72 @@ function ea({ session: e, name: t, isOnChannel: n, revision: r }) {
 	})), h = () => d(() => v("DELETE /v1/sessions/{session}/block", { path: i }));
 	if (!a.data.value) return null;
 	let { until: _ } = a.data.value;
-	return S(w, { children: [S("div", {
+	return S(E, { children: [S("div", {
 		class: _ ? "block-control blocked" : "block-control",
 		children: [_ && S("span", {
 			class: "grow",
-			title: O(_),
-			children: F("block.until", { time: at(_) })
+			title: j(_),
+			children: H("block.until", { time: at(_) })
 		}), S(g, {
 			small: !0,
-			..._ ? {} : { icon: on },
+			..._ ? {} : { icon: rn },
 			onClick: _ ? h : f(!0),
-			children: F(_ ? "block.lift" : "block.open")
+			children: H(_ ? "block.lift" : "block.open")
 		})]
 	}), o.value ? S(b, {
-		title: F("block.title", { name: ct(t) }),
-		action: F("block.open"),
+		title: H("block.title", { name: C(t) }),
+		action: H("block.open"),
 		disabled: s.value,
 		error: c.value,
 		onSubmit: m,
 		onClose: f(!1),
-		children: [S("p", { children: F(n ? "block.channel" : "block.web") }), S(ta, {})]
-	}) : S(rn, { text: c.value })] });
+		children: [S("p", { children: H(n ? "block.channel" : "block.web") }), S(di, {})]
+	}) : S(tn, { text: c.value })] });
 }
-function ta() {
-	let e = p(String(di));
+function di() {
+	let e = p(String(li));
 	return S(r, {
 		name: "days",
-		label: F("block.for"),
+		label: H("block.for"),
 		value: e.value,
-		choices: ui.map((e) => ({
+		choices: ci.map((e) => ({
 			value: String(e),
-			label: F("block.days", { count: e })
+			label: H("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var H = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, U = (e = [], t) => e.filter((e) => e.can_start || H(e, t));
-function W(e, t) {
+var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, K = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
+function ea(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return H(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+	return G(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var G = ({ kind: e }) => e === "whatsapp" || L(e), na = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => G(e) && W(e, t)) ?? e.find((e) => H(e, t)) ?? e.find(G) ?? e[0];
+var q = ({ kind: e }) => e === "whatsapp" || W(e), ta = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && ea(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(q) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function ra({ recipient: e, onOpen: t }) {
-	return !f() || U(c.value?.channels, e).length === 0 ? null : S(g, {
+function na({ recipient: e, onOpen: t }) {
+	return !f() || K(c.value?.channels, e).length === 0 ? null : S(g, {
 		small: !0,
-		icon: ie,
+		icon: x,
 		onClick: () => t(e),
-		children: F("new.title")
+		children: H("new.title")
 	});
 }
-function ia(e) {
-	return e.code === "session_open" ? F("new.open") : e.code === "not_allowed" && e.field === "to" ? F("new.blocked") : t(e);
+function ra(e) {
+	return e.code === "session_open" ? H("new.open") : e.code === "not_allowed" && e.field === "to" ? H("new.blocked") : t(e);
 }
-function aa({ recipient: e, onStarted: t, onClose: n }) {
-	let { busy: a, error: s, run: l } = E(ia), d = U(c.value?.channels, e), f = p(""), m = p({}), h = p(e.name === "Customer" ? "" : e.name), g = p(""), _ = o({
+function ia({ recipient: e, onStarted: t, onClose: n }) {
+	let { busy: a, error: s, run: l } = k(ra), d = K(c.value?.channels, e), f = p(""), m = p({}), h = p(e.name === "Customer" ? "" : e.name), g = p(""), _ = o({
 		body: "",
 		key: ""
-	}), v = d.find((e) => e.channel === f.value) ?? na(d, e);
+	}), v = d.find((e) => e.channel === f.value) ?? ta(d, e);
 	return v ? S(b, {
-		title: F("new.title"),
-		action: F("new.send"),
+		title: H("new.title"),
+		action: H("new.send"),
 		disabled: a.value,
 		error: s.value,
 		onSubmit: async (e) => {
-			let r = e.has("template") ? B(e) : { text: g.value.trim() }, i = {
+			let r = e.has("template") ? ai(e) : { text: g.value.trim() }, i = {
 				channel: v.channel,
 				to: String(e.get("to")),
 				nick: h.value.trim(),
@@ -447,7 +450,7 @@ function aa({ recipient: e, onStarted: t, onClose: n }) {
 		onClose: n,
 		children: [
 			S(r, {
-				label: F("new.channel"),
+				label: H("new.channel"),
 				value: v.channel,
 				choices: d.map((e) => ({
 					value: e.channel,
@@ -459,8 +462,8 @@ function aa({ recipient: e, onStarted: t, onClose: n }) {
 			}),
 			S(r, {
 				name: "to",
-				label: F(G(v) ? "new.phone" : "new.address"),
-				value: m.value[v.channel] ?? W(v, e),
+				label: H(q(v) ? "new.phone" : "new.address"),
+				value: m.value[v.channel] ?? ea(v, e),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
@@ -470,13 +473,13 @@ function aa({ recipient: e, onStarted: t, onClose: n }) {
 				}
 			}),
 			S(r, {
-				label: F("new.name"),
-				hint: F("new.optional"),
+				label: H("new.name"),
+				hint: H("new.optional"),
 				value: h.value,
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => h.value = e.value
 			}),
-			S(sa, {
+			S(oa, {
 				channel: v,
 				name: h.value.trim(),
 				text: g.value,
@@ -485,39 +488,39 @@ function aa({ recipient: e, onStarted: t, onClose: n }) {
 		]
 	}) : null;
 }
-var oa = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
+var aa = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 	...n,
-	values: Array.from({ length: si(n.text) }, (n, r) => function(e, t) {
+	values: Array.from({ length: ri(n.text) }, (n, r) => function(e, t) {
 		let n = e.split(/\{\{\s*nick\s*\}\}/);
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function sa({ channel: e, name: t, text: n, onText: i }) {
+function oa({ channel: e, name: t, text: n, onText: i }) {
 	let a = e.templates.length > 0, o = p(a && e.has_window);
-	return S(w, { children: [a && S("fieldset", {
+	return S(E, { children: [a && S("fieldset", {
 		class: "switch first-message",
 		children: [S("legend", {
 			class: "unseen",
-			children: F("new.kind")
+			children: H("new.kind")
 		}), [!0, !1].map((e) => S("label", { children: [S("input", {
 			type: "radio",
 			name: "kind",
 			checked: o.value === e,
 			onChange: () => o.value = e
-		}), F(e ? "template.open" : "new.text")] }, e))]
-	}), o.value ? S(V, { templates: oa(e, t) }) : S(w, { children: [S(r, {
-		label: F("new.message"),
+		}), H(e ? "template.open" : "new.text")] }, e))]
+	}), o.value ? S(oi, { templates: aa(e, t) }) : S(E, { children: [S(r, {
+		label: H("new.message"),
 		lines: 4,
 		value: n,
 		required: !0,
 		onInput: ({ currentTarget: e }) => i(e.value)
 	}), S("p", {
 		class: "channel-status",
-		children: [e.has_window && S("span", { children: F("new.needsWindow") }), L(e.kind) && S(R, { text: n })]
+		children: [e.has_window && S("span", { children: H("new.needsWindow") }), W(e.kind) && S(ei, { text: n })]
 	})] })] });
 }
 // src/channels/redaction/ranges.ts
-function ca(e, { from: t, to: n }) {
+function sa(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -525,12 +528,12 @@ function ca(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function la(e, t) {
+function ca(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = K(n + r, r).length - 1, a = K(e, r)[i];
+	let { before: n, text: r } = t, i = la(n + r, r).length - 1, a = la(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -539,14 +542,14 @@ function la(e, t) {
 		to: a + r.length
 	};
 }
-function K(e, t) {
+function la(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var q = ee(0);
-function ua(e) {
+var ua = ee(0), da = (e) => e instanceof it && f() && (ce.value || de.value);
+function eo(e) {
 	let t = getSelection();
 	if (!t?.rangeCount) return null;
 	let n = t.getRangeAt(0), r = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(n.commonAncestorContainer));
@@ -557,96 +560,163 @@ function ua(e) {
 		text: n.toString()
 	};
 }
-async function da(e, t, n) {
-	for (let r of t) {
-		let i = r === t.at(-1) ? n : [], a = {
+async function to(e, { versions: t, field: n }, r) {
+	let i = n ? { field: n } : {};
+	for (let n of t) {
+		let a = n === t.at(-1) ? r : [], o = {
 			session: e.session,
-			seq: r
+			seq: n
 		};
 		await u("POST /v1/sessions/{session}/messages/{seq}/redact", {
-			path: a,
-			body: i.length ? { ranges: i } : {}
+			path: o,
+			body: a.length ? {
+				...i,
+				ranges: a
+			} : i
 		}), e.showRedaction({
-			of: r,
-			ranges: i
-		}), q.value += 1;
+			...i,
+			of: n,
+			ranges: a
+		}), ua.value += 1;
 	}
 }
-function eo({ model: e, message: { versions: t, text: n, selected: r }, onClose: i }) {
-	let a = ce(), s = o(null), c = p(la(n, r)), { busy: l, error: u, run: d } = E(), f = n.replaceAll("\r", " ");
+function no({ model: e, message: t, onClose: n }) {
+	let { versions: r, text: i, selected: a } = t, s = se(), c = o(null), l = p(ca(i, a)), { busy: u, error: d, run: f } = k(), m = i.replaceAll("\r", " ");
 	re(() => {
-		s.current?.focus(), s.current?.setSelectionRange(c.peek().from, c.peek().to);
+		c.current?.focus(), c.current?.setSelectionRange(l.peek().from, l.peek().to);
 	}, []);
-	let m = ({ currentTarget: e }) => {
-		c.value = {
+	let h = ({ currentTarget: e }) => {
+		l.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, h = ca(n, c.value);
+	}, g = sa(i, l.value);
 	return S(b, {
-		title: F("redact.title"),
-		action: F(h.length ? "redact.selection" : "redact.whole"),
-		disabled: l.value,
-		error: u.value,
-		onSubmit: () => void d(() => da(e, t, h).then(i)),
-		onClose: i,
+		title: H(t.field ? "redact.titleField" : "redact.title"),
+		action: H(g.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
+		disabled: u.value,
+		error: d.value,
+		onSubmit: () => void f(() => to(e, t, g).then(n)),
+		onClose: n,
 		children: [
 			S("div", {
 				class: "labelled",
 				children: [S("label", {
 					class: "label",
-					for: a,
-					children: F("redact.select")
+					for: s,
+					children: H("redact.select")
 				}), S("textarea", {
-					id: a,
-					ref: s,
+					id: s,
+					ref: c,
 					class: "field",
 					rows: 4,
 					dir: "auto",
 					inputMode: "none",
 					spellcheck: !1,
 					"aria-readonly": "true",
-					value: f,
+					value: m,
 					onBeforeInput: (e) => e.preventDefault(),
-					onInput: ({ currentTarget: e }) => e.value = f,
-					onSelect: m,
-					onKeyUp: m,
-					onClick: m
+					onInput: ({ currentTarget: e }) => e.value = m,
+					onSelect: h,
+					onKeyUp: h,
+					onClick: h
 				})]
 			}),
 			S("div", {
 				class: "labelled",
 				children: [S("span", {
 					class: "label",
-					children: F("redact.result")
+					children: H("redact.result")
 				}), S("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: it(n, h)
+					children: lt(i, g)
 				})]
 			}),
-			t.length > 1 && S("p", { children: F("redact.versions") }),
+			r.length > 1 && !t.field && S("p", { children: H("redact.versions") }),
 			S("p", {
 				class: "soft",
-				children: F("redact.warning")
+				children: H("redact.warning")
 			})
 		]
 	});
 }
+// src/channels/redaction/targets.ts
+function ro(e, { edits: t = [], caption: n, file: r } = {}) {
+	let i = (t, n) => n ? {
+		versions: [e.seq],
+		text: n,
+		field: t
+	} : null;
+	return e.type === "message" || e.type === "note" ? {
+		versions: [e.seq, ...t],
+		text: e.text
+	} : n ? {
+		versions: t,
+		text: n
+	} : e.type === "consult_requested" ? i("note", e.note) : e.type === "attachment_pending" ? r ? {
+		versions: [...e.name ? [e.seq] : [], r.seq],
+		text: r.name,
+		field: "name"
+	} : i("name", e.name) : e.type === "notice" ? e.kind === "url" ? i("url", e.url) : e.kind === "file" ? i("name", e.name) : null : null;
+}
+function io(e) {
+	let t = (e, t, n = {}) => Object.entries(n).map(([n, r]) => ({
+		versions: [e],
+		text: r,
+		field: t + n
+	}));
+	return e.flatMap((e) => {
+		let { seq: n } = e;
+		return e.type === "created" ? [...t(n, "contact.", e.contact), ...t(n, "data.", e.data)] : e.type === "joined" && e.party.role === "customer" ? t(n, "", { nick: e.party.nick }) : e.type === "notice" && e.kind === "nick" ? t(n, "", { nick: e.nick }) : e.type === "data" ? t(n, "data.", e.set) : [];
+	}).filter(({ text: e }) => /[^*]/.test(e));
+}
+// src/channels/redaction/RedactDataMenu.tsx
+function ao({ model: e }) {
+	let t = p(null);
+	if (!da(e)) return null;
+	let n = io(e.events.value);
+	return S(E, { children: [n.length > 0 && S(et, {
+		label: H("redact.data"),
+		icon: D,
+		children: S("div", {
+			class: "redact-values",
+			children: n.map((e) => S(g, {
+				bare: !0,
+				onClick: () => t.value = e,
+				children: S("span", {
+					class: "cut",
+					children: [
+						e.field.replace(/^\w+\./, ""),
+						": ",
+						S("bdi", { children: e.text })
+					]
+				})
+			}, `${e.versions} ${e.field}`))
+		})
+	}), t.value && S(no, {
+		model: e,
+		message: {
+			...t.value,
+			selected: null
+		},
+		onClose: () => t.value = null
+	})] });
+}
 // src/channels/session.ts
-var to = ([e]) => e?.type === "created" && e.channel || "", J = (e) => u("GET /v1/sessions/{session}/channel", { path: { session: e } }), no = [
+var oo = ([e]) => e?.type === "created" && e.channel || "", J = (e) => u("GET /v1/sessions/{session}/channel", { path: { session: e } }), so = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function ro({ session: e, events: t, outbox: n }) {
-	let r = to(t.value), i = t.value.findLast((e) => x(e) !== null || no.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+function co({ session: e, events: t, outbox: n }) {
+	let r = oo(t.value), i = t.value.findLast((e) => w(e) !== null || so.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
 	return y(async () => r ? J(e) : null, `${e} ${r}`, o).data.value;
 }
-var io = (e) => k(() => s(() => ei(e, st.value)), [e]).value;
+var lo = (e) => M(() => s(() => or(e, st.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function ao(e) {
+function uo(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -670,14 +740,14 @@ function ao(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: oo(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: es(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function oo(e, { by: t, emoji: n }) {
+function es(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
@@ -688,10 +758,10 @@ var Y = [
 	"delivered",
 	"read"
 ], X = (e, t) => e && Y.indexOf(e) > Y.indexOf(t) ? e : t;
-function so(e) {
+function ts(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (co(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ns(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -699,15 +769,15 @@ function so(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, lo(e, r)), r.type === "delivery_status" && uo(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, rs(e, r)), r.type === "delivery_status" && is(t, r);
 	}
 	return t;
 }
-function co(e, t) {
+function ns(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function lo(e, t) {
+function rs(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
@@ -732,7 +802,7 @@ function lo(e, t) {
 		code: a
 	};
 }
-function uo(e, t) {
+function is(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -741,10 +811,10 @@ function uo(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, es(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, es(n, r));
+		else if (e.set(n, as(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, as(n, r));
 	}
 }
-function es(e, t) {
+function as(e, t) {
 	let n = X(e.reached, t);
 	return (e.status === "failed" ? !e.reached : Y.some((t) => t === e.status)) ? {
 		...e,
@@ -758,28 +828,28 @@ function es(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var Z = new WeakMap();
-function Q(e) {
-	let t = Z.get(e) ?? s(() => {
+var os = new WeakMap();
+function Z(e) {
+	let t = os.get(e) ?? s(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...ao(t),
-			channel: to(t),
+			...uo(t),
+			channel: oo(t),
 			service: n,
-			deliveries: so(t)
+			deliveries: ts(t)
 		};
 	});
-	return Z.set(e, t), t;
+	return os.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-function ts(e, t) {
+function ss(e, t) {
 	switch (e.type) {
-		case "message_deleted": return F("message.unsent");
-		case "attachment_pending": return e.name || F("file.unnamed");
-		case "opt_out_changed": return F(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "message_deleted": return H("message.unsent");
+		case "attachment_pending": return e.name || H("file.unnamed");
+		case "opt_out_changed": return H(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? F("event.emailed") : e.outcome === "failed" ? F("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? H("event.emailed") : e.outcome === "failed" ? H("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -793,63 +863,63 @@ function ts(e, t) {
 		default: e.type;
 	}
 }
-var ns = new Map([
+var cs = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function $(e, t) {
-	if (!("external" in e && e.external)) return dn(e, t);
-	let n = ns.get(_(Q(t).peek().channel)?.kind);
-	return n ? F("message.fromApp", { app: n }) : F("message.fromOtherApp");
+function Q(e, t) {
+	if (!("external" in e && e.external)) return ln(e, t);
+	let n = cs.get(_(Z(t).peek().channel)?.kind);
+	return n ? H("message.fromApp", { app: n }) : H("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function rs({ model: e, seq: t }) {
-	let { bySeq: n, amendments: r } = Q(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
+function ls({ model: e, seq: t }) {
+	let { bySeq: n, amendments: r } = Z(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
 	return S("blockquote", {
 		class: "quote",
 		children: [
 			S("span", {
 				class: "unseen",
-				children: [F("quote.label"), " "]
+				children: [H("quote.label"), " "]
 			}),
-			o?.nick && S("b", { children: ln(o) }),
+			o?.nick && S("b", { children: sn(o) }),
 			S("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (x(a) ?? ts(a, e))) ?? F("quote.missing")
+				children: (a && (w(a) ?? ss(a, e))) ?? H("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function is({ event: e, failure: t }) {
-	let n = t && (`file.failed.${t}` in P ? t : "unavailable");
-	return S(w, { children: [S("p", {
+function us({ event: e, failure: t }) {
+	let n = t && (`file.failed.${t}` in V ? t : "unavailable");
+	return S(E, { children: [S("p", {
 		class: "row",
 		children: [
-			S(en, { size: "large" }),
+			S(dt, { size: "large" }),
 			S("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || F("file.unnamed")
+				children: e.name || H("file.unnamed")
 			}),
 			e.bytes !== void 0 && S("span", {
 				class: "soft",
-				children: an(e.bytes)
+				children: nn(e.bytes)
 			})
 		]
 	}), S("p", {
 		class: `small-text ${n ? "trouble" : "soft"}`,
-		children: F(n ? `file.failed.${n}` : "file.pending")
+		children: H(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
-function as({ model: e, seq: t, name: n }) {
+function ds({ model: e, seq: t, name: n }) {
 	let r = p(""), i = p(!1), a = o(null), s = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
 	return d(() => void s(!1), [t]), i.value ? S("p", {
 		class: "small-text soft",
-		children: F("file.unplayable")
+		children: H("file.unplayable")
 	}) : r.value ? S("audio", {
 		controls: !0,
 		preload: "metadata",
@@ -868,52 +938,52 @@ function as({ model: e, seq: t, name: n }) {
 	}) : null;
 }
 // src/channels/timeline/Status.tsx
-var os = {
-	sending: C,
-	retrying: C,
-	sent: se,
+var ec = {
+	sending: T,
+	retrying: T,
+	sent: oe,
 	delivered: a,
 	read: a,
 	skipped: l,
 	failed: h
 };
-function ss({ delivery: e, lacksReceipts: t, onResend: n }) {
-	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = os[r], u = r === "sent" && t, d = r === "failed", f = a && `reason.${a}` in P ? F(`reason.${a}`) : "";
-	return S(w, { children: [
-		c && S("span", { children: F("status.fallback") }),
+function tc({ delivery: e, lacksReceipts: t, onResend: n }) {
+	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = ec[r], u = r === "sent" && t, d = r === "failed", f = a && `reason.${a}` in V ? H(`reason.${a}`) : "";
+	return S(E, { children: [
+		c && S("span", { children: H("status.fallback") }),
 		s && i && S("span", { children: [
-			S(ue, { size: "small" }),
+			S(le, { size: "small" }),
 			" ",
-			F("status.duplicated")
+			H("status.duplicated")
 		] }),
-		d && i && i !== "sent" && S("span", { children: F(`status.${i}`) }),
+		d && i && i !== "sent" && S("span", { children: H(`status.${i}`) }),
 		S("span", {
 			class: `delivery ${r}`,
-			title: u ? F("status.final") : o && F("status.code", { code: o }),
+			title: u ? H("status.final") : o && H("status.code", { code: o }),
 			children: [
 				S(l, { size: "small" }),
 				" ",
-				F(`status.${r}`),
+				H(`status.${r}`),
 				f && `${r === "retrying" ? "." : ":"} ${f}`,
 				u && S("span", {
 					class: "unseen",
-					children: [". ", F("status.final")]
+					children: [". ", H("status.final")]
 				})
 			]
 		}),
 		d && n && S(g, {
 			small: !0,
 			onClick: n,
-			children: F("status.resend")
+			children: H("status.resend")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var cs = de({});
-function ls(e) {
-	let { row: t, model: n } = e, r = ae(cs), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !i) return S(j, { ...e });
-	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Q(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", h = [
+var nc = ue({});
+function rc(e) {
+	let { row: t, model: n } = e, r = ie(nc), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !i && !(r.onRedact && ro(t.event))) return S(P, { ...e });
+	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Z(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", h = [
 		"entry",
 		f ? "inbound" : "outbound",
 		m && "on-channel",
@@ -923,79 +993,79 @@ function ls(e) {
 		class: h.filter(Boolean).join(" "),
 		"data-status": d?.status,
 		children: [
-			"reply_to" in a && a.reply_to !== void 0 && S(rs, {
+			"reply_to" in a && a.reply_to !== void 0 && S(ls, {
 				model: n,
 				seq: a.reply_to
 			}),
 			S("div", {
 				class: "entry-row",
 				children: [
-					p ? S(ds, {
+					p ? S(ic, {
 						file: p,
 						model: n,
 						isGone: u.isGone === !0
-					}) : t.kind === "line" ? S(tc, {
+					}) : i ? S(oc, {
 						event: a,
 						model: n,
 						amendment: u
-					}) : S(j, { ...e }),
+					}) : S(P, { ...e }),
 					r.onQuote && m && !l && S(g, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
 						icon: ot,
-						iconLabel: F("message.reply"),
+						iconLabel: H("message.reply"),
 						onClick: () => r.onQuote?.(a.seq)
 					}),
-					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && S(ic, {
+					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && S(lc, {
 						event: a,
 						model: n
 					}),
-					r.onRedact && S(rc, {
+					r.onRedact && S(cc, {
 						event: a,
 						amendment: u,
 						onRedact: r.onRedact
 					})
 				]
 			}),
-			u.caption && S(ec, { text: u.caption }),
+			u.caption && S(ac, { text: u.caption }),
 			S("div", {
 				class: "entry-notes",
-				children: [S(nc, {
+				children: [S(sc, {
 					event: a,
 					amendment: u
-				}), d && S(ss, {
+				}), d && S(tc, {
 					delivery: d,
 					lacksReceipts: r.lacksReceipts === !0,
-					onResend: r.canWrite ? () => us(n, "resend", a.seq) : void 0
+					onResend: r.canWrite ? () => $(n, "resend", a.seq) : void 0
 				})]
 			})
 		]
 	});
 }
-function us(e, t, n) {
+function $(e, t, n) {
 	let r = e.thread.outbox.find(({ frame: e }) => e.op === t && e.seq === n);
 	r && r.state !== "refused" || (r && e.withdraw(r), e.thread.post({
 		op: t,
 		seq: n
 	}));
 }
-function ds({ file: e, model: t, isGone: n }) {
-	return S(er, {
+function ic({ file: e, model: t, isGone: n }) {
+	return S(un, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
-		author: $(e, t),
-		whisper: nr(e, t),
-		children: !n && e.mime.startsWith("audio/") && S(as, {
+		author: Q(e, t),
+		whisper: F(e, t),
+		children: !n && e.mime.startsWith("audio/") && S(ds, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function ec({ text: e }) {
+function ac({ text: e }) {
 	return S("div", {
 		class: "entry-row",
 		children: S("div", {
@@ -1005,72 +1075,69 @@ function ec({ text: e }) {
 				children: S("p", {
 					class: "text",
 					dir: "auto",
-					children: S(sn, { text: e })
+					children: S(an, { text: e })
 				})
 			})
 		})
 	});
 }
-function tc({ event: e, model: t, amendment: n }) {
+function oc({ event: e, model: t, amendment: n }) {
 	return S("div", {
 		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
 		children: [S("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? S(w, { children: [S("p", {
+			children: e.type === "attachment_pending" ? S(E, { children: [S("p", {
 				class: "author",
-				children: $(e, t)
-			}), S(is, {
+				children: Q(e, t)
+			}), S(us, {
 				event: e,
 				failure: n.failure
 			})] }) : S("p", {
 				class: "text soft",
-				children: F("message.unsent")
+				children: H("message.unsent")
 			})
 		}), S("span", {
 			class: "at",
 			children: S("time", {
 				dateTime: e.at,
-				title: O(e.at),
+				title: j(e.at),
 				children: te(e.at)
 			})
 		})]
 	});
 }
-function nc({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return S(w, { children: [
+function sc({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
+	return S(E, { children: [
 		[...t ?? []].map(([e, t]) => S("span", {
 			class: "reaction",
 			children: [S("span", {
 				class: "unseen",
-				children: [F("message.reaction"), " "]
+				children: [H("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && S("span", { children: F("message.edited") }),
-		r && S("span", { children: F("message.retracted") }),
-		e.type === "message" && e.template && S("span", { children: F("message.template", { name: T(e.template.key) }) })
+		n && S("span", { children: H("message.edited") }),
+		r && S("span", { children: H("message.retracted") }),
+		e.type === "message" && e.template && S("span", { children: H("message.template", { name: O(e.template.key) }) })
 	] });
 }
-function rc({ event: e, amendment: t, onRedact: n }) {
-	let r = e.type === "message" || e.type === "note" ? e : void 0, i = r?.text ?? t.caption;
-	if (!i) return null;
-	let a = [...r ? [r.seq] : [], ...t.edits ?? []];
-	return S(g, {
+function cc({ event: e, amendment: t, onRedact: n }) {
+	let r = ro(e, t);
+	return r ? S(g, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: nn,
-		iconLabel: F("message.redact"),
+		icon: D,
+		iconLabel: H("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
 		onClick: ({ currentTarget: e }) => n({
-			versions: a,
-			text: i,
-			selected: ua(e.closest(".entry"))
+			...r,
+			selected: eo(e.closest(".entry"))
 		})
-	});
+	}) : null;
 }
-function ic({ event: e, model: t }) {
-	let n = p(!1), r = p(0), i = oe(Q(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - tt.now() : 0;
+function lc({ event: e, model: t }) {
+	let n = p(!1), r = p(0), i = ae(Z(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - tt.now() : 0;
 	return d(() => {
 		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
 		return () => clearTimeout(e);
@@ -1079,44 +1146,44 @@ function ic({ event: e, model: t }) {
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			n.value && us(t, "retract", e.seq), n.value = !n.value;
+			n.value && $(t, "retract", e.seq), n.value = !n.value;
 		},
 		onBlur: () => n.value = !1,
-		children: F(n.value ? "message.retractSure" : "message.retract")
+		children: H(n.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function ac({ model: t, describe: n = tr, canWrite: r, onQuote: i, ...a }) {
-	let { session: o } = t, { channel: c } = Q(t).value, l = k(() => s(() => Q(t).value.events), [t]), u = e((e, t) => {
-		let r = ts(e, t);
+function uc({ model: t, describe: n = dn, canWrite: r, onQuote: i, ...a }) {
+	let { session: o } = t, { channel: c } = Z(t).value, l = M(() => s(() => Z(t).value.events), [t]), u = e((e, t) => {
+		let r = ss(e, t);
 		return r === void 0 ? n(e, t) : r;
-	}, [n]), { data: d } = y(async () => c ? J(o) : null, `${o} ${c}`), m = d.value?.capabilities != null && !d.value.receipts, h = p(null), g = t instanceof ut && f() && (le.value || et.value) ? (e) => h.value = {
+	}, [n]), { data: d } = y(async () => c ? J(o) : null, `${o} ${c}`), f = d.value?.capabilities != null && !d.value.receipts, m = p(null), h = da(t) ? (e) => m.value = {
 		model: t,
 		message: e
 	} : void 0;
-	return S(cs.Provider, {
+	return S(nc.Provider, {
 		value: {
 			canWrite: r,
 			onQuote: i,
-			lacksReceipts: m,
-			onRedact: g
+			lacksReceipts: f,
+			onRedact: h
 		},
-		children: [S(cn, {
+		children: [S(on, {
 			...a,
 			model: t,
 			events: l,
-			Row: ls,
+			Row: rc,
 			describe: u,
-			author: $,
-			whisper: (e, t) => nr(e.event, t),
-			original: un
-		}), h.value && S(eo, {
-			...h.value,
-			onClose: () => h.value = null
+			author: Q,
+			whisper: (e, t) => F(e.event, t),
+			original: cn
+		}), m.value && S(no, {
+			...m.value,
+			onClose: () => m.value = null
 		})]
 	});
 }
-function oc({ frame: e }) {
-	return e.template ? F("message.template", { name: T(e.template) }) : e.op === "resend" ? F("status.resend") : e.op === "retract" ? F("message.retract") : void 0;
+function dc({ frame: e }) {
+	return e.template ? H("message.template", { name: O(e.template) }) : e.op === "resend" ? H("status.resend") : e.op === "retract" ? H("message.retract") : void 0;
 }
-export { F as _, J as a, ir as b, q as c, U as d, ea as f, oi as g, ai as h, ao as i, ra as l, ii as m, oc as n, io as o, li as p, rs as r, ro as s, ac as t, aa as u, N as v, ar as y };
+export { ti as _, J as a, tr as b, ao as c, ia as d, K as f, dr as g, ur as h, uo as i, ua as l, si as m, dc as n, lo as o, ui as p, ls as r, co as s, uc as t, na as u, H as v, I as x, R as y };

@@ -1,7 +1,7 @@
-import { $ as e, Bt as t, D as n, Dt as r, E as i, F as a, Hn as o, Ht as s, J as c, Jt as l, Kn as u, Lt as d, Mn as f, Mt as p, N as m, Nt as h, Ot as g, P as _, Q as ee, Qt as v, S as y, T as b, Tt as x, Xt as S, Yt as C, at as w, b as T, bn as te, cn as E, f as D, ht as O, jt as k, kn as A, lt as ne, nn as re, nt as ie, pn as ae, qn as j, u as oe, w as M, x as N, xn as P, y as F, yn as se, zn as ce } from "./shared.js";
+import { $ as e, Bt as t, D as n, Dt as r, E as i, F as a, Hn as o, Ht as s, J as c, Jt as l, Kn as u, Lt as d, Mn as f, Mt as p, N as m, Nt as h, Ot as g, P as _, Q as ee, Qt as v, S as y, T as b, Tt as x, Xt as S, Yt as C, _ as w, at as T, b as E, bn as te, cn as D, ht as O, jt as k, kn as A, lt as ne, nn as re, nt as ie, pn as ae, qn as j, u as oe, w as M, x as N, xn as P, y as F, yn as se, zn as ce } from "./shared.js";
 import { b as I, n as le, x as ue } from "./talk.js";
 import { i as L, n as R, r as z, t as B } from "./labels.js";
-import { b as de, y as et } from "./channels.js";
+import { b as de, x as et } from "./channels.js";
 // src/contacts/profile.ts
 var tt = (e, t = {}) => ({
 	...e.conversation_attributes,
@@ -168,7 +168,7 @@ function q(e) {
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: T(e)
+				error: E(e)
 			}));
 			e && (n.value = {
 				q: t,
@@ -325,7 +325,7 @@ var dt = 25, en = class {
 				...this.target(),
 				header: t,
 				body: {
-					id: E(),
+					id: D(),
 					...e
 				}
 			});
@@ -344,7 +344,7 @@ var dt = 25, en = class {
 		await v("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: E(),
+				id: D(),
 				text: e
 			}
 		}), await this.notes.load();
@@ -367,7 +367,7 @@ var dt = 25, en = class {
 		await v("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: E(),
+				id: D(),
 				from: t,
 				values: n
 			}
@@ -377,7 +377,7 @@ var dt = 25, en = class {
 		await v("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: E(),
+				id: D(),
 				member: e
 			}
 		}), await this.load();
@@ -408,7 +408,7 @@ async function Y(e, t) {
 	await v("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: E(),
+			id: D(),
 			contact_id: t
 		}
 	});
@@ -422,7 +422,7 @@ var tn = [
 function X({ of: e }) {
 	if (!C.value || !d()) return null;
 	let { href: t, target: n } = oe("", "admin");
-	return k(D, {
+	return k(w, {
 		label: L("privacy.menu"),
 		icon: r,
 		worded: !0,
@@ -529,7 +529,7 @@ function on({ entry: e, record: n, selected: r, onOpen: i }) {
 		title: d,
 		onClick: () => i(n),
 		children: [
-			k(de, {
+			k(et, {
 				channel: u,
 				size: "small"
 			}),
@@ -537,7 +537,7 @@ function on({ entry: e, record: n, selected: r, onOpen: i }) {
 				class: "cut",
 				children: [
 					H(e) && k("b", { children: [L("history.open"), " "] }),
-					k(et, {
+					k(de, {
 						channel: u,
 						bare: !0
 					}),
@@ -549,7 +549,7 @@ function on({ entry: e, record: n, selected: r, onOpen: i }) {
 		]
 	});
 }
-var sn = new Map([["call", w], ["email", ne]]);
+var sn = new Map([["call", T], ["email", ne]]);
 function cn({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
 	let a = f(!1), o = sn.get(t) ?? ie;
 	return k(j, { children: [k("button", {
@@ -729,7 +729,7 @@ function rr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 }
 // src/contacts/ContactPanel.tsx
 function ir({ contact: e, conversation: t, status: n, actions: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
-	let c = f(null), { busy: l, error: u, run: d } = N(), { value: p } = e.profile.data, { value: g } = e.profile.problem, v = p?.identifiers ?? [], y = p ? tt(p, t?.attributes) : t?.attributes ?? {}, b = p?.attributes.name ?? t?.name ?? (p ? R(p) : ""), x = Object.entries(y).filter(([e, t]) => (e !== "name" || t !== b) && !V(e, t, v)), S = !p && g?.code === "not_allowed" && g.details.field === "through", C = p !== null && !i, w = (e) => () => c.value = e;
+	let c = f(null), { busy: l, error: u, run: d } = N(), { value: p } = e.profile.data, { value: g } = e.profile.problem, v = p?.identifiers ?? [], y = p ? tt(p, t?.attributes) : t?.attributes ?? {}, b = p?.attributes.name ?? t?.name ?? (p ? R(p) : ""), x = Object.entries(y).filter(([e, t]) => (e !== "name" || t !== b) && !V(e, t, v)), S = !p && g?.code === "not_allowed" && g.details.field === "through", C = p !== null && !i, T = (e) => () => c.value = e;
 	return k(j, { children: [
 		k("section", {
 			class: "contact-section contact-profile",
@@ -749,23 +749,23 @@ function ir({ contact: e, conversation: t, status: n, actions: r, readOnly: i = 
 								children: b
 							}), n]
 						}),
-						C && k(D, {
+						C && k(w, {
 							label: L("menu"),
 							icon: ee,
 							children: [
 								k(_, {
 									bare: !0,
-									onClick: w("edit"),
+									onClick: T("edit"),
 									children: L("edit.title")
 								}),
 								k(_, {
 									bare: !0,
-									onClick: w("find"),
+									onClick: T("find"),
 									children: L("merge.find")
 								}),
 								t && k(_, {
 									bare: !0,
-									onClick: w("link"),
+									onClick: T("link"),
 									children: L("link.title")
 								})
 							]
@@ -802,7 +802,7 @@ function ir({ contact: e, conversation: t, status: n, actions: r, readOnly: i = 
 					class: "small-text soft",
 					children: L("notRouted")
 				}),
-				k(M, { text: u.value || (g && !i && !S ? T(g) : "") })
+				k(M, { text: u.value || (g && !i && !S ? E(g) : "") })
 			]
 		}),
 		k(rr, {

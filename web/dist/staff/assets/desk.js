@@ -1,5 +1,5 @@
-import { $t as e, A as t, At as n, B as r, Bn as i, Bt as a, C as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, H as g, Hn as _, Ht as v, I as y, In as b, It as x, J as S, Jn as C, Jt as w, Kn as T, Kt as E, L as ee, Ln as D, Lt as O, M as k, Mn as A, Mt as j, N as te, Nn as ne, Nt as re, O as ie, On as ae, Ot as oe, P as M, Pn as se, Qt as ce, R as le, Rn as N, Rt as ue, S as de, Sn as fe, St as pe, T as me, Tt as he, Un as ge, Ut as _e, V as et, Vt as tt, W as nt, X as rt, Zt as P, _ as it, _n as at, _t as ot, a as st, an as ct, b as lt, bt as ut, c as dt, cn as ft, ct as pt, d as mt, dt as ht, f as gt, fn as _t, ft as en, g as tn, gn as F, h as nn, hn as rn, ht as an, j as I, jn as on, jt as L, k as sn, kn as R, kt as cn, l as ln, mn as un, nn as dn, nt as fn, o as pn, p as mn, pn as hn, q as z, qn as B, qt as gn, s as _n, tn as er, tt as tr, ut as nr, vn as V, vt as rr, wt as ir, x as ar, xn as or, y as sr, yt as cr, zn as H, zt as U } from "./shared.js";
-import { _ as lr, a as ur, b as dr, d as fr, f as pr, g as mr, h as hr, l as gr, m as _r, n as ei, o as ti, p as ni, r as ri, s as ii, t as ai, u as oi, v as si, y as W } from "./channels.js";
+import { $t as e, A as t, At as n, B as r, Bn as i, Bt as a, C as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, H as g, Hn as _, Ht as v, I as y, In as b, It as x, J as S, Jn as C, Jt as w, Kn as T, Kt as E, L as ee, Ln as D, Lt as O, M as k, Mn as A, Mt as j, N as te, Nn as ne, Nt as re, O as ie, On as ae, Ot as oe, P as M, Pn as se, Qt as ce, R as le, Rn as N, Rt as ue, S as de, Sn as fe, St as pe, T as me, Tt as he, Un as ge, Ut as _e, V as et, Vt as tt, W as nt, X as rt, Zt as P, _ as it, _n as at, _t as ot, a as st, an as ct, b as lt, bt as ut, c as dt, cn as ft, ct as pt, d as mt, dt as ht, fn as gt, ft as _t, gn as F, h as en, hn as tn, ht as nn, j as I, jn as rn, jt as L, k as an, kn as R, kt as on, l as sn, m as cn, mn as ln, nn as un, nt as dn, o as fn, p as pn, pn as mn, q as z, qn as B, qt as hn, s as gn, tn as _n, tt as er, ut as tr, v as nr, vn as V, vt as rr, wt as ir, x as ar, xn as or, y as sr, yt as cr, zn as H, zt as U } from "./shared.js";
+import { _ as lr, a as ur, b as W, d as dr, f as fr, g as pr, h as mr, m as hr, n as gr, o as _r, p as ei, r as ti, s as ni, t as ri, u as ii, v as ai, x as oi, y as si } from "./channels.js";
 import { i as ci, n as li, o as ui, r as di, s as fi, t as pi } from "./contacts.js";
 import { n as mi, t as hi } from "./labels.js";
 import { C as gi, D as _i, E as ea, S as ta, T as na, _ as ra, a as ia, c as aa, g as oa, i as sa, m as ca, n as la, r as ua, s as da, t as fa, v as pa, w as ma, x as ha, y as ga } from "./talk.js";
@@ -276,7 +276,7 @@ var G = ae({
 	"part",
 	"write",
 	"sendAndPark"
-], eo = new er("localStorage", "holdfast.desk."), to = N(eo.get("keys") ?? {}), J = (e) => to.value[e] ?? q[e];
+], eo = new _n("localStorage", "holdfast.desk."), to = N(eo.get("keys") ?? {}), J = (e) => to.value[e] ?? q[e];
 function no(e, t) {
 	let n = Object.keys(q);
 	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
@@ -353,7 +353,7 @@ function so({ offer: e, rings: t, onAccept: n, onDecline: r }) {
 						children: y
 					}), L("p", {
 						class: "row small-text soft",
-						children: [m ? L(W, { channel: m }) : L(cn, { size: "small" }), L("span", {
+						children: [m ? L(W, { channel: m }) : L(on, { size: "small" }), L("span", {
 							class: "cut",
 							children: b.join(", ")
 						})]
@@ -530,7 +530,7 @@ function fo(e, t, n) {
 		});
 		case "message_edited": return mo(e, t.of, t.text, t.seq);
 		case "message_deleted": return mo(e, t.of, "");
-		case "message_redacted": return ho(e, t);
+		case "message_redacted": return t.field ? e : ho(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -611,14 +611,14 @@ var po = (e, t) => e.phase === "done" ? e : {
 function ho(e, { of: t, ranges: n }) {
 	let r = e.notes.map((e) => e.seq === t ? {
 		...e,
-		text: tn(e.text, n)
+		text: cn(e.text, n)
 	} : e), { last: i } = e, a = i && (i.edit ?? i.seq) === t;
 	return {
 		...e,
 		notes: r,
 		last: a ? {
 			...i,
-			text: tn(i.text, n)
+			text: cn(i.text, n)
 		} : i
 	};
 }
@@ -725,7 +725,7 @@ function is(e, t) {
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return it(t) ? {
+	if (t.kind !== "nick") return en(t) ? {
 		...e,
 		closesAt: null
 	} : e;
@@ -818,7 +818,7 @@ var nc = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, rc = 1e4, ic = new er("localStorage", "holdfast.desk."), Q = {
+}, rc = 1e4, ic = new _n("localStorage", "holdfast.desk."), Q = {
 	off: 0,
 	low: .06,
 	full: .25
@@ -909,7 +909,7 @@ function dc({ desk: e, onCommands: t }) {
 					class: "cut",
 					children: a || !n ? L("b", { children: o }) : G("own.unsure", { state: o })
 				})]
-			}), L(gt, {
+			}), L(it, {
 				label: G("own.menu"),
 				icon: rt,
 				children: [L(M, {
@@ -1005,7 +1005,7 @@ function el({ one: e }) {
 			...u
 		}), r.value = "", t.value = "", n.value = "", o.closest("[popover]")?.hidePopover();
 	};
-	return L(gt, {
+	return L(it, {
 		id: _c,
 		label: G("transfer.go"),
 		icon: s,
@@ -1353,7 +1353,7 @@ function eu({ one: e, onClose: t }) {
 						children: e.label
 					}, e.value)), u.length === 0 && L("p", {
 						class: "soft",
-						children: hn("choose.none")
+						children: mn("choose.none")
 					})]
 				})]
 			}),
@@ -1419,7 +1419,7 @@ function ou({ one: e }) {
 	});
 }
 function su({ one: e, onClose: t }) {
-	let n = H(() => ct.now(), []), r = (tt(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = A(au(n + r)), a = e.draft("park"), o = gn.value.map(({ workbin: e }) => ({
+	let n = H(() => ct.now(), []), r = (tt(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = A(au(n + r)), a = e.draft("park"), o = hn.value.map(({ workbin: e }) => ({
 		value: e,
 		label: E(e)
 	}));
@@ -1589,9 +1589,9 @@ var pu = (e, t) => {
 };
 // src/desk/sheet/More.tsx
 function mu({ one: e, isServing: t }) {
-	return L(gt, {
+	return L(it, {
 		label: G("more.title"),
-		icon: nr,
+		icon: tr,
 		children: [t && L(M, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
@@ -1611,7 +1611,7 @@ function hu({ one: e, past: t }) {
 			class: "grow",
 			children: G("past.title", {
 				service: v(t.service),
-				day: rn(t.started)
+				day: tn(t.started)
 			})
 		}), L(M, {
 			small: !0,
@@ -1625,7 +1625,7 @@ function hu({ one: e, past: t }) {
 }
 function gu({ session: e, through: t }) {
 	let n = A(null), r = A("");
-	return T(() => (fa(e, t).then((e) => n.value = e, (e) => r.value = e instanceof dn ? o(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? L(ai, {
+	return T(() => (fa(e, t).then((e) => n.value = e, (e) => r.value = e instanceof un ? o(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? L(ri, {
 		model: n.value,
 		describe: pu
 	}) : L("p", {
@@ -1639,7 +1639,7 @@ var _u = (e) => JSON.parse(e);
 function ed({ name: e }) {
 	return L("p", {
 		class: "row grow",
-		children: [L(fn, {}), L("span", {
+		children: [L(dn, {}), L("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
@@ -1770,7 +1770,7 @@ function sd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) 
 					]
 				})
 			}),
-			i && L(mr, {
+			i && L(lr, {
 				channel: i,
 				text: e,
 				content: t,
@@ -1860,7 +1860,7 @@ function fd({ desk: e, one: t, name: n, channel: r }) {
 		shown: d,
 		file: m,
 		isOn: !s
-	}), y = h.found.value, b = t.draft("quote"), x = ti(r), C = s ? null : x, w = r?.templates.length && !s ? () => t.dialog.value = "template" : void 0, T = s ? void 0 : rd(d.value, p.value), E = t.canPark && !s && !C, ee = _(!1), D = () => {
+	}), y = h.found.value, b = t.draft("quote"), x = _r(r), C = s ? null : x, w = r?.templates.length && !s ? () => t.dialog.value = "template" : void 0, T = s ? void 0 : rd(d.value, p.value), E = t.canPark && !s && !C, ee = _(!1), D = () => {
 		ee.current = !0, document.querySelector("#write")?.form?.requestSubmit(), ee.current = !1;
 	};
 	return ge(() => {
@@ -1868,7 +1868,7 @@ function fd({ desk: e, one: t, name: n, channel: r }) {
 	}, [a, u.value]), L("div", {
 		class: "writes",
 		children: [
-			C && L(_r, {
+			C && L(mr, {
 				obstacle: C,
 				onTemplate: w
 			}),
@@ -1940,14 +1940,14 @@ ${_i(t.items.map(({ title: e = "" }) => e))}`;
 					]
 				}), b.value && !s && L("div", {
 					class: "row quoting",
-					children: [L(ri, {
+					children: [L(ti, {
 						model: t.model,
 						seq: Number(b.value)
 					}), L(M, {
 						bare: !0,
 						small: !0,
 						icon: S,
-						iconLabel: lr("quote.drop"),
+						iconLabel: ai("quote.drop"),
 						onClick: () => b.value = ""
 					})]
 				})] }),
@@ -1958,12 +1958,12 @@ ${_i(t.items.map(({ title: e = "" }) => e))}`;
 						isOpen: l
 					}),
 					!s && L(td, { file: m }),
-					r && !s && !C && L(B, { children: [L(mr, {
+					r && !s && !C && L(B, { children: [L(lr, {
 						channel: r,
 						text: u.value,
 						content: T,
 						hasFile: m.value !== ""
-					}), L(hr, {
+					}), L(pr, {
 						channel: r,
 						text: u.value,
 						content: T
@@ -1995,8 +1995,8 @@ ${_i(t.items.map(({ title: e = "" }) => e))}`;
 							w && !C && L(M, {
 								bare: !0,
 								small: !0,
-								icon: fn,
-								iconLabel: lr("template.title"),
+								icon: dn,
+								iconLabel: ai("template.title"),
 								onClick: w
 							}),
 							L("span", {
@@ -2030,7 +2030,7 @@ ${_i(t.items.map(({ title: e = "" }) => e))}`;
 					})
 				] })
 			}),
-			r && t.dialog.value === "template" && L(ni, {
+			r && t.dialog.value === "template" && L(hr, {
 				templates: r.templates,
 				onSend: (e) => t.model.thread.post({
 					op: "send",
@@ -2050,7 +2050,7 @@ function pd({ one: e, to: t, label: n, isOnly: r }) {
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && L(tr, { size: "small" }),
+		t === "staff" && L(er, { size: "small" }),
 		L("span", {
 			class: "cut",
 			children: n
@@ -2072,11 +2072,11 @@ var md = {
 }, hd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ml(e) : o(e);
 function gd(e) {
 	let t = md[e.frame.op];
-	return ei(e) ?? (t ? G(t) : e.frame.op);
+	return gr(e) ?? (t ? G(t) : e.frame.op);
 }
 var _d = "conversation-tags";
 function ef({ desk: e, one: t, onList: n, onPerson: r }) {
-	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d } = t.facts.value, f = ii(i), p = c === "open" && d === "all", m = (e) => {
+	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d } = t.facts.value, f = ni(i), p = c === "open" && d === "all", m = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
 	}, h = K(a), g = X(t.facts.value), _ = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && v(o), s && U(s)].filter((e, t, n) => e && n.indexOf(e) === t);
 	return L("section", {
@@ -2154,7 +2154,7 @@ function ef({ desk: e, one: t, onList: n, onPerson: r }) {
 			t.past.value ? L(hu, {
 				one: t,
 				past: t.past.value
-			}) : L(ai, {
+			}) : L(ri, {
 				model: i,
 				describe: pu,
 				canWrite: p,
@@ -2232,7 +2232,7 @@ function rf({ one: e, entry: t }) {
 }
 function af({ one: e }) {
 	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - I.value) / 1e3) : 0;
-	return sn.value ? n === "open" ? uo(e.facts.value) ? L("p", {
+	return an.value ? n === "open" ? uo(e.facts.value) ? L("p", {
 		class: "notice overdue",
 		children: [L(oe, {}), G("sheet.overdue", { name: R(K(a)) })]
 	}) : t ? L("p", {
@@ -2240,12 +2240,12 @@ function af({ one: e }) {
 		children: G("sheet.closes", { time: V(o) })
 	}) : r.get(i)?.away ? L("p", {
 		class: "notice quiet",
-		children: [L(tr, {}), G("sheet.away", { name: R(K(a)) })]
+		children: [L(er, {}), G("sheet.away", { name: R(K(a)) })]
 	}) : null : null : L("p", {
 		class: "notice",
 		role: "status",
 		children: [L(ht, {}), L("span", { children: [
-			L("b", { children: G("lost.since", { time: un(ie.value) }) }),
+			L("b", { children: G("lost.since", { time: ln(ie.value) }) }),
 			" ",
 			G("lost.writeOn")
 		] })]
@@ -2271,12 +2271,12 @@ function of(e) {
 			label: G("tags.add"),
 			icon: pe,
 			key: "tag",
-			run: () => mn("conversation-tags")
+			run: () => nr("conversation-tags")
 		},
 		...i.flatMap((t) => rl(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: en
+			icon: _t
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
@@ -2306,7 +2306,7 @@ function lf(e, t) {
 			};
 			return !O() || fr(x.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: lr("new.title"),
+				label: ai("new.title"),
 				icon: et,
 				run: () => e.newMessage.value = t
 			}];
@@ -2324,12 +2324,12 @@ function uf(e, t) {
 			label: G("transfer.long"),
 			icon: s,
 			key: "transfer",
-			run: () => mn("transfer")
+			run: () => nr("transfer")
 		},
 		i && {
 			group: "here",
 			label: G("write.toColleagues"),
-			icon: tr,
+			icon: er,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
@@ -2439,7 +2439,7 @@ function ff(e) {
 		return {
 			group: "others",
 			label: `${K(n)}${i}`,
-			icon: cn,
+			icon: on,
 			run: () => e.choose(t.session)
 		};
 	});
@@ -2578,7 +2578,7 @@ function rp({ all: e, customer: t, onContact: n, onClose: r }) {
 		group: "contacts",
 		label: mi(e),
 		detail: hi(e),
-		icon: en,
+		icon: _t,
 		run: () => n(e)
 	})), u = [...np(e, i.value), ...l], d = G(O() ? "commands.findContacts" : "commands.find"), f = ep.map((e) => ({
 		group: e,
@@ -2686,7 +2686,7 @@ function rp({ all: e, customer: t, onContact: n, onClose: r }) {
 // src/desk/sheet/NewMessage.tsx
 function ip({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? L(oi, {
+	return t ? L(dr, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
@@ -2771,10 +2771,10 @@ function cp({ desk: e, one: t }) {
 			])
 		},
 		status: L(sp, { facts: t.facts.value }),
-		actions: L(B, { children: [L(gr, {
+		actions: L(B, { children: [L(ii, {
 			recipient: y,
 			onOpen: (t) => e.newMessage.value = t
-		}), !l && L(pr, {
+		}), !l && L(ei, {
 			session: d,
 			name: K(r),
 			isOnChannel: c !== "",
@@ -2842,14 +2842,14 @@ function fp({ one: e }) {
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					L(cn, { size: "small" }),
+					L(on, { size: "small" }),
 					L("span", {
 						class: "cut",
 						children: [v(t.service), t.disposition && a(t.disposition)].filter(Boolean).join(", ")
 					}),
 					L("time", {
 						dateTime: t.started,
-						children: rn(t.started)
+						children: tn(t.started)
 					})
 				]
 			}) }, t.session))
@@ -2870,7 +2870,7 @@ function mp({ one: e }) {
 		L("h2", { children: [G("notes.title"), a && !r.value && L(M, {
 			bare: !0,
 			small: !0,
-			icon: an,
+			icon: nn,
 			onClick: () => r.value = !0,
 			children: G("notes.add")
 		})] }),
@@ -3033,14 +3033,14 @@ function rm({ desk: e, session: n }) {
 			}), L(ap, { desk: e })] }),
 			L(ip, { desk: e }),
 			L("footer", {
-				class: `status ${sn.value ? "" : "lost"}`,
+				class: `status ${an.value ? "" : "lost"}`,
 				children: [
 					L("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
 					L("span", { class: "grow" }),
-					L(_n, { state: e.socket.state.value })
+					L(gn, { state: e.socket.state.value })
 				]
 			})
 		]
@@ -3048,7 +3048,7 @@ function rm({ desk: e, session: n }) {
 }
 // src/desk/parking/WorkbinLists.tsx
 function im({ desk: e }) {
-	let t = gn.value.filter(({ personal: e, own: t }) => e && !t);
+	let t = hn.value.filter(({ personal: e, own: t }) => e && !t);
 	return L(B, { children: [e.workbins.listings.value.map((t) => L(am, {
 		desk: e,
 		listing: t
@@ -3200,7 +3200,7 @@ function hm({ one: e, isHere: t, brief: n, onOpen: r }) {
 		style: { "--t": b ? 1 : y / mm },
 		onClick: () => r(e.session),
 		children: [
-			L(dr, { channel: u }),
+			L(oi, { channel: u }),
 			L("span", {
 				class: "name",
 				children: [
@@ -3241,7 +3241,7 @@ function hm({ one: e, isHere: t, brief: n, onOpen: r }) {
 }
 function gm({ at: e }) {
 	let t = Math.floor(k(e) / 60);
-	return t < 1 ? L(B, { children: G("line.now") }) : t < 60 ? L(B, { children: G("line.minutes", { minutes: t }) }) : L(B, { children: at(e, I.value) === 0 ? fe(e) : rn(e, I.value) });
+	return t < 1 ? L(B, { children: G("line.now") }) : t < 60 ? L(B, { children: G("line.minutes", { minutes: t }) }) : L(B, { children: at(e, I.value) === 0 ? fe(e) : tn(e, I.value) });
 }
 // src/desk/list/Lines.tsx
 var _m = 8e3, eh = {
@@ -3371,7 +3371,7 @@ function sh({ desk: e }) {
 				time: n ? V(k(n)) : ""
 			}) : G("status.nobody")
 		] }, e)),
-		!sn.value && L(B, { children: [i > 0 && L("span", { children: G("status.unsent", { count: i }) }), L("button", {
+		!an.value && L(B, { children: [i > 0 && L("span", { children: G("status.unsent", { count: i }) }), L("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
@@ -3514,8 +3514,8 @@ var uh = () => L("svg", {
 	}
 	async read() {
 		if (!x.peek()?.services.some((e) => e.async)) return [];
-		gn.value = (await w("GET /v1/workbins", {})).workbins;
-		let e = gn.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		hn.value = (await w("GET /v1/workbins", {})).workbins;
+		let e = hn.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
@@ -3550,7 +3550,8 @@ var gh = class {
 		this.to = N("all"), this.fresh = N(void 0), this.past = N(null), this.dialog = N(null), this.seen = N(0), this.next = lo, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
 			serverStarts: n,
 			onEvent: (e) => {
-				this.next = fo(this.next, e, t.agent);
+				let n = e.type === "message_redacted" && e.field ? this.model.eventList : [e];
+				this.next = n.reduce((e, n) => fo(e, n, t.agent), this.next);
 			}
 		}), this.facts = b(() => this.model.events.value.length ? this.next : lo), D(() => {
 			if (this.facts.value.phase === "done") for (let e of [
@@ -3623,7 +3624,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || nn(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || pn(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
@@ -3666,7 +3667,7 @@ function rg(e, t) {
 // src/desk/state/desk.ts
 var ig = 10, ag = 3e3, og = 300, sg = class {
 	constructor(e, t = null) {
-		this.conversations = N(new Map()), this.own = N(null), this.wanted = N(null), this.board = N(null), this.trouble = N(""), this.chosen = N(null), this.current = b(() => this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new eg(), this.offers = this.offered.all, this.workbins = new mh(), this.preview = N(null), this.newMessage = N(null), this.pulling = N(new Set()), this.since = Date.now(), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new er("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new er("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new st(e, {
+		this.conversations = N(new Map()), this.own = N(null), this.wanted = N(null), this.board = N(null), this.trouble = N(""), this.chosen = N(null), this.current = b(() => this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new eg(), this.offers = this.offered.all, this.workbins = new mh(), this.preview = N(null), this.newMessage = N(null), this.pulling = N(new Set()), this.since = Date.now(), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new _n("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new _n("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new st(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3758,7 +3759,7 @@ var ig = 10, ag = 3e3, og = 300, sg = class {
 		try {
 			await ce("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof dn && (this.trouble.value = o(e.details));
+			e instanceof un && (this.trouble.value = o(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
@@ -3885,7 +3886,7 @@ function cg({ desk: e }) {
 					session: s.session,
 					name: K(s.facts.value.nick)
 				} : void 0,
-				actions: L(gr, {
+				actions: L(ii, {
 					recipient: {
 						name: r.value.names[0] ?? "",
 						identifiers: r.value.identifiers
@@ -3894,7 +3895,7 @@ function cg({ desk: e }) {
 						r.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${ln("history")}?session=${e}`),
+				onOpen: ({ session: e }) => window.open(`${sn("history")}?session=${e}`),
 				onClose: () => r.value = null
 			}),
 			L(ip, { desk: e }),
@@ -3904,7 +3905,7 @@ function cg({ desk: e }) {
 }
 // src/desk/main.tsx
 var lg = document.getElementById("page");
-await on(navigator.languages, _t), lg && C(L(
+await rn(navigator.languages, gt), lg && C(L(
 	// src/desk/Page.tsx
 	function() {
 		let e = P.value?.agent, { value: t } = nm, n = H(() => P.value ? new sg(P.value, t) : null, [e, t]);
@@ -3918,7 +3919,7 @@ await on(navigator.languages, _t), lg && C(L(
 		}, [n]), n ? t ? L(rm, {
 			desk: n,
 			session: t
-		}, t) : L(cg, { desk: n }, e) : L(pn, {});
+		}, t) : L(cg, { desk: n }, e) : L(fn, {});
 	},
 	{}
 ), lg);

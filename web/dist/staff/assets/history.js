@@ -1,7 +1,7 @@
-import { An as e, Bt as t, Dn as n, F as r, Ft as i, Gt as a, Hn as o, Ht as s, It as c, J as l, Jn as u, Jt as d, Kn as f, Lt as p, Mn as m, Mt as h, Nn as ee, Nt as te, On as ne, P as g, Rn as _, Rt as re, S as ie, Sn as v, X as ae, Xt as y, Z as oe, Zt as b, _n as se, _t as ce, a as le, c as ue, en as de, f as x, fn as et, ft as S, gn as tt, h as nt, hn as C, ht as rt, i as w, in as it, jn as at, jt as T, kn as E, ln as ot, mn as st, nn as D, o as ct, ot as lt, qn as O, r as k, sn as ut, tn as dt, un as en, vn as A, vt as tn, yn as nn, zn as rn, zt as j } from "./shared.js";
-import { c as M, f as an, i as on, t as sn, y as cn } from "./channels.js";
-import { a as ln, s as un, t as N } from "./contacts.js";
-import { n as dn, r as P, t as er } from "./labels.js";
+import { An as e, Bt as t, Dn as n, F as r, Ft as i, Gt as a, Hn as o, Ht as s, It as c, J as l, Jn as u, Jt as d, Kn as f, Lt as p, Mn as m, Mt as h, Nn as ee, Nt as te, On as g, P as _, Rn as v, Rt as ne, S as re, Sn as y, X as ie, Xt as b, Z as ae, Zt as oe, _ as x, _n as se, _t as ce, a as le, c as ue, en as de, fn as et, ft as S, gn as tt, hn as C, ht as nt, i as w, in as rt, jn as it, jt as T, kn as E, ln as at, mn as ot, nn as D, o as st, ot as ct, p as O, qn as k, r as A, sn as lt, tn as ut, un as dt, vn as j, vt as en, yn as tn, zn as nn, zt as M } from "./shared.js";
+import { b as rn, c as an, i as on, l as N, p as sn, t as cn } from "./channels.js";
+import { a as ln, s as un, t as P } from "./contacts.js";
+import { n as dn, r as F, t as er } from "./labels.js";
 import { a as tr, b as nr, r as rr, t as ir } from "./talk.js";
 // src/history/contribution.ts
 function ar(e, t, n) {
@@ -15,14 +15,14 @@ function ar(e, t, n) {
 function or({ numerator: t, denominator: n = 1 }, r) {
 	let i = t / n;
 	if (!r || !Number.isFinite(i) || r === "count" && i === 1) return "";
-	if (r === "milliseconds") return A(Math.round(i / 1e3));
+	if (r === "milliseconds") return j(Math.round(i / 1e3));
 	let a = r === "ratio" ? "percent" : "decimal";
 	return new Intl.NumberFormat(e.value, {
 		style: a,
 		maximumFractionDigits: 1
 	}).format(i);
 }
-function F(t, n) {
+function I(t, n) {
 	try {
 		return new Intl.DateTimeFormat(e.value, {
 			dateStyle: "medium",
@@ -34,7 +34,7 @@ function F(t, n) {
 	}
 }
 // src/history/i18n.ts
-var I = ne({
+var L = g({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -166,14 +166,14 @@ var I = ne({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => n(() => import("./history-de.js"), [], import.meta.url) }), L = "system.sample", sr = _(!1), cr = (e) => e.some((e) => e.type === "created" && L in e.data || e.type === "data" && L in e.set), lr = [
+}, { de: () => n(() => import("./history-de.js"), [], import.meta.url) }), sr = "system.sample", cr = v(!1), R = (e) => e.some((e) => e.type === "created" && sr in e.data || e.type === "data" && sr in e.set), lr = [
 	"agent",
 	"queue",
 	"service",
 	"channel",
 	"tag",
 	"missed_deadline"
-], R = {
+], z = {
 	conversations: [
 		"q",
 		"from",
@@ -206,49 +206,49 @@ var I = ne({
 	"next",
 	"idle",
 	"none"
-], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", B = (e) => z(e) === "figure" && e.zone || "", V = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+], B = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", dr = (e) => B(e) === "figure" && e.zone || "", V = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
 function H(e) {
 	let t = (t) => t === "tag" ? V(e) : [e[t] ?? ""].filter(Boolean);
-	return R[z(e)].flatMap((e) => t(e).map((t) => [e, t]));
+	return z[B(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var dr = [
+var ei = [
 	"open",
 	"offline",
 	"closed"
-], U = /^\d{4}-\d{2}-\d{2}$/, ei = (e) => U.test(e);
-function ti(e, t = 0) {
+], U = /^\d{4}-\d{2}-\d{2}$/, ti = (e) => U.test(e);
+function ni(e, t = 0) {
 	if (!U.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ni(e) {
+function ri(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function ri(e) {
+function ii(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ni(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${ri(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
 function W(e, t) {
-	let n = ti(t, +(e === "to"));
-	return n ? ri(n) : "";
+	let n = ni(t, +(e === "to"));
+	return n ? ii(n) : "";
 }
 function G(e, t) {
 	if (U.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ni(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : ri(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function ii(e) {
+function ai(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function ai(e) {
-	let t = new URLSearchParams(), n = z(e) !== "figure";
-	for (let r of R[z(e)]) {
+function oi(e) {
+	let t = new URLSearchParams(), n = B(e) !== "figure";
+	for (let r of z[B(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = ii(i);
+				let [e, n] = ai(i);
 				t.set(`contact.${e}`, n);
 			} else n && U.test(i) && (r === "from" || r === "to") ? t.set(r, W(r, i)) : t.set(r, i);
 		}
@@ -259,13 +259,13 @@ function K({ from: e, to: t }) {
 	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(U.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var oi = 1e3, q = () => c.value && !p() ? "contact" : "q";
-function si() {
-	let e = o(null), t = q(), n = w.value[t] ?? "", r = t === "contact" ? "find" : z(w.value) === "items" ? "items" : "text";
+var si = 1e3, q = () => c.value && !p() ? "contact" : "q";
+function ci() {
+	let e = o(null), t = q(), n = w.value[t] ?? "", r = t === "contact" ? "find" : B(w.value) === "items" ? "items" : "text";
 	f(() => {
 		e.current && e.current.value !== n && (e.current.value = n);
 	}, [n]);
-	let i = () => k({
+	let i = () => A({
 		[t]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
@@ -277,32 +277,32 @@ function si() {
 			e.preventDefault(), i();
 		},
 		children: [
-			T(tn, {}),
+			T(en, {}),
 			T("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: oi,
-				"aria-label": I(`${r}.label`),
-				placeholder: I(`${r}.hint`),
+				maxLength: si,
+				"aria-label": L(`${r}.label`),
+				placeholder: L(`${r}.hint`),
 				onInput: ({ currentTarget: e }) => {
 					!e.value && n && i();
 				}
 			}),
-			T(g, {
+			T(_, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: I("find.go")
+				children: L("find.go")
 			}),
-			t === "q" && T(ci, {})
+			t === "q" && T(li, {})
 		]
 	});
 }
-function ci() {
+function li() {
 	return T(x, {
-		label: I("help.title"),
-		icon: lt,
+		label: L("help.title"),
+		icon: ct,
 		form: !0,
 		class: "bare",
 		children: T("div", {
@@ -311,15 +311,15 @@ function ci() {
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => T("div", { children: [T("dt", { children: T("code", { children: I(`help.${e}Example`) }) }), T("dd", { children: I(`help.${e}`) })] }, e)) }), T("p", {
+			].map((e) => T("div", { children: [T("dt", { children: T("code", { children: L(`help.${e}Example`) }) }), T("dd", { children: L(`help.${e}`) })] }, e)) }), T("p", {
 				class: "soft",
-				children: I("help.more")
+				children: L("help.more")
 			})]
 		})
 	});
 }
 // src/history/finder/Chips.tsx
-var li = (t, n) => {
+var ui = (t, n) => {
 	let r = G(t, n);
 	if (!r) return n;
 	let i = new Date(`${r}T12:00:00`), a = {
@@ -328,30 +328,30 @@ var li = (t, n) => {
 		...i.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
 	return new Intl.DateTimeFormat(e.value, a).format(i);
-}, ui = (e) => e === "web" ? I("filter.web") : i(e);
-function di(e, n, r = "") {
+}, di = (e) => e === "web" ? L("filter.web") : i(e);
+function ea(e, n, r = "") {
 	switch (e) {
 		case "from":
-		case "to": return I(`filter.${e}Is`, { day: r && !ei(n) ? F(n, r) : li(e, n) });
+		case "to": return L(`filter.${e}Is`, { day: r && !ti(n) ? I(n, r) : ui(e, n) });
 		case "agent":
 		case "bot": return h(n);
-		case "queue": return j(n);
+		case "queue": return M(n);
 		case "service": return s(n);
-		case "unit": return en(n);
-		case "channel": return ui(n);
+		case "unit": return dt(n);
+		case "channel": return di(n);
 		case "tag": return a(n);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(n) ? I(`state.${n}`) : n;
+		].includes(n) ? L(`state.${n}`) : n;
 		case "missed_deadline": {
 			let e = ur.find((e) => e === n);
-			return e ? I(`missed.${e}`) : n;
+			return e ? L(`missed.${e}`) : n;
 		}
 		case "disposition": return t(n);
-		case "time": return n === "business" ? I("figure.business") : "";
+		case "time": return n === "business" ? L("figure.business") : "";
 		case "metric":
 		case "part":
 		case "of":
@@ -361,16 +361,16 @@ function di(e, n, r = "") {
 		case "zone": return n;
 	}
 }
-function ea() {
+function ta() {
 	let e = H(w.value).filter(([e]) => e !== q());
-	return T(O, { children: e.map(([e, t]) => {
-		let n = di(e, t), r = I("filter.away", { filter: `${I(`filter.${e}`)} ${E(n)}` });
+	return T(k, { children: e.map(([e, t]) => {
+		let n = ea(e, t), r = L("filter.away", { filter: `${L(`filter.${e}`)} ${E(n)}` });
 		return T("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": r,
 			title: r,
-			onClick: () => k(function(e, t, n) {
+			onClick: () => A(function(e, t, n) {
 				let r = t === "tag" ? V(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
 			}(w.value, e, t), { step: !0 }),
@@ -382,11 +382,11 @@ function ea() {
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function ta({ text: e }) {
+function na({ text: e }) {
 	let { contacts: t } = un(e), n = m(null), r = () => n.value = null;
-	return T(O, { children: [t.length > 0 && T("ul", {
+	return T(k, { children: [t.length > 0 && T("ul", {
 		class: "contact-hits",
-		"aria-label": I("contacts.title"),
+		"aria-label": L("contacts.title"),
 		children: t.map((e) => T("li", { children: T("button", {
 			type: "button",
 			class: "button bare",
@@ -405,38 +405,38 @@ function ta({ text: e }) {
 				})
 			]
 		}) }, e.contact_id))
-	}), n.value && T(N, {
+	}), n.value && T(P, {
 		summary: n.value,
 		onOpen: ({ session: e }) => {
-			r(), k({ session: e }, { step: !0 });
+			r(), A({ session: e }, { step: !0 });
 		},
 		onClose: r
 	})] });
 }
 // src/history/finder/Figure.tsx
-function na() {
+function ra() {
 	let e = w.value;
-	return T(O, { children: [T("header", {
+	return T(k, { children: [T("header", {
 		class: "figure-heading",
 		children: [T("div", {
 			class: "grow",
 			children: [T("p", {
 				class: "small-text soft",
-				children: I("figure.title")
+				children: L("figure.title")
 			}), T("h2", {
 				dir: "auto",
-				children: e.label ?? en(e.metric ?? "")
+				children: e.label ?? dt(e.metric ?? "")
 			})]
-		}), T(g, {
+		}), T(_, {
 			small: !0,
-			onClick: () => k(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
-			children: I("figure.leave")
+			onClick: () => A(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
+			children: L("figure.leave")
 		})]
 	}), T("ul", {
 		class: "chips",
-		"aria-label": I("figure.filters"),
+		"aria-label": L("figure.filters"),
 		children: H(e).map(([t, n]) => {
-			let r = di(t, n, e.zone);
+			let r = ea(t, n, e.zone);
 			return r && T("li", {
 				class: "chip",
 				dir: "auto",
@@ -446,7 +446,7 @@ function na() {
 	})] });
 }
 // src/history/finder/Filters.tsx
-var ra = [
+var ia = [
 	"contact",
 	"queue",
 	"service",
@@ -454,30 +454,30 @@ var ra = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], ia = 8;
-function aa() {
+], aa = 8;
+function oa() {
 	return T(x, {
-		label: I("filter.add"),
-		icon: rt,
+		label: L("filter.add"),
+		icon: nt,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: T(oa, { held: w.value }, JSON.stringify(w.value))
+		children: T(sa, { held: w.value }, JSON.stringify(w.value))
 	});
 }
-function oa({ held: e }) {
+function sa({ held: e }) {
 	let t = m(e.agent ? h(e.agent) : ""), n = m(""), i = (c.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), a = z(e) === "items", o = (t) => {
+	})), a = B(e) === "items", o = (t) => {
 		let r = new FormData(t), o = (e) => String(r.get(e) ?? "").trim(), s = o("agent"), c = tr(i, s);
 		if (s && i.length && !c) {
-			n.value = I("filter.unknown", { name: E(s) });
+			n.value = L("filter.unknown", { name: E(s) });
 			return;
 		}
 		t.closest("[popover]")?.hidePopover();
-		let l = ra.filter((e) => r.has(e)).map((e) => [e, o(e)]);
-		k({
+		let l = ia.filter((e) => r.has(e)).map((e) => [e, o(e)]);
+		A({
 			...Object.fromEntries(l),
 			from: W("from", o("from")),
 			to: W("to", o("to")),
@@ -488,7 +488,7 @@ function oa({ held: e }) {
 		}, { step: !0 });
 	};
 	return T("form", {
-		"aria-label": I("filter.title"),
+		"aria-label": L("filter.title"),
 		onSubmit: (e) => {
 			e.preventDefault(), o(e.currentTarget);
 		},
@@ -496,39 +496,39 @@ function oa({ held: e }) {
 			T("div", {
 				class: "two",
 				children: [T(r, {
-					label: I("filter.from"),
+					label: L("filter.from"),
 					name: "from",
 					type: "date",
 					defaultValue: G("from", e.from ?? "")
 				}), T(r, {
-					label: I("filter.to"),
+					label: L("filter.to"),
 					name: "to",
 					type: "date",
 					defaultValue: G("to", e.to ?? "")
 				})]
 			}),
 			!a && q() === "q" && T(r, {
-				label: I("filter.contact"),
-				hint: I("find.hint"),
+				label: L("filter.contact"),
+				hint: L("find.hint"),
 				name: "contact",
 				defaultValue: e.contact ?? ""
 			}),
-			!a && y.value && T(ca, {
+			!a && b.value && T(la, {
 				agents: i,
 				text: t,
 				trouble: n
 			}),
-			!a && T(sa, { held: e }),
-			T(g, {
+			!a && T(ca, { held: e }),
+			T(_, {
 				type: "submit",
 				primary: !0,
-				children: I("filter.go")
+				children: L("filter.go")
 			})
 		]
 	});
 }
-function sa({ held: e }) {
-	let n = c.value, r = [...new Set(n?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(n?.channels ?? []).map(({ channel: e }) => e)], o = V(e), l = o.length < ia ? te().filter((e) => !o.includes(e)) : [], u = I("filter.any");
+function ca({ held: e }) {
+	let n = c.value, r = [...new Set(n?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(n?.channels ?? []).map(({ channel: e }) => e)], o = V(e), l = o.length < aa ? te().filter((e) => !o.includes(e)) : [], u = L("filter.any");
 	return T("div", {
 		class: "two",
 		children: [
@@ -536,7 +536,7 @@ function sa({ held: e }) {
 				name: "queue",
 				held: e,
 				any: u,
-				all: n?.queues.map(({ queue: e }) => [e, j(e)])
+				all: n?.queues.map(({ queue: e }) => [e, M(e)])
 			}),
 			T(J, {
 				name: "service",
@@ -548,7 +548,7 @@ function sa({ held: e }) {
 				name: "state",
 				held: e,
 				any: u,
-				all: dr.map((e) => [e, I(`state.${e}`)])
+				all: ei.map((e) => [e, L(`state.${e}`)])
 			}),
 			T(J, {
 				name: "disposition",
@@ -556,16 +556,16 @@ function sa({ held: e }) {
 				any: u,
 				all: r.length ? r.map((e) => [e, t(e)]) : void 0
 			}),
-			p() && T(O, { children: [T(J, {
+			p() && T(k, { children: [T(J, {
 				name: "channel",
 				held: e,
 				any: u,
-				all: i.map((e) => [e, ui(e)])
+				all: i.map((e) => [e, di(e)])
 			}), T(J, {
 				name: "missed_deadline",
 				held: e,
 				any: u,
-				all: ur.map((e) => [e, I(`deadline.${e}`)])
+				all: ur.map((e) => [e, L(`deadline.${e}`)])
 			})] }),
 			l.length > 0 && T(J, {
 				name: "tag",
@@ -576,10 +576,10 @@ function sa({ held: e }) {
 		]
 	});
 }
-function ca({ agents: e, text: t, trouble: n }) {
+function la({ agents: e, text: t, trouble: n }) {
 	return T(rr, {
 		name: "agent",
-		label: I("filter.agent"),
+		label: L("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -589,7 +589,7 @@ function ca({ agents: e, text: t, trouble: n }) {
 	});
 }
 function J({ name: e, held: t, any: n, all: i }) {
-	let a = t[e] ?? "", o = I(`filter.${e}`);
+	let a = t[e] ?? "", o = L(`filter.${e}`);
 	if (!i) return T(r, {
 		label: o,
 		name: e,
@@ -611,35 +611,35 @@ function J({ name: e, held: t, any: n, all: i }) {
 	}, s.length);
 }
 // src/history/opening.ts
-var la = 20, ua = 5, da = 3, eo = 200;
-function to(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = on(e).events.find((e) => nt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && nt(n)) ?? "").slice(0, eo);
+var ua = 20, da = 5, eo = 3, to = 200;
+function no(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = on(e).events.find((e) => O(e) && t.some(({ party: t }) => t === e.by)), r = ((n && O(n)) ?? "").slice(0, to);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
-		isSample: cr(e)
+		isSample: R(e)
 	};
 }
-async function no(e, t) {
+async function ro(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < ua && t(); r += 1) {
+	for (let r = 0, i = 0; r < da && t(); r += 1) {
 		let t = await d("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: la,
+				limit: ua,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || to(n).text) break;
+		if (n.push(...t.events), !t.more || no(n).text) break;
 		i = t.next;
 	}
-	return to(n);
+	return no(n);
 }
 var Y = [];
 // src/history/finder/ResultLink.tsx
-function ro({ parameter: e, id: t, title: n, at: r, children: i }) {
-	let a = w.value[e], o = se(r, Date.now()) < 2, s = B(w.value);
+function io({ parameter: e, id: t, title: n, at: r, children: i }) {
+	let a = w.value[e], o = se(r, Date.now()) < 2, s = dr(w.value);
 	return T("li", { children: T("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
@@ -648,7 +648,7 @@ function ro({ parameter: e, id: t, title: n, at: r, children: i }) {
 		})}`,
 		"aria-current": a === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), k({ [e]: t }, { step: !a }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), A({ [e]: t }, { step: !a }));
 		},
 		children: [
 			T("b", {
@@ -658,52 +658,52 @@ function ro({ parameter: e, id: t, title: n, at: r, children: i }) {
 			}),
 			T("time", {
 				dateTime: r,
-				title: s || nn(r),
-				children: s ? F(r, s) : o ? `${C(r)}, ${v(r)}` : C(r)
+				title: s || tn(r),
+				children: s ? I(r, s) : o ? `${C(r)}, ${y(r)}` : C(r)
 			}),
 			i
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function io({ snippets: e }) {
-	return T(O, { children: e.map(({ parts: e }, t) => T("span", {
+function ao({ snippets: e }) {
+	return T(k, { children: e.map(({ parts: e }, t) => T("span", {
 		class: "snippet",
 		dir: "auto",
 		children: e.map(({ text: e, match: t }, n) => t ? T("mark", { children: e }, n) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var ao = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", oo = [
+var oo = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", so = [
 	"new",
 	"open",
 	"offline"
 ];
-function so({ head: e, contribution: n }) {
+function co({ head: e, contribution: n }) {
 	let { session: r, service: i, queue: a, agents: o, disposition: c, started: l, messages: u, state: d } = e, p = m(null);
 	f(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (Y.length < da ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => it(() => no(e, t))).catch(() => null);
+			let n = (Y.length < eo ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => rt(() => ro(e, t))).catch(() => null);
 			return Y.push(n), n;
 		}(r, () => e).then((t) => {
-			e && t && (p.value = t, t.isSample && (sr.value = !0));
+			e && t && (p.value = t, t.isSample && (cr.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
 		r,
 		u,
-		M.value
+		N.value
 	]);
-	let ee = a ? j(a) : s(i), te = c && t(c) || (oo.includes(d) ? I(`state.${d}`) : ""), ne = ao(e, p.value?.nick) || I("finds.customer");
-	return T(ro, {
+	let ee = a ? M(a) : s(i), te = c && t(c) || (so.includes(d) ? L(`state.${d}`) : ""), g = oo(e, p.value?.nick) || L("finds.customer");
+	return T(io, {
 		parameter: "session",
 		id: r,
-		title: ne,
+		title: g,
 		at: l,
 		children: [
-			e.snippets?.length ? T(io, { snippets: e.snippets }) : T("span", {
+			e.snippets?.length ? T(ao, { snippets: e.snippets }) : T("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: p.value?.text
@@ -711,7 +711,7 @@ function so({ head: e, contribution: n }) {
 			T("span", {
 				class: "cut",
 				children: [
-					T(cn, { channel: e.channel }),
+					T(rn, { channel: e.channel }),
 					" ",
 					[ee, o.map(h).join(", ")].filter(Boolean).join(", ")
 				]
@@ -719,20 +719,20 @@ function so({ head: e, contribution: n }) {
 			T("span", {
 				class: "end",
 				dir: "auto",
-				children: n ? T("b", { children: n }) : te || I("finds.messages", { count: u })
+				children: n ? T("b", { children: n }) : te || L("finds.messages", { count: u })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function co({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return T(ro, {
+function lo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
+	return T(io, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? T(io, { snippets: r }) : T("span", {
+			r.length > 0 ? T(ao, { snippets: r }) : T("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
@@ -744,23 +744,23 @@ function co({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
 			}),
 			T("span", {
 				class: "end",
-				children: P(e.kind)
+				children: F(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var lo = 500, uo = 1e6, X = _(null);
+var uo = 500, es = 1e6, X = v(null);
 async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${b.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ut), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${oe.peek()?.token ?? ""}` }, r = await fetch(new URL(e, lt), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
 		if (r && r.status < 500 && r.status !== 429) throw new D(r.status, await r.json().catch(() => null));
 		if (t === 8) throw new D(r?.status ?? 0);
-		await ot(250 * 2 ** t);
+		await at(250 * 2 ** t);
 	}
 }
-var es = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof D && !t.retryable ? Z(e) : Promise.reject(t));
+var ts = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof D && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -768,25 +768,25 @@ function Q(e, t, n) {
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var ts = (e) => e.slice(e.indexOf("\n") + 1), ns = (e) => e.split("\n").length - 1;
-async function rs(e, t) {
+var ns = (e) => e.slice(e.indexOf("\n") + 1), rs = (e) => e.split("\n").length - 1;
+async function is(e, t) {
 	X.value = { rows: 0 };
-	let n = ai(e);
-	n.set("limit", String(lo)), n.set("format", t);
+	let n = oi(e);
+	n.set("limit", String(uo)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? es : Z)(`v1/records?${n}`), o;
+			let a = await (i && t === "csv" ? ts : Z)(`v1/records?${n}`), o;
 			if (X.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : ts(t)), o = ns(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : ns(t)), o = rs(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (X.value = { rows: X.value.rows + o }, X.value.rows >= uo) break;
+			if (X.value = { rows: X.value.rows + o }, X.value.rows >= es) break;
 		}
 		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
 			"[\n",
@@ -797,155 +797,155 @@ async function rs(e, t) {
 		X.value = null;
 	}
 }
-async function is(e, t) {
+async function as(e, t) {
 	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
 	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function as() {
+function os() {
 	let e = m(!1), t = (t) => {
-		e.value = !1, rs(w.value, t).catch(() => e.value = !0);
+		e.value = !1, is(w.value, t).catch(() => e.value = !0);
 	};
 	return X.value ? T("span", {
 		class: "row",
 		role: "status",
-		children: [I("save.goes", { count: X.value.rows }), T(g, {
+		children: [L("save.goes", { count: X.value.rows }), T(_, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
-			children: I("save.stop")
+			children: L("save.stop")
 		})]
-	}) : T(O, { children: [e.value && T("span", {
+	}) : T(k, { children: [e.value && T("span", {
 		role: "alert",
-		children: I("save.failed")
+		children: L("save.failed")
 	}), T(x, {
-		label: I("save.title"),
-		icon: oe,
+		label: L("save.title"),
+		icon: ae,
 		worded: !0,
-		children: [T(g, {
+		children: [T(_, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: I("save.csv")
-		}), T(g, {
+			children: L("save.csv")
+		}), T(_, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: I("save.json")
+			children: L("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
-function os() {
+function ss() {
 	return T("fieldset", {
 		class: "switch views",
 		children: [T("legend", {
 			class: "unseen",
-			children: I("view.title")
+			children: L("view.title")
 		}), ["conversations", "items"].map((e) => T("label", { children: [T("input", {
 			type: "radio",
 			name: "view",
-			checked: z(w.value) === e,
-			onChange: () => k({
+			checked: B(w.value) === e,
+			onChange: () => A({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
 			}, { step: !0 })
-		}), I(`view.${e}`)] }, e))]
+		}), L(`view.${e}`)] }, e))]
 	});
 }
 // src/history/finder/Finder.tsx
-function ss({ finds: e }) {
-	let t = !K(w.value), n = t ? e.results.value : [], r = z(w.value), i = function(e) {
-		let t = ie(async () => e ? d("GET /v1/statistics/metrics", {}) : null, e).data.value;
+function cs({ finds: e }) {
+	let t = !K(w.value), n = t ? e.results.value : [], r = B(w.value), i = function(e) {
+		let t = re(async () => e ? d("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
 	}(w.value.metric ?? "");
 	return T("section", {
 		class: "finder",
-		"aria-label": I("finds.title"),
+		"aria-label": L("finds.title"),
 		children: [
-			T(r === "figure" ? na : cs, {}),
+			T(r === "figure" ? ra : ls, {}),
 			T("div", {
 				class: "count-line",
 				children: [
 					T("span", {
 						role: "status",
-						children: t && ls(e)
+						children: t && us(e)
 					}),
-					sr.value && T("span", {
+					cr.value && T("span", {
 						class: "chip sample",
-						children: I("sample")
+						children: L("sample")
 					}),
-					n.length > 0 && r === "conversations" && T(as, {})
+					n.length > 0 && r === "conversations" && T(os, {})
 				]
 			}),
 			T("div", {
 				role: "status",
 				children: [e.completeFrom.value && T("p", {
 					class: "notice",
-					children: I("finds.incomplete", { time: tt(e.completeFrom.value) })
+					children: L("finds.incomplete", { time: tt(e.completeFrom.value) })
 				}), e.unlisted.value > 0 && T("p", {
 					class: "notice",
-					children: I("figure.unlisted", { count: e.unlisted.value })
+					children: L("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
 			T("div", {
 				class: "roll-list",
 				children: [
-					T(us, { finds: e }),
-					T("ul", { children: n.map((e) => "head" in e ? T(so, {
+					T(ds, { finds: e }),
+					T("ul", { children: n.map((e) => "head" in e ? T(co, {
 						head: e.head,
 						contribution: e.share && or(e.share, i)
-					}, e.id) : T(co, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && T(ds, { finds: e })
+					}, e.id) : T(lo, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && T(ec, { finds: e })
 				]
 			})
 		]
 	});
 }
-function cs() {
-	let { q: e, contact: t } = w.value, n = z(w.value) === "items";
-	return T(O, { children: [
-		T(si, {}),
-		(n || p() && y.value) && T(os, {}),
-		p() && !n && T(ta, { text: t ?? e ?? "" }),
+function ls() {
+	let { q: e, contact: t } = w.value, n = B(w.value) === "items";
+	return T(k, { children: [
+		T(ci, {}),
+		(n || p() && b.value) && T(ss, {}),
+		p() && !n && T(na, { text: t ?? e ?? "" }),
 		T("div", {
 			class: "chips",
-			children: [T(ea, {}), T(aa, {})]
+			children: [T(ta, {}), T(oa, {})]
 		})
 	] });
 }
-function ls({ state: e, results: t, total: n, isSlow: r }) {
+function us({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
-	if (e.value === "asks") return I(r.value ? "finds.slow" : "finds.asks");
+	if (e.value === "asks") return L(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? I("finds.some", { count: i }) : I(z(w.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? L("finds.some", { count: i }) : L(B(w.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
-function us({ finds: e }) {
-	let t = z(w.value), n = H(w.value).length > 0, r = n && t !== "figure" && T(g, {
-		onClick: () => k(Object.fromEntries(R[t].map((e) => [e, ""])), { step: !0 }),
-		children: I("filter.allAway")
+function ds({ finds: e }) {
+	let t = B(w.value), n = H(w.value).length > 0, r = n && t !== "figure" && T(_, {
+		onClick: () => A(Object.fromEntries(z[t].map((e) => [e, ""])), { step: !0 }),
+		children: L("filter.allAway")
 	});
 	if (K(w.value)) return T($, {
-		title: I("finds.backwards"),
-		how: I("finds.backwardsHow"),
+		title: L("finds.backwards"),
+		how: L("finds.backwardsHow"),
 		more: r
 	});
 	if (e.state.value === "refused") {
 		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
 		if (i === "search_unavailable") {
-			let t = T(g, {
+			let t = T(_, {
 				onClick: () => void e.reload(),
-				children: I("sheet.again")
+				children: L("sheet.again")
 			});
 			return T($, {
-				title: I("finds.unavailable"),
-				how: I("finds.unavailableHow"),
+				title: L("finds.unavailable"),
+				how: L("finds.unavailableHow"),
 				more: t
 			});
 		}
-		let o = I("finds.refusedHow", { detail: E((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? I("finds.badText") : o;
+		let o = L("finds.refusedHow", { detail: E((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? L("finds.badText") : o;
 		return T($, {
-			title: I("finds.refused"),
+			title: L("finds.refused"),
 			how: s,
 			more: r
 		});
@@ -953,8 +953,8 @@ function us({ finds: e }) {
 	if (e.state.value !== "all" || e.results.value.length > 0) return null;
 	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : w.value.q ? "text.noneHow" : `${a}.${i}How`;
 	return T($, {
-		title: I(`${a}.${i}`),
-		how: I(o),
+		title: L(`${a}.${i}`),
+		how: L(o),
 		more: r
 	});
 }
@@ -969,7 +969,7 @@ function $({ title: e, how: t, more: n }) {
 		]
 	});
 }
-function ds({ finds: e }) {
+function ec({ finds: e }) {
 	let t = o(null);
 	return f(() => {
 		if (!t.current) return;
@@ -980,18 +980,18 @@ function ds({ finds: e }) {
 	}, []), T("div", {
 		ref: t,
 		class: "more",
-		children: T(g, {
+		children: T(_, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: I("finds.more")
+			children: L("finds.more")
 		})
 	});
 }
 // src/history/results.ts
-var ec = 50, tc = 20;
-async function nc(e, t, n) {
+var tc = 50, nc = 20;
+async function rc(e, t, n) {
 	let r = {
-		limit: t.has("q") ? tc : ec,
+		limit: t.has("q") ? nc : tc,
 		...n ? { cursor: n } : {}
 	}, i = {
 		...Object.fromEntries(t),
@@ -1036,7 +1036,7 @@ async function nc(e, t, n) {
 		}
 	}
 }
-function rc(e, t, n) {
+function ic(e, t, n) {
 	let r = new Map(e.map((e) => [e.id, e]));
 	for (let e of t) {
 		let t = r.get(e.id);
@@ -1045,14 +1045,14 @@ function rc(e, t, n) {
 			share: ar(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
-	return n ? [...r.values()].sort((e, t) => ic(t) - ic(e)) : [...r.values()];
+	return n ? [...r.values()].sort((e, t) => ac(t) - ac(e)) : [...r.values()];
 }
-var ic = (e) => Date.parse("head" in e ? e.head.started : e.found.at), ac = class {
+var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = class {
 	constructor() {
-		this.results = _([]), this.state = _("asks"), this.refusal = _(null), this.total = _(null), this.completeFrom = _(""), this.unlisted = _(0), this.isSlow = _(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
+		this.results = v([]), this.state = v("asks"), this.refusal = v(null), this.total = v(null), this.completeFrom = v(""), this.unlisted = v(0), this.isSlow = v(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
 	}
 	async search(e) {
-		let [t, n] = [z(e), ai(e).toString()];
+		let [t, n] = [B(e), oi(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1066,12 +1066,12 @@ var ic = (e) => Date.parse("head" in e ? e.head.started : e.found.at), ac = clas
 		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await it(() => nc(n, r, t), (t) => {
+			let i = await rt(() => rc(n, r, t), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
-			this.results.value = rc(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+			this.results.value = ic(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
 			if (!(t instanceof D) || e !== this.turn) return;
 			t.status === 401 && de(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
@@ -1079,39 +1079,39 @@ var ic = (e) => Date.parse("head" in e ? e.head.started : e.found.at), ac = clas
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, oc = "search-match", sc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, cc = /[\p{L}\p{M}]/u, lc = /\p{N}/u, uc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
-function dc(e = "", t = "") {
+}, sc = "search-match", cc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, lc = /[\p{L}\p{M}]/u, uc = /\p{N}/u, dc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
+function el(e = "", t = "") {
 	let n = (n) => n.test(e) && n.test(t);
-	return !sc.test(e + t) && (n(cc) || n(lc));
+	return !cc.test(e + t) && (n(lc) || n(uc));
 }
-function el(e, t) {
+function tl(e, t) {
 	let n = [];
 	for (let r = t ? e.indexOf(t) : -1; r >= 0; r = e.indexOf(t, r + t.length)) {
 		let i = r + t.length;
-		!dc(e[r - 1], e[r]) && !dc(e[i - 1], e[i]) && n.push([r, i]);
+		!el(e[r - 1], e[r]) && !el(e[i - 1], e[i]) && n.push([r, i]);
 	}
 	return n;
 }
-function tl(e, t) {
+function nl(e, t) {
 	let n = [], r = document.createTreeWalker(e, NodeFilter.SHOW_TEXT);
 	for (let e = r.nextNode(); e; e = r.nextNode()) {
 		if (e.parentElement?.closest(".at, .author")) continue;
 		let r = e.nodeValue ?? "";
-		for (let [i, a] of [...new Set(t)].flatMap((e) => el(r, e))) {
+		for (let [i, a] of [...new Set(t)].flatMap((e) => tl(r, e))) {
 			let t = new Range();
 			t.setStart(e, i), t.setEnd(e, a), n.push(t);
 		}
 	}
 	return n;
 }
-function nl(e, t) {
+function rl(e, t) {
 	f(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
 			let r = new Highlight();
-			for (let i of n.querySelectorAll(e)) for (let e of tl(i, t)) r.add(e);
-			CSS.highlights.set(oc, r);
+			for (let i of n.querySelectorAll(e)) for (let e of nl(i, t)) r.add(e);
+			CSS.highlights.set(sc, r);
 		};
 		r();
 		let i = new MutationObserver(r);
@@ -1119,52 +1119,52 @@ function nl(e, t) {
 			childList: !0,
 			subtree: !0
 		}), () => {
-			i.disconnect(), CSS.highlights.delete(oc);
+			i.disconnect(), CSS.highlights.delete(sc);
 		};
 	}, [e, t.join("\n")]);
 }
 // src/history/sheet/ItemSheet.tsx
-function rl({ found: e }) {
+function il({ found: e }) {
 	return T("section", {
 		class: "sheet",
-		"aria-label": I("items.sheet"),
-		children: e ? T(il, { found: e }, e.item.item_id) : T("div", {
+		"aria-label": L("items.sheet"),
+		children: e ? T(al, { found: e }, e.item.item_id) : T("div", {
 			class: "empty",
 			role: "status",
-			children: T("p", { children: I("items.choose") })
+			children: T("p", { children: L("items.choose") })
 		})
 	});
 }
-function il({ found: { item: e, at: t, contact_id: n, contact_name: r, snippets: i } }) {
+function al({ found: { item: e, at: t, contact_id: n, contact_name: r, snippets: i } }) {
 	let a = m(!1), o = () => a.value = !1;
-	return nl(".item-text", i.flatMap(uc)), T(O, { children: [
+	return rl(".item-text", i.flatMap(dc)), T(k, { children: [
 		T("header", { children: [
-			T(g, {
+			T(_, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: I("sheet.back"),
-				onClick: () => k({ item: "" }),
+				iconLabel: L("sheet.back"),
+				onClick: () => A({ item: "" }),
 				children: T(ce, { class: "back-arrow" })
 			}),
 			T("h2", {
 				class: "cut",
 				dir: "auto",
-				children: r || I("finds.customer")
+				children: r || L("finds.customer")
 			}),
 			T("span", {
 				class: "soft cut grow",
 				children: [
-					P(e.kind),
+					F(e.kind),
 					C(t),
-					v(t)
+					y(t)
 				].join(", ")
 			}),
-			T(g, {
+			T(_, {
 				bare: !0,
 				icon: S,
 				onClick: () => a.value = !0,
-				children: I("contacts.open")
+				children: L("contacts.open")
 			})
 		] }),
 		T("article", {
@@ -1178,14 +1178,14 @@ function il({ found: { item: e, at: t, contact_id: n, contact_name: r, snippets:
 				children: T(nr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		a.value && T(N, {
+		a.value && T(P, {
 			summary: {
 				contact_id: n,
 				names: r ? [r] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				o(), k({
+				o(), A({
 					tab: "",
 					item: "",
 					session: e
@@ -1196,42 +1196,42 @@ function il({ found: { item: e, at: t, contact_id: n, contact_name: r, snippets:
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function al({ head: e, name: t }) {
+function ol({ head: e, name: t }) {
 	let n = m(!1), r = () => n.value = !1;
-	return T(O, { children: [T(g, {
+	return T(k, { children: [T(_, {
 		bare: !0,
 		icon: S,
 		onClick: () => n.value = !0,
-		children: I("contacts.open")
-	}), n.value && T(N, {
+		children: L("contacts.open")
+	}), n.value && T(P, {
 		summary: {
 			contact_id: e.contact_id,
 			names: [t],
 			identifiers: []
 		},
-		actions: T(an, {
+		actions: T(sn, {
 			session: e.session,
 			name: t,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			r(), k({ session: e }, { step: !0 });
+			r(), A({ session: e }, { step: !0 });
 		},
 		onClose: r
 	})] });
 }
 // src/history/sheet/Matches.tsx
-var ol = [
+var sl = [
 	"message",
 	"note",
 	"notice"
 ];
-function sl(e, t) {
-	let { session: n } = e, { seqs: r = [], words: i = [] } = ie(async () => t ? d("GET /v1/records/{session}/matches", {
+function cl(e, t) {
+	let { session: n } = e, { seqs: r = [], words: i = [] } = re(async () => t ? d("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => ol.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = m(0), c = o[s.value];
-	nl([
+	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => sl.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = m(0), c = o[s.value];
+	rl([
 		"header h2",
 		".figures dd",
 		...o.map((e) => `[data-seq="${e}"]`)
@@ -1249,31 +1249,31 @@ function sl(e, t) {
 		move: l
 	};
 }
-function cl({ steps: { count: e, index: t, move: n } }) {
+function ll({ steps: { count: e, index: t, move: n } }) {
 	return e === 0 ? null : T("div", {
 		class: "match-steps",
 		children: [
 			T("span", {
 				role: "status",
-				children: I("match.position", {
+				children: L("match.position", {
 					index: t + 1,
 					count: e
 				})
 			}),
-			T(g, {
+			T(_, {
 				bare: !0,
 				small: !0,
 				class: "previous",
-				icon: ae,
-				iconLabel: I("match.previous"),
+				icon: ie,
+				iconLabel: L("match.previous"),
 				disabled: e < 2,
 				onClick: () => n(-1)
 			}),
-			T(g, {
+			T(_, {
 				bare: !0,
 				small: !0,
-				icon: ae,
-				iconLabel: I("match.next"),
+				icon: ie,
+				iconLabel: L("match.next"),
 				disabled: e < 2,
 				onClick: () => n(1)
 			})
@@ -1281,8 +1281,8 @@ function cl({ steps: { count: e, index: t, move: n } }) {
 	});
 }
 // src/history/sheet/sum.ts
-var ll = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function ul(e) {
+var ul = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function dl(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -1302,62 +1302,67 @@ function ul(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = ll(n, r || o)), r && (t.talked = ll(r, o)), t;
+	return n && (t.waited = ul(n, r || o)), r && (t.talked = ul(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function dl({ session: e }) {
+function eu({ session: e }) {
 	let t = m(null), n = m(null), r = m(0);
 	f(() => {
-		let r = e !== "";
-		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([d("GET /v1/records/{session}", { path: { session: e } }), ir(e)]).then(([e, n]) => {
-			r && (t.value = {
-				head: e,
-				model: n,
-				at: Date.now()
+		let i = e !== "";
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), i && Promise.all([d("GET /v1/records/{session}", { path: { session: e } }), ir(e)]).then(([n, a]) => {
+			i && (t.value = {
+				head: n,
+				model: a,
+				at: Date.now(),
+				key: `${e} ${r.peek()}`
 			});
 		}, (e) => {
-			let i = !(e instanceof D) || e.retryable;
-			r && (n.value = i ? "silent" : e.code === "session_erased" ? "erased" : "gone", i || (t.value = null));
+			let r = !(e instanceof D) || e.retryable;
+			i && (n.value = r ? "silent" : e.code === "session_erased" ? "erased" : "gone", r || (t.value = null));
 		}), () => {
-			r = !1;
+			i = !1;
 		};
-	}, [e, r.value]);
+	}, [
+		e,
+		r.value,
+		N.value
+	]);
 	let i = () => r.value += 1, { value: a } = t;
 	return T("section", {
 		class: "sheet",
-		"aria-label": I("sheet.title"),
-		children: a ? T(eu, {
+		"aria-label": L("sheet.title"),
+		children: a ? T(tu, {
 			read: a,
 			onAgain: i
-		}, a.at) : T("div", {
+		}, a.key) : T("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && T(g, {
+				e && T(_, {
 					bare: !0,
 					class: "back",
-					onClick: () => k({ session: "" }),
-					children: I("sheet.back")
+					onClick: () => A({ session: "" }),
+					children: L("sheet.back")
 				}),
-				T("p", { children: I(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && T(g, {
+				T("p", { children: L(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && T(_, {
 					onClick: i,
-					children: I("sheet.again")
+					children: L("sheet.again")
 				})
 			]
 		})
 	});
 }
-function eu({ read: { head: e, model: t, at: n }, onAgain: r }) {
-	let { session: i, started: a, queue: o, service: c, state: l } = e, u = ul(t.events.value), d = ao(e, u.nick) || I("finds.customer"), f = sl(t, w.value.q ?? ""), m = o ? j(o) : s(c);
-	return T(O, { children: [
+function tu({ read: { head: e, model: t, at: n }, onAgain: r }) {
+	let { session: i, started: a, queue: o, service: c, state: l } = e, u = dl(t.events.value), d = oo(e, u.nick) || L("finds.customer"), f = cl(t, w.value.q ?? ""), m = o ? M(o) : s(c);
+	return T(k, { children: [
 		T("header", { children: [
-			T(g, {
+			T(_, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: I("sheet.back"),
-				onClick: () => k({ session: "" }),
+				iconLabel: L("sheet.back"),
+				onClick: () => A({ session: "" }),
 				children: T(ce, { class: "back-arrow" })
 			}),
 			T("h2", {
@@ -1365,36 +1370,37 @@ function eu({ read: { head: e, model: t, at: n }, onAgain: r }) {
 				dir: "auto",
 				children: d
 			}),
-			T(cn, { channel: e.channel }),
+			T(rn, { channel: e.channel }),
 			T("span", {
 				class: "soft cut grow",
 				children: [
 					m,
 					C(a),
-					v(a)
+					y(a)
 				].join(", ")
 			}),
-			cr(t.events.value) && T("span", {
+			R(t.events.value) && T("span", {
 				class: "chip sample",
-				children: I("sample")
+				children: L("sample")
 			}),
-			p() && y.value && T(al, {
+			p() && b.value && T(ol, {
 				head: e,
 				name: d
 			}),
+			T(an, { model: t }),
 			T(ln, { of: { session: i } }),
 			T(x, {
-				label: I("save.title"),
-				icon: oe,
+				label: L("save.title"),
+				icon: ae,
 				worded: !0,
-				children: ["json", "xml"].map((e) => T(g, {
+				children: ["json", "xml"].map((e) => T(_, {
 					bare: !0,
-					onClick: () => void is(i, e).catch(r),
-					children: I("save.one", { kind: e.toUpperCase() })
+					onClick: () => void as(i, e).catch(r),
+					children: L("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		T(tu, {
+		T(nu, {
 			head: e,
 			all: u
 		}),
@@ -1402,27 +1408,27 @@ function eu({ read: { head: e, model: t, at: n }, onAgain: r }) {
 			class: "notice",
 			children: [T("span", {
 				class: "grow",
-				children: I("sheet.open", { time: st(n) })
-			}), T(g, {
+				children: L("sheet.open", { time: ot(n) })
+			}), T(_, {
 				small: !0,
 				onClick: r,
-				children: I("sheet.reread")
+				children: L("sheet.reread")
 			})]
 		}),
-		T(cl, { steps: f }),
-		T(sn, {
+		T(ll, { steps: f }),
+		T(cn, {
 			model: t,
 			pinned: f.rows
 		})
 	] });
 }
-function tu({ head: e, all: n }) {
-	let r = (e) => e.map((e) => E(h(e))).join(", "), i = n.coaches.length ? I("sum.coached", {
+function nu({ head: e, all: n }) {
+	let r = (e) => e.map((e) => E(h(e))).join(", "), i = n.coaches.length ? L("sum.coached", {
 		agents: r(n.agents),
 		coaches: r(n.coaches)
 	}) : r(n.agents), o = Object.entries(e.contact).filter(([e]) => e !== "name"), s = [
-		["sum.waited", n.waited === null ? "" : A(n.waited)],
-		["sum.talked", n.talked === null ? "" : A(n.talked)],
+		["sum.waited", n.waited === null ? "" : j(n.waited)],
+		["sum.talked", n.talked === null ? "" : j(n.talked)],
 		["sum.result", t(e.disposition ?? n.result)],
 		["sum.by", i],
 		["sum.tags", (e.tags ?? []).map(a).join(", ")],
@@ -1430,55 +1436,55 @@ function tu({ head: e, all: n }) {
 	];
 	return s.every(([, e]) => !e) ? null : T("dl", {
 		class: "figures",
-		children: s.filter(([, e]) => e).map(([e, t]) => T("div", { children: [T("dt", { children: I(e) }), T("dd", {
+		children: s.filter(([, e]) => e).map(([e, t]) => T("div", { children: [T("dt", { children: L(e) }), T("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function nu({ who: e }) {
-	let t = rn(() => new le(e, {
-		store: new dt("sessionStorage", "holdfast.history."),
+function ru({ who: e }) {
+	let t = nn(() => new le(e, {
+		store: new ut("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void re()
-	}), []), n = rn(() => new ac(), []);
+		onConnect: () => void ne()
+	}), []), n = nn(() => new oc(), []);
 	f(() => (t.start(), () => t.stop()), []), ee(() => {
 		K(w.value) || n.search(w.value);
 	}), f(() => {
-		M.peek() && w.peek().q && n.reload();
-	}, [M.value]);
-	let r = z(w.value) === "items", i = r ? "" : w.value.session ?? "", a = n.results.value.find(({ id: e }) => e === w.value.item), o = a && "found" in a ? a.found : void 0;
+		N.peek() && w.peek().q && n.reload();
+	}, [N.value]);
+	let r = B(w.value) === "items", i = r ? "" : w.value.session ?? "", a = n.results.value.find(({ id: e }) => e === w.value.item), o = a && "found" in a ? a.found : void 0;
 	return T(ue, {
 		page: "history",
 		socket: t,
-		status: T("span", { children: ru() }),
+		status: T("span", { children: iu() }),
 		children: T("main", {
 			class: `past ${i || o ? "reads" : ""}`,
 			children: [
 				T("h1", {
 					class: "unseen",
-					children: I("title")
+					children: L("title")
 				}),
-				T(ss, { finds: n }),
-				r ? T(rl, { found: o }) : T(dl, { session: i })
+				T(cs, { finds: n }),
+				r ? T(il, { found: o }) : T(eu, { session: i })
 			]
 		})
 	});
 }
-function ru() {
-	let t = new Intl.DateTimeFormat(e.value, { timeZoneName: "short" }), n = t.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: r } = t.resolvedOptions(), i = r === n ? n : `${r} (${n})`, a = B(w.value);
-	return a && a !== r ? I("status.zones", {
+function iu() {
+	let t = new Intl.DateTimeFormat(e.value, { timeZoneName: "short" }), n = t.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: r } = t.resolvedOptions(), i = r === n ? n : `${r} (${n})`, a = dr(w.value);
+	return a && a !== r ? L("status.zones", {
 		list: a,
 		zone: i
-	}) : I("status.zone", { zone: i });
+	}) : L("status.zone", { zone: i });
 }
 // src/history/main.tsx
-var iu = document.getElementById("page");
-await at(navigator.languages, et), iu && u(T(
+var au = document.getElementById("page");
+await it(navigator.languages, et), au && u(T(
 	// src/history/History.tsx
 	function() {
-		let e = b.value;
-		return e ? T(nu, { who: e }, e.agent) : T(ct, {});
+		let e = oe.value;
+		return e ? T(ru, { who: e }, e.agent) : T(st, {});
 	},
 	{}
-), iu);
+), au);

@@ -16,7 +16,8 @@ var D = (e) => E("passwords.csv", [["name", "password"], ...e.map(({ name: e, pa
 	"kind.contacts": "Contacts",
 	"kind.responses": "Standard responses",
 	intro: "An import adds and updates entries. It deletes none, and an empty cell changes nothing. You see a preview first.",
-	file: "CSV file",
+	file: "CSV or Excel file",
+	sheet: "Sheet",
 	"file.hint": "up to 10 MB and 50,000 rows",
 	"file.tooLarge": "The file is larger than 10 MB. Split it into several files.",
 	"file.unreadable": "The file cannot be read. Choose it again.",
@@ -24,6 +25,7 @@ var D = (e) => E("passwords.csv", [["name", "password"], ...e.map(({ name: e, pa
 	reading: "Reading the file…",
 	format: "Format",
 	"format.found": "The header is in row {row}. Separator: {separator}",
+	"format.header": "The header is in row {row}.",
 	"format.tab": "tab",
 	encoding: "Encoding",
 	"encoding.guessed": "This file does not say how it is encoded. If these values look wrong, select another encoding.",
@@ -104,6 +106,11 @@ var D = (e) => E("passwords.csv", [["name", "password"], ...e.map(({ name: e, pa
 	"field.mobile": "Mobile",
 	"field.first_name": "First name",
 	"field.last_name": "Last name",
+	"field.middle_name": "Middle name",
+	"field.display_name": "Display name",
+	"field.teams": "Teams",
+	"field.email.": "Email {name}",
+	"field.phone.": "Phone {name}",
 	"field.attribute.": "Attribute: {name}",
 	"field.shortcut": "Shortcut",
 	"field.category": "Category",
@@ -158,7 +165,7 @@ var M = [
 	"reset"
 ];
 function P({ job: e, preview: t }) {
-	let r = e.choices.value, i = N.filter((e) => e !== "single_sign_on" || t.single_sign_on), a = t.separator === "	" ? k("format.tab") : `"${t.separator}"`;
+	let r = e.choices.value, i = N.filter((e) => e !== "single_sign_on" || t.single_sign_on), a = t.sheet === void 0, o = t.separator === "	" ? k("format.tab") : `"${t.separator}"`;
 	return _("section", {
 		"aria-labelledby": "import-format",
 		children: [
@@ -168,15 +175,15 @@ function P({ job: e, preview: t }) {
 			}),
 			_("p", {
 				class: "soft",
-				children: k("format.found", {
+				children: k(a ? "format.found" : "format.header", {
 					row: t.header_row,
-					separator: a
+					separator: o
 				})
 			}),
 			_("div", {
 				class: "admin-toolbar",
 				children: [
-					_(n, {
+					a && _(n, {
 						label: k("encoding"),
 						choices: M.map(([e, t]) => ({
 							value: e,
@@ -205,7 +212,7 @@ function P({ job: e, preview: t }) {
 					})
 				]
 			}),
-			t.samples.length > 0 && _(S, {
+			a && t.samples.length > 0 && _(S, {
 				kind: t.encoding_guessed ? "warning" : "info",
 				children: [t.encoding_guessed && _("p", { children: k("encoding.guessed") }), _("p", { children: [
 					k("encoding.samples"),
@@ -216,16 +223,20 @@ function P({ job: e, preview: t }) {
 		]
 	});
 }
-function F({ header: e, field: t }, n) {
-	let r = [...e.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim(), i = (e) => {
-		if (e === "attribute.") return r;
-		let t = r.toLowerCase();
-		return (e === "text." ? /^[a-z]{2,3}(-[a-z0-9]+)*$/ : /^[a-z0-9-]+$/).test(t) ? t : "";
-	}, a = n.map((e) => e.endsWith(".") ? i(e) && e + i(e) : e);
-	return [...new Set([...a, t ?? ""])].filter(Boolean);
+function F({ header: e, field: t }, { fields: n, columns: r }) {
+	let i = [...e.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim(), a = (e) => {
+		if (e === "attribute.") return i;
+		if (e === "email." || e === "phone.") {
+			let n = r.map((t) => t.field?.startsWith(e) ? Number(t.field.slice(e.length)) : 1);
+			return t?.startsWith(e) ? "" : String(Math.max(...n) + 1);
+		}
+		let n = i.toLowerCase();
+		return (e === "text." ? /^[a-z]{2,3}(-[a-z0-9]+)*$/ : /^[a-z0-9-]+$/).test(n) ? n : "";
+	}, o = n.map((e) => e.endsWith(".") ? a(e) && e + a(e) : e);
+	return [...new Set([...o, t ?? ""])].filter(Boolean);
 }
 function I({ job: e, preview: t }) {
-	let { columns: n } = e.choices.value, r = t.columns.filter(({ field: e }) => !e).length;
+	let { columns: n } = e.choices.value, r = t.columns.some(({ sample: e }) => e), i = t.columns.filter(({ sample: e }) => e || !r || t.errors.length > 0), a = i.filter(({ field: e }) => !e).length;
 	return _("section", {
 		"aria-labelledby": "import-columns",
 		children: [
@@ -233,9 +244,9 @@ function I({ job: e, preview: t }) {
 				id: "import-columns",
 				children: k("columns")
 			}),
-			r > 0 && _(S, {
+			a > 0 && _(S, {
 				kind: "warning",
-				children: k("columns.ignored", { count: r })
+				children: k("columns.ignored", { count: a })
 			}),
 			_("table", {
 				class: "admin-table import-columns",
@@ -256,7 +267,7 @@ function I({ job: e, preview: t }) {
 						scope: "col",
 						children: k("column.field")
 					})
-				] }) }), _("tbody", { children: t.columns.map((r) => _("tr", { children: [
+				] }) }), _("tbody", { children: i.map((r) => _("tr", { children: [
 					_("th", {
 						scope: "row",
 						children: r.letter
@@ -277,7 +288,7 @@ function I({ job: e, preview: t }) {
 						children: [_("option", {
 							value: "",
 							children: k("column.ignore")
-						}), F(r, t.fields).map((e) => _("option", {
+						}), F(r, t).map((e) => _("option", {
 							value: e,
 							children: j(e)
 						}, e))]
@@ -297,15 +308,15 @@ var L = [
 		this.choices = d({
 			passwords: "temporary",
 			columns: {}
-		}), this.preview = d(null), this.isReading = d(!1), this.skipsInvalid = d(!1), this.error = d(""), this.progress = d(null), this.isRetrying = d(!1), this.result = d(null), this.hasSavedPasswords = d(!1), this.rows = i(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = i(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = i(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = h(), this.kind = e;
+		}), this.preview = d(null), this.sheets = d([]), this.isReading = d(!1), this.skipsInvalid = d(!1), this.error = d(""), this.progress = d(null), this.isRetrying = d(!1), this.result = d(null), this.hasSavedPasswords = d(!1), this.rows = i(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = i(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = i(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = h(), this.kind = e;
 	}
 	async open(e) {
-		this.generation += 1, this.preview.value = null, this.isReading.value = !1, this.choices.value = {
+		this.generation += 1, this.preview.value = null, this.sheets.value = [], this.isReading.value = !1, this.choices.value = {
 			passwords: this.choices.peek().passwords,
 			columns: {}
 		};
 		let t = e.size > R, n = t ? null : await e.arrayBuffer().catch(() => null);
-		if (this.file = n && new Blob([n], { type: "text/csv" }), this.file) return this.read();
+		if (this.file = n && new Blob([n], { type: "application/octet-stream" }), this.file) return this.read();
 		this.error.value = k(t ? "file.tooLarge" : "file.unreadable");
 	}
 	choose(e) {
@@ -330,7 +341,7 @@ var L = [
 			file: n,
 			timeoutMs: B
 		}, c = await x("POST /v1/admin/import/{kind}/preview", s).catch((t) => (e === this.generation && (this.error.value = H(t)), null));
-		e === this.generation && (this.preview.value = c, this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = h());
+		e === this.generation && (this.preview.value = c, c && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = h());
 	}
 	async apply() {
 		let e = this.preview.peek();
@@ -430,7 +441,7 @@ function G({ rows: e, order: t, label: n }) {
 							i.map((e) => _("p", { children: W(e) }, W(e)))
 						]
 					}),
-					o.map((e) => _("td", { children: _("bdi", { children: n[e] }) }, e))
+					o.map((e) => _("td", { children: _("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
 				]
 			}, e)) })]
 		})
@@ -556,6 +567,18 @@ function Z({ job: e }) {
 					onClick: (e) => e.currentTarget.value = "",
 					onChange: ({ currentTarget: { files: t } }) => t?.[0] && e.open(t[0])
 				}, e.kind),
+				e.sheets.value.length > 1 && _(n, {
+					label: k("sheet"),
+					choices: e.sheets.value.map((e) => ({
+						value: e,
+						label: e
+					})),
+					value: e.choices.value.sheet ?? e.preview.value?.sheet ?? "",
+					onChange: (t) => e.choose({
+						sheet: t.currentTarget.value,
+						columns: {}
+					})
+				}),
 				_(u, {
 					icon: f,
 					onClick: () => E(`${e.kind}.csv`, [Object.keys(t).map(j), Object.values(t)]),
@@ -604,7 +627,7 @@ function Q({ job: e, preview: t }) {
 			_(G, {
 				label: k(`kind.${e.kind}`),
 				rows: i ? t.rows.filter(({ status: e }) => e === i) : t.rows,
-				order: t.columns.flatMap(({ field: e }) => e ?? [])
+				order: t.columns.flatMap(({ field: e, sample: t }) => e && t ? e : [])
 			}, i)
 		]
 	});

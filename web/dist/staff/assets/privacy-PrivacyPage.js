@@ -1,9 +1,9 @@
-import { An as e, C as t, Dn as n, F as r, Hn as i, Jt as a, Kn as o, Mn as s, On as c, P as l, S as u, T as d, Z as f, Zt as p, cn as m, i as h, jt as g, kn as _, l as ee, nn as v, qn as y, r as b, sn as x, w as S, x as C, zn as te } from "./shared.js";
-import { n as w, r as T, t as E } from "./Sheet.js";
-import { n as D, t as O } from "./labels.js";
-import { t as k } from "./saveFile.js";
+import { An as e, C as t, Dn as n, F as r, Hn as i, Jt as a, Kn as o, Mn as s, On as c, P as l, S as u, T as d, Z as f, Zt as p, cn as m, i as h, jt as g, kn as _, l as v, nn as y, qn as b, r as x, sn as ee, w as S, x as C, zn as te } from "./shared.js";
+import { n as w, r as ne, t as re } from "./Sheet.js";
+import { n as T, t as E } from "./labels.js";
+import { t as D } from "./saveFile.js";
 // src/admin/privacy/i18n.ts
-var A = c({
+var O = c({
 	loading: "Loading…",
 	status: "Status",
 	subject: "Applies to",
@@ -32,7 +32,8 @@ var A = c({
 	"preview.title": "Conversations",
 	"preview.hint": "Exclude conversations of other people. Anyone could have typed the address of an unverified one.",
 	"preview.none": "There are no conversations.",
-	"preview.merged": "This covers {count} merged contacts.",
+	"preview.merged": "This covers {count} profiles of this person.",
+	"preview.duplicates": "These contacts may be the same person, and are not included. Merge them first, or make a request for each.",
 	"preview.include": "Include",
 	"preview.includeOne": "Include the conversation of {time}",
 	"preview.started": "Started",
@@ -80,7 +81,7 @@ var A = c({
 	"export.running": "Downloading…",
 	"export.interrupted": "The export was interrupted, and nothing was saved. Try again.",
 	"holds.title": "Place a legal hold",
-	"holds.intro": "A hold blocks erasure, retention, redaction and the deletion of files.",
+	"holds.intro": "A hold blocks erasure, retention, redaction and the deletion of files and contact data. It covers whole threads.",
 	"holds.place": "Place hold",
 	"holds.tooLate": "The hold is active, but the erasure of these had already begun: {ids}",
 	"holds.active": "Active holds",
@@ -116,20 +117,20 @@ var A = c({
 	"error.changed": "The list of conversations has changed. Check it again.",
 	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
 	"error.level": "This requires storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => n(() => import("./privacy-de.js"), [], import.meta.url) }), j = 1e3, M = {
+}, { de: () => n(() => import("./privacy-de.js"), [], import.meta.url) }), k = 1e3, A = {
 	no_session: "error.noSession",
 	erasure_changed: "error.changed",
 	backfill_running: "error.backfill",
 	level_too_low: "error.level"
 };
-function N(e) {
-	let n = e.code && M[e.code];
-	return n ? A(n) : t(e);
+function j(e) {
+	let n = e.code && A[e.code];
+	return n ? O(n) : t(e);
 }
-var P = (...e) => ({ "Idempotency-Key": te(m, e) });
-function F(e, t) {
+var M = (...e) => ({ "Idempotency-Key": te(m, e) });
+function N(e, t) {
 	o(() => {
-		let n = t ? setTimeout(() => void e.load(), j) : void 0;
+		let n = t ? setTimeout(() => void e.load(), k) : void 0;
 		return () => clearTimeout(n);
 	}, [
 		e,
@@ -138,14 +139,14 @@ function F(e, t) {
 	]);
 }
 // src/admin/privacy/parts.tsx
-var I = (t) => new Intl.DateTimeFormat(e.value, {
+var P = (t) => new Intl.DateTimeFormat(e.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(t)), L = ({ problem: e }) => e && g(w, {
+}).format(new Date(t)), F = ({ problem: e }) => e && g(w, {
 	kind: "error",
-	children: N(e.details)
+	children: j(e.details)
 });
-function R({ label: e, columns: t, children: n }) {
+function I({ label: e, columns: t, children: n }) {
 	return g("section", {
 		class: "privacy-table",
 		tabIndex: 0,
@@ -160,35 +161,155 @@ function R({ label: e, columns: t, children: n }) {
 		})
 	});
 }
-var z = ({ session: e, children: t }) => g("a", {
-	href: `${ee("history")}?session=${e}`,
+var L = ({ session: e, children: t }) => g("a", {
+	href: `${v("history")}?session=${e}`,
 	children: t
 });
-function B({ of: { session: e, contact_id: t, service: n } }) {
+function R({ of: { session: e, contact_id: t, service: n } }) {
 	let r = g("code", { children: e ?? t ?? n });
-	return g(y, { children: [
-		A(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
+	return g(b, { children: [
+		O(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
 		" ",
-		e ? g(z, {
+		e ? g(L, {
 			session: e,
 			children: r
 		}) : r
 	] });
 }
-var V = ({ value: e, onInput: t }) => g(r, {
-	label: A("reference"),
-	hint: A("reference.hint"),
+var z = ({ value: e, onInput: t }) => g(r, {
+	label: O("reference"),
+	hint: O("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
 	value: e,
 	onInput: ({ currentTarget: e }) => t(e.value)
-}), H = 6e4;
-function U(e) {
+}), B = ["contact", "session"], ie = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+function V(e) {
+	let { contact: t, session: n, service: r } = h.value;
+	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
+}
+var H = (e = {}) => x({
+	contact: "",
+	session: "",
+	service: "",
+	...e
+}, { step: !0 }), U = async (e) => e ? (await a("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function W({ kinds: e }) {
+	let t = V(e), n = i(null), r = i(!0);
+	return o(() => {
+		r.current || n.current?.querySelector("input.field, button")?.focus(), r.current = !1;
+	}, [t === null]), g("div", {
+		ref: n,
+		children: t ? g(G, { subject: t }) : g(q, { kinds: e })
+	});
+}
+function G({ subject: e }) {
+	let t = "contact_id" in e ? e.contact_id : "", n = u(() => U(t), t).data.value?.[0];
+	return g("div", {
+		class: "privacy-subject",
+		children: [g("div", {
+			class: "grow",
+			children: [n && g("p", { children: [
+				g("b", {
+					dir: "auto",
+					children: T(n)
+				}),
+				" ",
+				E(n)
+			] }), g("p", { children: g(R, { of: e }) })]
+		}), g(l, {
+			small: !0,
+			onClick: () => H(),
+			children: O("find.change")
+		})]
+	});
+}
+function K({ id: e }) {
+	let t = u(() => U(e), e).data.value?.[0];
+	return g(l, {
+		small: !0,
+		onClick: () => H({ contact: e }),
+		children: [
+			g("bdi", { children: t ? T(t) : e }),
+			" ",
+			t && g("span", {
+				class: "soft",
+				children: E(t)
+			})
+		]
+	});
+}
+function q({ kinds: e }) {
+	let t = s("contact"), n = s(""), i = s(""), { data: a, problem: o } = u(() => U(n.value), n.value), c = (e) => {
+		let r = String(new FormData(e).get("subject")).trim();
+		i.value = t.value === "session" && !ie.test(r) ? O("find.notAnId") : "", t.value === "contact" ? n.value = r : i.value || H({ [t.value]: r });
+	}, d = t.value === "contact" ? a.value : null;
+	return g("form", {
+		class: "privacy-form",
+		onSubmit: (e) => {
+			e.preventDefault(), c(e.currentTarget);
+		},
+		children: [
+			g("div", {
+				class: "admin-toolbar",
+				children: [
+					g(r, {
+						label: O("find.kind"),
+						choices: e.map((e) => ({
+							value: e,
+							label: O(`kind.${e}`)
+						})),
+						value: t.value,
+						onChange: ({ currentTarget: e }) => t.value = e.value
+					}),
+					g("div", {
+						class: "grow",
+						children: g(r, {
+							label: O(`find.${t.value}`),
+							name: "subject",
+							required: !0,
+							autocomplete: "off",
+							error: i.value
+						})
+					}),
+					g(l, {
+						type: "submit",
+						children: O(t.value === "contact" ? "find.search" : "find.select")
+					})
+				]
+			}),
+			g(F, { problem: o.value }),
+			g("p", {
+				class: "soft",
+				role: "status",
+				children: d && O("find.count", { count: d.length })
+			}),
+			d?.map((e) => g(l, {
+				class: "privacy-hit",
+				onClick: () => H({ contact: e.contact_id }),
+				children: [
+					g("b", {
+						dir: "auto",
+						children: T(e)
+					}),
+					" ",
+					g("span", {
+						class: "soft cut",
+						children: E(e)
+					})
+				]
+			}, e.contact_id))
+		]
+	});
+}
+// src/admin/privacy/Preview.tsx
+var J = 6e4;
+function Y(e) {
 	let t = {
 		query: { dry_run: !0 },
 		body: e,
-		timeoutMs: H
+		timeoutMs: J
 	}, n = u(() => a("POST /v1/admin/erasures", t), ""), r = s(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], o = i.filter((e) => r.value.has(e));
 	return {
 		resource: n,
@@ -201,33 +322,38 @@ function U(e) {
 		count: i.length - o.length
 	};
 }
-var ne = ({ verified: e, open: t, held: n }) => [
-	A(e ? "preview.verified" : "preview.unverified"),
-	t && A("preview.open"),
-	n && A("preview.held")
+var ae = ({ verified: e, open: t, held: n }) => [
+	O(e ? "preview.verified" : "preview.unverified"),
+	t && O("preview.open"),
+	n && O("preview.held")
 ].filter(Boolean).join(", ");
-function W({ preview: { resource: e, excluded: t, toggle: n } }) {
+function X({ preview: { resource: e, excluded: t, toggle: n } }) {
 	let { value: r } = e.data;
-	if (e.problem.value) return g(L, { problem: e.problem.value });
+	if (e.problem.value) return g(F, { problem: e.problem.value });
 	if (!r) return g("p", {
 		class: "soft",
-		children: A("loading")
+		children: O("loading")
 	});
 	let i = [
-		A("preview.include"),
-		A("preview.started"),
-		A("kind.service"),
-		A("preview.unit"),
-		A("status")
+		O("preview.include"),
+		O("preview.started"),
+		O("kind.service"),
+		O("preview.unit"),
+		O("status")
 	];
-	return g(y, { children: [
-		r.contacts.length > 1 && g("p", { children: A("preview.merged", { count: r.contacts.length }) }),
+	return g(b, { children: [
+		r.contacts.length > 1 && g("p", { children: O("preview.merged", { count: r.contacts.length }) }),
+		r.duplicates?.length > 0 && g(w, {
+			kind: "warning",
+			children: O("preview.duplicates")
+		}),
+		r.duplicates?.map((e) => g("div", { children: g(K, { id: e }) }, e)),
 		g("p", {
 			class: "soft",
-			children: A(r.conversations.length ? "preview.hint" : "preview.none")
+			children: O(r.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		r.conversations.length > 0 && g(R, {
-			label: A("preview.title"),
+		r.conversations.length > 0 && g(I, {
+			label: O("preview.title"),
 			columns: i,
 			children: r.conversations.map((e) => {
 				let { session: r, started: i, service: a, unit: o } = e;
@@ -236,151 +362,46 @@ function W({ preview: { resource: e, excluded: t, toggle: n } }) {
 					children: [
 						g("td", { children: g("input", {
 							type: "checkbox",
-							"aria-label": A("preview.includeOne", { time: I(i) }),
+							"aria-label": O("preview.includeOne", { time: P(i) }),
 							checked: !t.value.has(r),
 							onChange: () => n(r)
 						}) }),
-						g("td", { children: g(z, {
+						g("td", { children: g(L, {
 							session: r,
-							children: I(i)
+							children: P(i)
 						}) }),
 						g("td", { children: a }),
 						g("td", { children: o }),
-						g("td", { children: ne(e) })
+						g("td", { children: ae(e) })
 					]
 				}, r);
 			})
 		})
 	] });
 }
-// src/admin/privacy/Subject.tsx
-var G = ["contact", "session"], K = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-function q(e) {
-	let { contact: t, session: n, service: r } = h.value;
-	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
-}
-var J = (e = {}) => b({
-	contact: "",
-	session: "",
-	service: "",
-	...e
-}, { step: !0 }), Y = async (e) => e ? (await a("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function X({ kinds: e }) {
-	let t = q(e), n = i(null), r = i(!0);
-	return o(() => {
-		r.current || n.current?.querySelector("input.field, button")?.focus(), r.current = !1;
-	}, [t === null]), g("div", {
-		ref: n,
-		children: t ? g(re, { subject: t }) : g(ie, { kinds: e })
-	});
-}
-function re({ subject: e }) {
-	let t = "contact_id" in e ? e.contact_id : "", n = u(() => Y(t), t).data.value?.[0];
-	return g("div", {
-		class: "privacy-subject",
-		children: [g("div", {
-			class: "grow",
-			children: [n && g("p", { children: [
-				g("b", {
-					dir: "auto",
-					children: D(n)
-				}),
-				" ",
-				O(n)
-			] }), g("p", { children: g(B, { of: e }) })]
-		}), g(l, {
-			small: !0,
-			onClick: () => J(),
-			children: A("find.change")
-		})]
-	});
-}
-function ie({ kinds: e }) {
-	let t = s("contact"), n = s(""), i = s(""), { data: a, problem: o } = u(() => Y(n.value), n.value), c = (e) => {
-		let r = String(new FormData(e).get("subject")).trim();
-		i.value = t.value === "session" && !K.test(r) ? A("find.notAnId") : "", t.value === "contact" ? n.value = r : i.value || J({ [t.value]: r });
-	}, d = t.value === "contact" ? a.value : null;
-	return g("form", {
-		class: "privacy-form",
-		onSubmit: (e) => {
-			e.preventDefault(), c(e.currentTarget);
-		},
-		children: [
-			g("div", {
-				class: "admin-toolbar",
-				children: [
-					g(r, {
-						label: A("find.kind"),
-						choices: e.map((e) => ({
-							value: e,
-							label: A(`kind.${e}`)
-						})),
-						value: t.value,
-						onChange: ({ currentTarget: e }) => t.value = e.value
-					}),
-					g("div", {
-						class: "grow",
-						children: g(r, {
-							label: A(`find.${t.value}`),
-							name: "subject",
-							required: !0,
-							autocomplete: "off",
-							error: i.value
-						})
-					}),
-					g(l, {
-						type: "submit",
-						children: A(t.value === "contact" ? "find.search" : "find.select")
-					})
-				]
-			}),
-			g(L, { problem: o.value }),
-			g("p", {
-				class: "soft",
-				role: "status",
-				children: d && A("find.count", { count: d.length })
-			}),
-			d?.map((e) => g(l, {
-				class: "privacy-hit",
-				onClick: () => J({ contact: e.contact_id }),
-				children: [
-					g("b", {
-						dir: "auto",
-						children: D(e)
-					}),
-					" ",
-					g("span", {
-						class: "soft cut",
-						children: O(e)
-					})
-				]
-			}, e.contact_id))
-		]
-	});
-}
 // src/admin/privacy/AccessExport.tsx
-async function ae(e) {
+async function oe(e) {
 	let t = {
 		Authorization: `Bearer ${p.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, n = () => Promise.reject(A("export.interrupted")), r = {
+	}, n = () => Promise.reject(O("export.interrupted")), r = {
 		method: "POST",
 		headers: t,
 		body: JSON.stringify(e)
-	}, i = await fetch(new URL("v1/admin/access-exports", x), r).catch(n);
-	if (!i.ok) throw new v(i.status, await i.json().catch(() => null));
-	k(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
+	}, i = await fetch(new URL("v1/admin/access-exports", ee), r).catch(n);
+	if (!i.ok) throw new y(i.status, await i.json().catch(() => null));
+	D(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
 }
-function oe({ subject: e }) {
-	let t = U(e), n = s(!1), { busy: r, error: i, run: a } = C(N);
-	return g(y, { children: [g(W, { preview: t }), t.resource.data.value && g(y, { children: [
+function se({ subject: e }) {
+	let t = Y(e), n = s(!1), { busy: r, error: i, run: a } = C(j);
+	return g(b, { children: [g(X, { preview: t }), t.resource.data.value && g(b, { children: [
 		g("label", {
 			class: "row",
 			children: [g("input", {
 				type: "checkbox",
 				checked: n.value,
 				onChange: () => n.value = !n.value
-			}), A("export.internal")]
+			}), O("export.internal")]
 		}),
 		g("div", {
 			class: "row",
@@ -388,75 +409,75 @@ function oe({ subject: e }) {
 				primary: !0,
 				icon: f,
 				"aria-disabled": r.value,
-				onClick: () => void a(() => ae({
+				onClick: () => void a(() => oe({
 					...e,
 					exclude: t.exclude,
 					internal: n.value
 				})),
-				children: A("export.go")
+				children: O("export.go")
 			}), g("span", {
 				class: "soft",
 				role: "status",
-				children: r.value && A("export.running")
+				children: r.value && O("export.running")
 			})]
 		}),
 		g(S, { text: i.value })
 	] })] });
 }
 // src/admin/privacy/ErasureList.tsx
-var se = async () => k((await a("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
-async function ce(e) {
+var ce = async () => D((await a("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+async function le(e) {
 	let t = await a("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
-	k(JSON.stringify(t, null, 2), `erasure-${e}.json`);
+	D(JSON.stringify(t, null, 2), `erasure-${e}.json`);
 }
-function le() {
+function ue() {
 	let e = s([]), t = e.value.at(-1) ?? "", n = u(() => a("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: r, cursor: i } = n.data.value ?? {};
-	F(n, r?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: o, run: c } = C(N), d = [
-		A("reference"),
-		A("subject"),
-		A("erasure.requested"),
-		A("status"),
-		A("erasure.certificate")
+	N(n, r?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: o, run: c } = C(j), d = [
+		O("reference"),
+		O("subject"),
+		O("erasure.requested"),
+		O("status"),
+		O("erasure.certificate")
 	];
-	return g(y, { children: [
+	return g(b, { children: [
 		g("div", {
 			class: "row privacy-heading",
 			children: [g("h2", {
 				class: "grow",
-				children: A("erasure.requests")
+				children: O("erasure.requests")
 			}), g(l, {
 				small: !0,
 				icon: f,
-				onClick: () => void c(se),
-				children: A("erasure.key")
+				onClick: () => void c(ce),
+				children: O("erasure.key")
 			})]
 		}),
-		g(L, { problem: n.problem.value }),
+		g(F, { problem: n.problem.value }),
 		g(S, { text: o.value }),
 		r?.length === 0 && g("p", {
 			class: "soft",
-			children: A("erasure.none")
+			children: O("erasure.none")
 		}),
-		!!r?.length && g(R, {
-			label: A("erasure.requests"),
+		!!r?.length && g(I, {
+			label: O("erasure.requests"),
 			columns: d,
 			children: r.map((e) => g("tr", { children: [
 				g("td", {
 					dir: "auto",
 					children: e.reference
 				}),
-				g("td", { children: g(B, { of: e }) }),
-				g("td", { children: [I(e.requested_at), g("p", {
+				g("td", { children: g(R, { of: e }) }),
+				g("td", { children: [P(e.requested_at), g("p", {
 					class: "soft small-text",
 					children: e.requested_by
 				})] }),
-				g("td", { children: g(ue, { erasure: e }) }),
+				g("td", { children: g(de, { erasure: e }) }),
 				g("td", { children: e.certificates > 0 && g(l, {
 					small: !0,
 					icon: f,
-					onClick: () => void c(() => ce(e.id)),
-					children: A("erasure.certificate")
+					onClick: () => void c(() => le(e.id)),
+					children: O("erasure.certificate")
 				}) })
 			] }, e.id))
 		}),
@@ -466,29 +487,29 @@ function le() {
 				small: !0,
 				disabled: !t,
 				onClick: () => e.value = e.value.slice(0, -1),
-				children: A("erasure.newer")
+				children: O("erasure.newer")
 			}), g(l, {
 				small: !0,
 				disabled: !i,
 				onClick: () => e.value = [...e.value, i ?? ""],
-				children: A("erasure.older")
+				children: O("erasure.older")
 			})]
 		})
 	] });
 }
-function ue({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
+function de({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
 	let o = [
-		A("erasure.progress", {
+		O("erasure.progress", {
 			erased: t,
 			count: n
 		}),
-		r > 0 && A("erasure.heldCount", { count: r }),
-		i && A("erasure.contactHeld")
+		r > 0 && O("erasure.heldCount", { count: r }),
+		i && O("erasure.contactHeld")
 	];
-	return g(y, { children: [
+	return g(b, { children: [
 		g("b", {
 			role: "status",
-			children: A(`erasure.${e}`)
+			children: O(`erasure.${e}`)
 		}),
 		g("p", {
 			class: "soft small-text",
@@ -496,25 +517,25 @@ function ue({ erasure: { status: e, erased: t, conversations: n, held: r, contac
 		}),
 		a && g("p", {
 			class: "error-line small-text",
-			children: A("erasure.retrying", { error: a })
+			children: O("erasure.retrying", { error: a })
 		})
 	] });
 }
-function de({ subject: e, onAccepted: t }) {
-	let n = U(e), r = s(!1), { value: i } = n.resource.data, a = i?.contact_held || i?.conversations.some(({ held: e }) => e);
-	return g(y, { children: [
-		g(W, { preview: n }),
+function et({ subject: e, onAccepted: t }) {
+	let n = Y(e), r = s(!1), { value: i } = n.resource.data, a = i?.contact_held || i?.conversations.some(({ held: e }) => e);
+	return g(b, { children: [
+		g(X, { preview: n }),
 		a && g(w, {
 			kind: "warning",
-			children: A("erasure.held")
+			children: O("erasure.held")
 		}),
 		i && g("div", { children: g(l, {
 			primary: !0,
 			disabled: n.count === 0 && "session" in e,
 			onClick: () => r.value = !0,
-			children: A("erasure.start")
+			children: O("erasure.start")
 		}) }),
-		r.value && g(et, {
+		r.value && g(tt, {
 			subject: e,
 			preview: n,
 			onAccepted: t,
@@ -522,8 +543,8 @@ function de({ subject: e, onAccepted: t }) {
 		})
 	] });
 }
-function et({ subject: e, preview: { resource: t, exclude: n, count: i }, onAccepted: o, onClose: c }) {
-	let [l, u] = [s(""), s("")], { busy: f, error: p, run: m } = C(N), h = P(l.value, i), _ = async () => {
+function tt({ subject: e, preview: { resource: t, exclude: n, count: i }, onAccepted: o, onClose: c }) {
+	let [l, u] = [s(""), s("")], { busy: f, error: p, run: m } = C(j), h = M(l.value, i), _ = async () => {
 		let r = {
 			...e,
 			exclude: n,
@@ -535,24 +556,24 @@ function et({ subject: e, preview: { resource: t, exclude: n, count: i }, onAcce
 			body: r,
 			timeoutMs: 6e4
 		}).catch((e) => {
-			throw e instanceof v && e.code === "erasure_changed" && t.load(), e;
+			throw e instanceof y && e.code === "erasure_changed" && t.load(), e;
 		}), o();
 	};
 	return g(d, {
-		title: A("erasure.confirm"),
-		action: A("erasure.go"),
+		title: O("erasure.confirm"),
+		action: O("erasure.go"),
 		disabled: f.value || u.value.trim() !== String(i),
 		error: p.value,
 		onSubmit: () => void m(_),
 		onClose: c,
 		children: [
-			g("p", { children: A("session" in e ? "erasure.conversations" : "erasure.contact", { count: i }) }),
-			g(V, {
+			g("p", { children: O("session" in e ? "erasure.conversations" : "erasure.contact", { count: i }) }),
+			g(z, {
 				value: l.value,
 				onInput: (e) => l.value = e
 			}),
 			g(r, {
-				label: A("erasure.type", { count: String(i) }),
+				label: O("erasure.type", { count: String(i) }),
 				inputMode: "numeric",
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => u.value = e.value
@@ -561,9 +582,9 @@ function et({ subject: e, preview: { resource: t, exclude: n, count: i }, onAcce
 	});
 }
 // src/admin/privacy/Holds.tsx
-var Z = [...G, "service"];
-function tt({ subject: e, onPlaced: t }) {
-	let n = s(""), { busy: r, error: i, run: o } = C(N), c = P(n.value), u = async () => {
+var Z = [...B, "service"];
+function nt({ subject: e, onPlaced: t }) {
+	let n = s(""), { busy: r, error: i, run: o } = C(j), c = M(n.value), u = async () => {
 		let r = {
 			...e,
 			reference: n.value.trim()
@@ -582,7 +603,7 @@ function tt({ subject: e, onPlaced: t }) {
 			class: "admin-toolbar",
 			children: [g("div", {
 				class: "grow",
-				children: g(V, {
+				children: g(z, {
 					value: n.value,
 					onInput: (e) => n.value = e
 				})
@@ -590,54 +611,54 @@ function tt({ subject: e, onPlaced: t }) {
 				type: "submit",
 				primary: !0,
 				disabled: r.value,
-				children: A("holds.place")
+				children: O("holds.place")
 			})]
 		}), g(S, { text: i.value })]
 	});
 }
-function nt({ hold: { id: e, reference: t }, onClose: n }) {
-	let { busy: r, error: i, run: o } = C(N), s = async () => {
+function rt({ hold: { id: e, reference: t }, onClose: n }) {
+	let { busy: r, error: i, run: o } = C(j), s = async () => {
 		await a("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
-			if (!(e instanceof v && e.status === 404)) throw e;
+			if (!(e instanceof y && e.status === 404)) throw e;
 		}), n();
 	};
 	return g(d, {
-		title: A("holds.releaseTitle", { reference: _(t) }),
-		action: A("holds.releaseGo"),
+		title: O("holds.releaseTitle", { reference: _(t) }),
+		action: O("holds.releaseGo"),
 		disabled: r.value,
 		error: i.value,
 		onSubmit: () => void o(s),
 		onClose: n,
-		children: g("p", { children: A("holds.releaseHint") })
+		children: g("p", { children: O("holds.releaseHint") })
 	});
 }
-function rt({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${A(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${A("retention.counts", {
+function it({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
+	return `${O(t ? "retention.finished" : "retention.running", { time: P(t ?? e) })} ${O("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
 		held: a
 	})}`;
 }
-function it({ rules: e }) {
-	return e.length === 0 ? g("p", { children: A("retention.none") }) : g(R, {
-		label: A("retention.title"),
+function at({ rules: e }) {
+	return e.length === 0 ? g("p", { children: O("retention.none") }) : g(I, {
+		label: O("retention.title"),
 		columns: [
-			A("retention.data"),
-			A("retention.keep"),
-			A("retention.pending")
+			O("retention.data"),
+			O("retention.keep"),
+			O("retention.pending")
 		],
 		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => g("tr", { children: [
-			g("td", { children: A(`retention.${e}`, { service: t }) }),
-			g("td", { children: n ?? A("retention.forever") }),
-			g("td", { children: r && g("b", { children: A("retention.from", {
+			g("td", { children: O(`retention.${e}`, { service: t }) }),
+			g("td", { children: n ?? O("retention.forever") }),
+			g("td", { children: r && g("b", { children: O("retention.from", {
 				keep: r.keep,
-				time: I(r.effective_at)
+				time: P(r.effective_at)
 			}) }) })
 		] }, `${e} ${t}`))
 	});
 }
-function at({ now: e, onConfirm: t }) {
+function ot({ now: e, onConfirm: t }) {
 	return g("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
@@ -645,18 +666,18 @@ function at({ now: e, onConfirm: t }) {
 		},
 		children: [g(w, {
 			kind: "warning",
-			children: A("retention.paused", { time: I(e) })
+			children: O("retention.paused", { time: P(e) })
 		}), g("div", {
 			class: "admin-toolbar",
 			children: [g(r, {
-				label: A("retention.today"),
+				label: O("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
 			}), g(l, {
 				type: "submit",
 				primary: !0,
-				children: A("retention.confirm")
+				children: O("retention.confirm")
 			})]
 		})]
 	});
@@ -666,89 +687,89 @@ var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let e = q(G), t = s(0);
-		return g(y, { children: [
-			g("h2", { children: A("erasure.title") }),
+		let e = V(B), t = s(0);
+		return g(b, { children: [
+			g("h2", { children: O("erasure.title") }),
 			g("p", {
 				class: "soft",
-				children: A("erasure.intro")
+				children: O("erasure.intro")
 			}),
-			g(X, { kinds: G }),
-			e && g(de, {
+			g(W, { kinds: B }),
+			e && g(et, {
 				subject: e,
 				onAccepted: () => {
-					t.value += 1, J();
+					t.value += 1, H();
 				}
 			}, JSON.stringify(e)),
-			g(le, {}, t.value)
+			g(ue, {}, t.value)
 		] });
 	},
 	export: function() {
-		let e = q(G);
-		return g(y, { children: [
-			g("h2", { children: A("export.title") }),
+		let e = V(B);
+		return g(b, { children: [
+			g("h2", { children: O("export.title") }),
 			g("p", {
 				class: "soft",
-				children: A("export.intro")
+				children: O("export.intro")
 			}),
-			g(X, { kinds: G }),
-			e && g(oe, { subject: e }, JSON.stringify(e))
+			g(W, { kinds: B }),
+			e && g(se, { subject: e }, JSON.stringify(e))
 		] });
 	},
 	holds: function() {
-		let e = q(Z), t = u(() => a("GET /v1/admin/holds", {}), ""), n = s([]), r = s(null), i = (e) => {
-			n.value = e, J(), t.load();
+		let e = V(Z), t = u(() => a("GET /v1/admin/holds", {}), ""), n = s([]), r = s(null), i = (e) => {
+			n.value = e, H(), t.load();
 		}, o = t.data.value?.holds;
-		return g(y, { children: [
-			g("h2", { children: A("holds.title") }),
+		return g(b, { children: [
+			g("h2", { children: O("holds.title") }),
 			g("p", {
 				class: "soft",
-				children: A("holds.intro")
+				children: O("holds.intro")
 			}),
-			g(X, { kinds: Z }),
-			e && g(tt, {
+			g(W, { kinds: Z }),
+			e && g(nt, {
 				subject: e,
 				onPlaced: i
 			}, JSON.stringify(e)),
 			n.value.length > 0 && g(w, {
 				kind: "error",
-				children: A("holds.tooLate", { ids: n.value.join(", ") })
+				children: O("holds.tooLate", { ids: n.value.join(", ") })
 			}),
 			g("h2", {
 				class: "privacy-heading",
-				children: A("holds.active")
+				children: O("holds.active")
 			}),
-			g(L, { problem: t.problem.value }),
+			g(F, { problem: t.problem.value }),
 			o?.length === 0 && g("p", {
 				class: "soft",
-				children: A("holds.none")
+				children: O("holds.none")
 			}),
-			!!o?.length && g(R, {
-				label: A("holds.active"),
+			!!o?.length && g(I, {
+				label: O("holds.active"),
 				columns: [
-					A("reference"),
-					A("subject"),
-					A("holds.placed"),
-					A("holds.action")
+					O("reference"),
+					O("subject"),
+					O("holds.placed"),
+					O("holds.action")
 				],
 				children: o.map((e) => g("tr", { children: [
 					g("td", {
 						dir: "auto",
 						children: e.reference
 					}),
-					g("td", { children: g(B, { of: e }) }),
-					g("td", { children: [I(e.placed_at), g("p", {
+					g("td", { children: g(R, { of: e }) }),
+					g("td", { children: [P(e.placed_at), g("p", {
 						class: "soft small-text",
 						children: e.placed_by
 					})] }),
 					g("td", { children: g(l, {
 						small: !0,
 						onClick: () => r.value = e,
-						children: A("holds.release")
+						children: O("holds.release")
 					}) })
 				] }, e.id))
 			}),
-			r.value && g(nt, {
+			r.value && g(rt, {
 				hold: r.value,
 				onClose: () => {
 					r.value = null, t.load();
@@ -760,56 +781,56 @@ var Q = {
 	// src/admin/privacy/Retention.tsx
 	function() {
 		let e = u(() => a("GET /v1/admin/retention", {}), ""), { value: t } = e.data, n = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
-		F(e, n);
-		let { error: r, run: i } = C(N), o = (t) => void i(() => t().then(() => e.load()));
-		return g(y, { children: [
-			g("h2", { children: A("retention.title") }),
+		N(e, n);
+		let { error: r, run: i } = C(j), o = (t) => void i(() => t().then(() => e.load()));
+		return g(b, { children: [
+			g("h2", { children: O("retention.title") }),
 			g("p", {
 				class: "soft",
-				children: A("retention.intro")
+				children: O("retention.intro")
 			}),
-			g(L, { problem: e.problem.value }),
-			t?.paused && g(at, {
+			g(F, { problem: e.problem.value }),
+			t?.paused && g(ot, {
 				now: t.now,
 				onConfirm: (e) => o(() => a("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			t && g(it, { rules: t.rules }),
-			t && g(y, { children: [g("div", {
+			t && g(at, { rules: t.rules }),
+			t && g(b, { children: [g("div", {
 				class: "row privacy-heading",
 				children: [g("h2", {
 					class: "grow",
-					children: A("retention.pass")
+					children: O("retention.pass")
 				}), g(l, {
 					small: !0,
 					disabled: n || t.paused || !t.rules.some(({ keep: e }) => e),
 					onClick: () => o(() => a("POST /v1/admin/retention/passes", {})),
-					children: A("retention.run")
+					children: O("retention.run")
 				})]
 			}), g("p", {
 				role: "status",
-				children: t.pass ? rt(t.pass) : A("retention.noPass")
+				children: t.pass ? it(t.pass) : O("retention.noPass")
 			})] }),
 			g(S, { text: r.value })
 		] });
 	}
 }, $ = Object.keys(Q);
-function ot() {
+function st() {
 	let e = $.find((e) => e === h.value.tab) ?? "erasure", t = Q[e];
-	return g(E, {
-		title: T("page.privacy"),
+	return g(re, {
+		title: ne("page.privacy"),
 		class: "privacy",
 		children: [g("fieldset", {
 			class: "switch",
 			children: [g("legend", {
 				class: "unseen",
-				children: A("tab.label")
+				children: O("tab.label")
 			}), $.map((t) => g("label", { children: [g("input", {
 				type: "radio",
 				name: "privacy-tab",
 				checked: t === e,
-				onChange: () => b({ tab: t }, { step: !0 })
-			}), A(`tab.${t}`)] }, t))]
+				onChange: () => x({ tab: t }, { step: !0 })
+			}), O(`tab.${t}`)] }, t))]
 		}), g(t, {})]
 	});
 }
-export { ot as default };
+export { st as default };

@@ -1,4 +1,4 @@
-import { An as e, C as t, Dn as n, Ft as r, Gn as i, Gt as a, Hn as o, Ht as s, It as c, Jn as l, Jt as u, Kn as d, Mn as f, Mt as p, On as m, Ot as h, P as g, Pt as _, Rt as v, S as y, Un as ee, Wn as b, X as x, Xt as S, Z as C, Zt as w, a as T, an as te, c as ne, ct as re, dn as ie, f as ae, fn as oe, i as E, jn as se, jt as D, l as ce, n as le, nn as ue, o as de, qn as O, r as k, sn as et, t as tt, tn as nt, un as A, vn as rt, x as it, zn as at, zt as ot } from "./shared.js";
+import { An as e, C as t, Dn as n, Ft as r, Gn as i, Gt as a, Hn as o, Ht as s, It as c, Jn as l, Jt as u, Kn as d, Mn as f, Mt as p, On as m, Ot as h, P as g, Pt as _, Rt as v, S as y, Un as ee, Wn as b, X as x, Xt as S, Z as C, Zt as w, _ as T, a as te, an as ne, c as re, ct as ie, dn as ae, fn as oe, i as E, jn as se, jt as D, l as ce, n as le, nn as ue, o as de, qn as O, r as k, sn as et, t as tt, tn as nt, un as A, vn as rt, x as it, zn as at, zt as ot } from "./shared.js";
 // src/reports/i18n/en.ts
 var st = {
 	title: "Reports",
@@ -839,7 +839,7 @@ function li({ axis: e, controls: t, ...n }) {
 	let { slots: r, series: a, title: o, target: s, kind: c } = n, [l, u] = i(!1), [d, f] = i(-1), p = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, m = r[d], h = D(g, {
 		small: !0,
 		bare: !0,
-		icon: re,
+		icon: ie,
 		"aria-pressed": l,
 		onClick: () => u(!l),
 		children: j("chart.table")
@@ -1740,7 +1740,7 @@ function au({ selection: e, run: t }) {
 		zone: r,
 		unit: o.unit
 	};
-	return D(ae, {
+	return D(T, {
 		label: j("download"),
 		icon: C,
 		worded: !0,
@@ -1909,14 +1909,14 @@ var uu = {
 	}
 }, nd = 6e4, rd = 1e4, id = 31;
 function ad({ who: e }) {
-	let t = at(() => new T(e, {
+	let t = at(() => new te(e, {
 		store: new nt("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
 		onConnect: () => void v()
 	}), []);
 	d(() => (t.start(), () => t.stop()), []);
 	let n = f(!1), r = y(() => sd(n, u("GET /v1/statistics/metrics", {})), "");
-	return D(ne, {
+	return D(re, {
 		page: "reports",
 		socket: t,
 		children: D("main", {
@@ -1942,7 +1942,7 @@ async function sd(e, t) {
 	}
 }
 function cd(e) {
-	let t = f(!1), [n, r] = i(0), { data: a, problem: s } = y(async () => e.error ? null : sd(t, tu(e, te.now())), JSON.stringify(e), n), c = o(null);
+	let t = f(!1), [n, r] = i(0), { data: a, problem: s } = y(async () => e.error ? null : sd(t, tu(e, ne.now())), JSON.stringify(e), n), c = o(null);
 	return (a.value || s.value) && (c.current = a.value), d(() => {
 		let { series: n, now: i = 0 } = a.value ?? {}, o = n && Date.parse(n.to) > i - 864e5, s = K(e.range.from, e.range.to) <= id;
 		if (!n?.backfilling && !(o && s)) return;
@@ -1958,7 +1958,7 @@ function cd(e) {
 function ld({ catalog: e }) {
 	let t = ls(E.value, {
 		zone: e.zone,
-		now: te.now(),
+		now: ne.now(),
 		isSupervisor: S.value
 	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = cd(t), o = it(dd), s = () => t.error ? D(dl, {
 		title: j("error.title"),
@@ -2016,7 +2016,7 @@ function ud({ isRetrying: e }) {
 	});
 }
 function dd(e) {
-	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ie(e.detail ?? "") }) : t(e);
+	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ae(e.detail ?? "") }) : t(e);
 }
 function ef({ problem: e }) {
 	return e.code === "level_too_low" ? D(dl, {

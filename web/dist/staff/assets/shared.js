@@ -1352,7 +1352,7 @@ var oo = {
 	"refused.alreadySent": "A message to a channel cannot be retracted.",
 	"refused.retractExpired": "It is too late to retract this message.",
 	"refused.noIdentifier": "This visitor cannot be blocked, because they gave no email address, phone number or customer number.",
-	"refused.onHold": "A legal hold protects this conversation.",
+	"refused.onHold": "A legal hold protects this data. An admin must release it first.",
 	"refused.erased": "This conversation was erased.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
 }, so = ["en", "de"], V = pi(oo, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
@@ -2205,11 +2205,63 @@ function mp(e = up) {
 		}
 	};
 }
+// src/staff/parts/Menu.tsx
+var hp = 4, gp = 8;
+function _p({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
+		let t = l.current?.getBoundingClientRect();
+		if (!t) return;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + hp;
+		e.style.left = `${Math.max(gp, Math.min(i, innerWidth - n - gp))}px`, e.style.top = `${a + r > innerHeight - gp ? Math.max(gp, t.top - hp - r) : a}px`;
+	};
+	return Z(S, { children: [Z("span", {
+		ref: l,
+		class: "opener",
+		children: Z($, {
+			small: !0,
+			bare: !!n,
+			popovertarget: c,
+			...n ? {} : { iconLabel: e },
+			title: e,
+			class: a,
+			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
+				class: "word",
+				children: e
+			})]
+		})
+	}), Z("div", {
+		id: c,
+		popover: "auto",
+		role: "group",
+		"aria-label": e,
+		class: "menu",
+		onToggle: (e) => {
+			let t = e.currentTarget;
+			t.matches(":popover-open") && (u(t), em(t));
+		},
+		onClick: (e) => {
+			!r && e.target.closest("button") && e.currentTarget.hidePopover();
+		},
+		onKeyDown: (e) => {
+			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
+			let t = [...e.currentTarget.querySelectorAll("button")];
+			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
+		},
+		children: o
+	})] });
+}
+function em(e) {
+	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
+}
+var tm = (e) => {
+	let t = document.getElementById(e);
+	t?.togglePopover() && em(t);
+};
 // src/conversation/events.ts
-function hp(e) {
+function nm(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function gp(e) {
+function rm(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2218,13 +2270,13 @@ function gp(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var _p = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), em = {
+var im = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), am = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, tm = ({ kind: e }) => em[e] ?? !0, nm = 4, rm = 24e4, im = ho, am = class {
+}, om = ({ kind: e }) => am[e] ?? !0, sm = 4, cm = 24e4, lm = ho, um = class {
 	constructor(e, t, n = "") {
 		this.uploads = L([]), this.limits = L(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
@@ -2234,7 +2286,7 @@ var _p = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await im("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await lm("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2272,7 +2324,7 @@ var _p = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = im("GET /v1/sessions/{session}/files/{seq}", {
+		let r = lm("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2285,11 +2337,11 @@ var _p = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + rm
+			until: Date.now() + cm
 		}), r;
 	}
 	remove(e) {
-		return im("DELETE /v1/sessions/{session}/files/{seq}", {
+		return lm("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2306,7 +2358,7 @@ var _p = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= nm && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= sm && !!n?.status;
 				n && po(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2328,7 +2380,7 @@ var _p = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...om(t),
+					...dm(t),
 					status: e
 				});
 			}, this.current = {
@@ -2338,7 +2390,7 @@ var _p = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		});
 	}
 };
-function om(e) {
+function dm(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2346,11 +2398,11 @@ function om(e) {
 	}
 }
 // src/conversation/model.ts
-var sm = 30, cm = 8e3, lm = class {
+var fm = 30, pm = 8e3, mm = class {
 	constructor(e) {
 		this.events = L([]), this.parties = L(new Map()), this.outbox = L([]), this.typists = L(new Map()), this.answers = L(new Map()), this.originals = L(new Map()), this.read = L(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new am(t, e.token, e.through) : null, this.thread = new fs({
+		this.options = e, this.session = t, this.files = e.token ? new um(t, e.token, e.through) : null, this.thread = new fs({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2360,7 +2412,7 @@ var sm = 30, cm = 8e3, lm = class {
 				this.clear(), i();
 			},
 			onUnverified: i,
-			...a ? { onOffline: a } : {}
+			...a && { onOffline: a }
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
@@ -2388,10 +2440,10 @@ var sm = 30, cm = 8e3, lm = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), cm))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), pm))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => hp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => nm(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2410,18 +2462,18 @@ var sm = 30, cm = 8e3, lm = class {
 		for (let e of this.typingTimers.values()) clearTimeout(e);
 		this.thread.dispose();
 	}
-	redact({ of: e, ranges: t }) {
-		this.eventList = this.eventList.map((n) => {
-			if (n.seq !== e || !("text" in n)) return n;
-			let { content: r, answer: i, template: a, attributes: o, ...s } = n;
-			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== i)), {
+	redact({ of: e, ranges: t, field: n }) {
+		this.eventList = this.eventList.map((r) => {
+			if (r.seq !== e) return r;
+			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
+			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				text: _p(s.text, t)
+				[c]: s[c] && im(s[c], t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), hp(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), nm(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2442,14 +2494,36 @@ var sm = 30, cm = 8e3, lm = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= sm ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), sm - e);
+		e >= fm ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), fm - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ln(() => {
-			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
+			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, um = 9e5, dm = class extends lm {
+}, hm = 9e5;
+function gm(e, { field: t, ranges: n }) {
+	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? im(i, n) : i]));
+	if (e.type === "message" && t !== "text") {
+		let { template: t, attributes: n, ...r } = e;
+		return r;
+	}
+	return e.type === "joined" ? {
+		...e,
+		party: {
+			...e.party,
+			nick: im(e.party.nick, n)
+		}
+	} : e.type === "data" ? {
+		...e,
+		set: r("data", e.set)
+	} : e.type === "created" ? {
+		...e,
+		contact: r("contact", e.contact),
+		data: r("data", e.data)
+	} : e;
+}
+var _m = class extends mm {
 	constructor(...e) {
 		super(...e), this.originalTimers = new Map();
 	}
@@ -2471,67 +2545,19 @@ var sm = 30, cm = 8e3, lm = class {
 		super.dispose();
 	}
 	redact(e) {
-		super.redact(e), this.hideOriginal(e.of);
+		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? gm(t, e) : t);
+		for (let t of e.field === "nick" ? this.eventList : []) t.type === "joined" && this.addParty(t.party), t.type === "notice" && this.applyNotice(t);
+		this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), um);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), hm);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, fm = 4, pm = 8;
-function mm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
-		let t = l.current?.getBoundingClientRect();
-		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + fm;
-		e.style.left = `${Math.max(pm, Math.min(i, innerWidth - n - pm))}px`, e.style.top = `${a + r > innerHeight - pm ? Math.max(pm, t.top - fm - r) : a}px`;
-	};
-	return Z(S, { children: [Z("span", {
-		ref: l,
-		class: "opener",
-		children: Z($, {
-			small: !0,
-			bare: !!n,
-			popovertarget: c,
-			...n ? {} : { iconLabel: e },
-			title: e,
-			class: a,
-			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
-				class: "word",
-				children: e
-			})]
-		})
-	}), Z("div", {
-		id: c,
-		popover: "auto",
-		role: "group",
-		"aria-label": e,
-		class: "menu",
-		onToggle: (e) => {
-			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), hm(t));
-		},
-		onClick: (e) => {
-			!r && e.target.closest("button") && e.currentTarget.hidePopover();
-		},
-		onKeyDown: (e) => {
-			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
-			let t = [...e.currentTarget.querySelectorAll("button")];
-			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
-		},
-		children: o
-	})] });
-}
-function hm(e) {
-	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
-}
-var gm = (e) => {
-	let t = document.getElementById(e);
-	t?.togglePopover() && hm(t);
-}, _m = {
+}, eh = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2540,18 +2566,18 @@ var gm = (e) => {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, eh = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => _m[e] ?? e).trim(), th = 8;
-function nh(e) {
+}, th = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => eh[e] ?? e).trim(), nh = 8;
+function rh(e) {
 	return e.code === "wrong_password" ? V("password.wrong") : e.code === "no_password" ? V("password.none") : up(e);
 }
-function rh() {
-	let { busy: e, error: t, run: n } = mp(nh);
+function ih() {
+	let { busy: e, error: t, run: n } = mp(rh);
 	return {
 		busy: e,
 		error: t,
 		submit: async (e, r, i) => {
 			let a = String(e.get("new") ?? "");
-			if ([...a].length < th) t.value = V("password.short", { length: th });
+			if ([...a].length < nh) t.value = V("password.short", { length: nh });
 			else if (a !== e.get("again")) t.value = V("password.differs");
 			else if (a === r) t.value = V("password.same");
 			else return n(() => cc(i, r, a));
@@ -2559,7 +2585,7 @@ function rh() {
 		}
 	};
 }
-var ih = ({ agent: e }) => Z(S, { children: [
+var ah = ({ agent: e }) => Z(S, { children: [
 	Z("input", {
 		hidden: !0,
 		readOnly: !0,
@@ -2569,7 +2595,7 @@ var ih = ({ agent: e }) => Z(S, { children: [
 	}),
 	Z(hf, {
 		label: V("password.new"),
-		hint: V("password.hint", { length: th }),
+		hint: V("password.hint", { length: nh }),
 		name: "new",
 		type: "password",
 		autocomplete: "new-password",
@@ -2583,8 +2609,8 @@ var ih = ({ agent: e }) => Z(S, { children: [
 		required: !0
 	})
 ] });
-function ah({ onClose: e }) {
-	let { busy: t, error: n, submit: r } = rh(), i = R(!1), a = async (e) => {
+function oh({ onClose: e }) {
+	let { busy: t, error: n, submit: r } = ih(), i = R(!1), a = async (e) => {
 		await r(e, String(e.get("current") ?? ""), J.peek()?.token ?? "") && (i.value = !0);
 	};
 	return Z(op, {
@@ -2603,11 +2629,11 @@ function ah({ onClose: e }) {
 			type: "password",
 			autocomplete: "current-password",
 			required: !0
-		}), Z(ih, { agent: J.value?.agent ?? "" })] })
+		}), Z(ah, { agent: J.value?.agent ?? "" })] })
 	}, i.value);
 }
-function oh({ signIn: { agent: e, token: t, password: n } }) {
-	let { busy: r, error: i, submit: a } = rh(), o = ut(null);
+function sh({ signIn: { agent: e, token: t, password: n } }) {
+	let { busy: r, error: i, submit: a } = ih(), o = ut(null);
 	return N(() => o.current?.querySelector("[name=new]")?.focus(), []), Z("form", {
 		ref: o,
 		id: "sign-in",
@@ -2616,7 +2642,7 @@ function oh({ signIn: { agent: e, token: t, password: n } }) {
 		},
 		children: [
 			Z("p", { children: V("password.temporary") }),
-			Z(ih, { agent: e }),
+			Z(ah, { agent: e }),
 			Z(sp, { text: i.value }),
 			Z($, {
 				type: "submit",
@@ -2632,7 +2658,7 @@ function oh({ signIn: { agent: e, token: t, password: n } }) {
 	});
 }
 // src/staff/Frame.tsx
-var sh = [
+var ch = [
 	{
 		page: "",
 		icon: _l,
@@ -2666,13 +2692,13 @@ var sh = [
 		word: "page.admin",
 		isShown: () => ec.value
 	}
-], ch = (e) => new URL(e || ".", U).href, lh = "holdfast-desk", uh = "holdfast-beside", dh = (e, t) => ({
-	href: `${ch(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? uh : t === "" ? lh : void 0
+], lh = (e) => new URL(e || ".", U).href, uh = "holdfast-desk", dh = "holdfast-beside", fh = (e, t) => ({
+	href: `${lh(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? dh : t === "" ? uh : void 0
 });
-function fh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+function ph({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
 	return N(() => rp(() => t.lastReceivedAt), [t]), N(() => {
-		e === "" && (window.name = lh);
+		e === "" && (window.name = uh);
 	}, [e]), Z("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -2681,12 +2707,12 @@ function fh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 				"aria-label": V("page.all"),
 				children: [
 					Z(gl, { class: "mark" }),
-					sh.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...dh(e, t),
+					ch.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...fh(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [Z(n, { size: "large" }), Z("span", { children: V(r) })]
 					}, t)),
-					Z(mh, {})
+					Z(hh, {})
 				]
 			}),
 			a,
@@ -2705,13 +2731,13 @@ function fh({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(ph, { state: t.state.value })
+					Z(mh, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function ph({ state: e }) {
+function mh({ state: e }) {
 	let t = ga(np.value);
 	return Z(S, { children: [Z("span", {
 		id: "line",
@@ -2724,7 +2750,7 @@ function ph({ state: e }) {
 		children: tp.value ? "" : V("status.away")
 	})] });
 }
-function mh() {
+function hh() {
 	let e = J.value?.nick ?? J.value?.agent ?? "", t = R(!1);
 	return Z("div", {
 		class: "self",
@@ -2761,45 +2787,45 @@ function mh() {
 					})
 				]
 			}),
-			t.value && Z(ah, { onClose: () => t.value = !1 })
+			t.value && Z(oh, { onClose: () => t.value = !1 })
 		]
 	});
 }
 // src/staff/sso/popup.ts
-var hh = "popup-", gh = 500, _h = () => window.parent !== window, eg = () => window.open("", "_blank", "popup,width=520,height=680");
-function tg(e) {
+var gh = "popup-", _h = 500, eg = () => window.parent !== window, tg = () => window.open("", "_blank", "popup,width=520,height=680");
+function ng(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), gh);
+		}, i = setInterval(() => e.closed && n(null), _h);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var ng = 45e3, rg = 1e3, ig = () => Y("GET /v1/sign-in", { timeoutMs: ng });
-async function ag(e) {
+var rg = 45e3, ig = 1e3, ag = () => Y("GET /v1/sign-in", { timeoutMs: rg });
+async function og(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function og(e) {
+async function sg(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (_h()) return sg(e);
-	let t = await cg(e, W());
+	if (eg()) return cg(e);
+	let t = await lg(e, W());
 	return "reason" in t ? t : (q.set("sso", t.pending), location.assign(t.url), null);
 }
-async function sg(e) {
-	let t = eg();
+async function cg(e) {
+	let t = tg();
 	if (!t) return { reason: "blocked" };
-	let n = await cg(e, hh + W());
+	let n = await lg(e, gh + W());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await tg(t);
-	return r ? ug(r, n.pending, uc) : { reason: "denied" };
+	let r = await ng(t);
+	return r ? dg(r, n.pending, uc) : { reason: "denied" };
 }
-async function cg(e, t) {
-	let n = await ig().catch(() => null);
+async function lg(e, t) {
+	let n = await ag().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
@@ -2817,7 +2843,7 @@ async function cg(e, t) {
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await ag(a),
+		code_challenge: await og(a),
 		code_challenge_method: "S256",
 		...gs.get("signedOut") ? { max_age: "0" } : {}
 	};
@@ -2827,7 +2853,7 @@ async function cg(e, t) {
 		pending: o
 	};
 }
-async function lg() {
+async function ug() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
@@ -2835,16 +2861,16 @@ async function lg() {
 	}(e)) return;
 	let t = q.get("sso");
 	q.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
-	let n = await ug(e, t, lc);
+	let n = await dg(e, t, lc);
 	n && q.set("ssoFailure", n), location.reload();
 }
-async function ug(e, t, n) {
+async function dg(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, rg)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, ig)
 	};
 	try {
 		return n(await Y("POST /v1/sign-in", {
@@ -2856,7 +2882,7 @@ async function ug(e, t, n) {
 				redirect: U.href,
 				device: ic()
 			},
-			timeoutMs: ng
+			timeoutMs: rg
 		})), gs.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
@@ -2866,7 +2892,7 @@ async function ug(e, t, n) {
 	}
 }
 // src/staff/sso/i18n.ts
-var dg = {
+var fg = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2880,7 +2906,7 @@ var dg = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, fg = {
+}, pg = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2894,11 +2920,11 @@ var dg = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, pg = pi(dg, { de: async () => ({ default: fg }) }), mg = (e) => e && {
-	text: pg(e.reason),
+}, mg = pi(fg, { de: async () => ({ default: pg }) }), hg = (e) => e && {
+	text: mg(e.reason),
 	detail: e.detail
 };
-function hg() {
+function gg() {
 	let e = ac.value;
 	return Z("main", {
 		class: "sign-in",
@@ -2907,34 +2933,34 @@ function hg() {
 			children: [
 				Z(gl, { class: "mark" }),
 				Z("h1", { children: V(e ? "password.choose" : "signIn.title") }),
-				e ? Z(oh, { signIn: e }) : Z(gg, {})
+				e ? Z(sh, { signIn: e }) : Z(_g, {})
 			]
 		})
 	});
 }
-function gg() {
+function _g() {
 	let { value: e } = R(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return N(() => {
-		e && lg();
+		e && ug();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: pg("finishing")
-	}) : Z(_g, {});
+		children: mg("finishing")
+	}) : Z(e_, {});
 }
-function _g() {
+function e_() {
 	let e = R(gs.get("methods")), t = R(null);
 	N(() => {
-		t.value = mg(function() {
+		t.value = hg(function() {
 			let e = q.get("ssoFailure");
 			return q.remove("ssoFailure"), e;
-		}()), go(ig).then((t) => {
+		}()), go(ag).then((t) => {
 			gs.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = tc.value, i = r && (r === "sign_out_unconfirmed" ? pg("unconfirmed") : up({ code: r })), a = Z(e_, {
+	let n = e.value?.providers ?? [], r = tc.value, i = r && (r === "sign_out_unconfirmed" ? mg("unconfirmed") : up({ code: r })), a = Z(t_, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2949,20 +2975,20 @@ function _g() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = mg(await og(e)),
-			children: pg("continue", { title: n })
+			onClick: async () => t.value = hg(await sg(e)),
+			children: mg("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: pg("or")
+			children: mg("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: pg("admins")
+			children: mg("admins")
 		}), a] }) : a
 	] });
 }
-function e_({ isMain: e, onTrouble: t }) {
+function t_({ isMain: e, onTrouble: t }) {
 	let n = R(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
@@ -3006,10 +3032,10 @@ function e_({ isMain: e, onTrouble: t }) {
 	});
 }
 // src/staff/socket.ts
-var t_ = {
+var n_ = {
 	before: 18e5,
 	retry: 6e4
-}, n_ = 1e3, r_ = 2 ** 31 - 1, i_ = class {
+}, r_ = 1e3, i_ = 2 ** 31 - 1, a_ = class {
 	constructor(e, t) {
 		this.state = L("connecting"), this.models = L(new Map()), this.passwordChangesAtConnect = 0, this.passwordChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.socket = this.createSocket();
 	}
@@ -3026,7 +3052,7 @@ var t_ = {
 			onEnd: () => this.end("token_expired"),
 			onLost: (e) => this.isStillSignedIn(e),
 			busy: () => [...this.models.value.values()].some((e) => e.thread.busy),
-			pingAfterMs: n_
+			pingAfterMs: r_
 		});
 	}
 	start() {
@@ -3049,7 +3075,7 @@ var t_ = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new dm({
+		let a = new _m({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === J.value?.agent,
@@ -3126,7 +3152,7 @@ var t_ = {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(r_, Math.max(0, t - Math.min(t_.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(i_, Math.max(0, t - Math.min(n_.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -3139,33 +3165,33 @@ var t_ = {
 				});
 			} catch (e) {
 				if (!(e instanceof K) || !e.retryable) return;
-				await fo(t_.retry);
+				await fo(n_.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function a_() {
+function o_() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var o_ = L(a_());
-addEventListener("popstate", () => o_.value = a_());
-function s_(e, { step: t = !1 } = {}) {
+var s_ = L(o_());
+addEventListener("popstate", () => s_.value = o_());
+function c_(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...o_.peek(),
+		...s_.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), o_.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), s_.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function c_(e, t) {
+function l_(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function l_(e) {
+function u_(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { df as $, mc as $t, rp as A, z as An, hl as At, nf as B, ft as Bn, tl as Bt, up as C, da as Cn, mu as Ct, ap as D, B as Dn, gu as Dt, cp as E, sa as En, tf as Et, hf as F, ln as Fn, ol as Ft, rd as G, st as Gn, cl as Gt, md as H, ut as Hn, _c as Ht, fd as I, ar as In, X as It, _d as J, A as Jn, Y as Jt, cd as K, N as Kn, fl as Kt, fu as L, ur as Ln, rl as Lt, ip as M, R as Mn, el as Mt, gf as N, li as Nn, ll as Nt, np as O, pi as On, af as Ot, $ as P, dn as Pn, il as Pt, lf as Q, rc as Qt, of as R, L as Rn, hc as Rt, pp as S, ha as Sn, cf as St, op as T, oa as Tn, dd as Tt, uu as U, lt as Un, ul as Ut, ef as V, pt as Vn, nl as Vt, _u as W, mt as Wn, sl as Wt, iu as X, b as Xn, _s as Xt, nd as Y, fe as Yn, ec as Yt, gd as Z, J as Zt, tm as _, eo as _n, od as _t, i_ as a, G as an, pu as at, dp as b, ma as bn, sd as bt, fh as c, W as cn, ld as ct, eh as d, co as dn, ad as dt, dc as en, td as et, mm as f, so as fn, ff as ft, _p as g, io as gn, pf as gt, hp as h, no as hn, pd as ht, o_ as i, go as in, hd as it, ep as j, gi as jn, Z as jt, tp as k, fi as kn, cu as kt, ch as l, fo as ln, du as lt, dm as m, ga as mn, lu as mt, c_ as n, K as nn, rf as nt, hg as o, uo as on, sf as ot, gm as p, V as pn, ou as pt, id as q, S as qn, dl as qt, s_ as r, ho as rn, eu as rt, ph as s, U as sn, tu as st, l_ as t, hs as tn, ed as tt, dh as u, H as un, hu as ut, gp as v, ao as vn, au as vt, sp as w, la as wn, uf as wt, mp as x, ro as xn, su as xt, fp as y, _a as yn, ud as yt, mf as z, dt as zn, gc as zt };
+export { df as $, mc as $t, rp as A, z as An, hl as At, nf as B, ft as Bn, tl as Bt, up as C, da as Cn, mu as Ct, ap as D, B as Dn, gu as Dt, cp as E, sa as En, tf as Et, hf as F, ln as Fn, ol as Ft, rd as G, st as Gn, cl as Gt, md as H, ut as Hn, _c as Ht, fd as I, ar as In, X as It, _d as J, A as Jn, Y as Jt, cd as K, N as Kn, fl as Kt, fu as L, ur as Ln, rl as Lt, ip as M, R as Mn, el as Mt, gf as N, li as Nn, ll as Nt, np as O, pi as On, af as Ot, $ as P, dn as Pn, il as Pt, lf as Q, rc as Qt, of as R, L as Rn, hc as Rt, pp as S, ha as Sn, cf as St, op as T, oa as Tn, dd as Tt, uu as U, lt as Un, ul as Ut, ef as V, pt as Vn, nl as Vt, _u as W, mt as Wn, sl as Wt, iu as X, b as Xn, _s as Xt, nd as Y, fe as Yn, ec as Yt, gd as Z, J as Zt, _p as _, eo as _n, od as _t, a_ as a, G as an, pu as at, dp as b, ma as bn, sd as bt, ph as c, W as cn, ld as ct, th as d, co as dn, ad as dt, dc as en, td as et, _m as f, so as fn, ff as ft, rm as g, io as gn, pf as gt, om as h, no as hn, pd as ht, s_ as i, go as in, hd as it, ep as j, gi as jn, Z as jt, tp as k, fi as kn, cu as kt, lh as l, fo as ln, du as lt, im as m, ga as mn, lu as mt, l_ as n, K as nn, rf as nt, gg as o, uo as on, sf as ot, nm as p, V as pn, ou as pt, id as q, S as qn, dl as qt, c_ as r, ho as rn, eu as rt, mh as s, U as sn, tu as st, u_ as t, hs as tn, ed as tt, fh as u, H as un, hu as ut, tm as v, ao as vn, au as vt, sp as w, la as wn, uf as wt, mp as x, ro as xn, su as xt, fp as y, _a as yn, ud as yt, mf as z, dt as zn, gc as zt };

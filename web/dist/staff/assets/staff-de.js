@@ -113,7 +113,7 @@ var e = {
 	"refused.alreadySent": "Eine Nachricht an einen Kanal kann nicht zurückgezogen werden.",
 	"refused.retractExpired": "Diese Nachricht kann nicht mehr zurückgezogen werden.",
 	"refused.noIdentifier": "Dieser Besucher kann nicht gesperrt werden, weil er weder E-Mail-Adresse noch Telefon- oder Kundennummer angegeben hat.",
-	"refused.onHold": "Eine Löschsperre schützt dieses Gespräch.",
+	"refused.onHold": "Eine Löschsperre schützt diese Daten. Ein Admin muss sie zuerst aufheben.",
 	"refused.erased": "Dieses Gespräch wurde gelöscht.",
 	"refused.levelTooLow": "Diese Funktion ist auf dem Server nicht aktiviert."
 };

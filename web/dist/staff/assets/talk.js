@@ -1,4 +1,4 @@
-import { B as e, Bt as t, Cn as n, En as r, Et as i, F as a, G as o, Gt as s, Hn as c, In as l, J as u, Jt as d, K as f, Kn as p, Kt as m, Ln as h, Mn as g, Mt as _, N as v, P as y, Rn as b, Sn as x, St as S, Un as C, W as w, Wn as T, Wt as ee, Xn as te, Z as ne, Zt as E, _n as re, _t as ie, d as D, f as ae, hn as oe, it as se, jt as O, kn as k, ln as ce, m as le, nt as A, on as ue, pn as j, q as de, qn as M, sn as et, tn as tt, tt as nt, v as rt, wn as it, yn as N, zn as P, zt as F } from "./shared.js";
+import { B as e, Bt as t, Cn as n, En as r, Et as i, F as a, G as o, Gt as s, Hn as c, In as l, J as u, Jt as d, K as f, Kn as p, Kt as m, Ln as h, Mn as g, Mt as _, N as v, P as y, Rn as b, Sn as x, St as S, Un as C, W as w, Wn as T, Wt as ee, Xn as te, Z as ne, Zt as E, _ as re, _n as ie, _t as ae, d as D, f as oe, g as se, hn as ce, it as le, jt as O, kn as k, ln as ue, nt as A, on as de, pn as j, q as et, qn as M, sn as tt, tn as nt, tt as rt, wn as it, yn as N, zn as P, zt as F } from "./shared.js";
 // src/conversation/content/answers.ts
 function at({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
@@ -99,7 +99,7 @@ function nn(e) {
 	});
 }
 // src/conversation/composer/draft.ts
-var rn = new Map(), an = new tt("sessionStorage", "holdfast.tab.");
+var rn = new Map(), an = new nt("sessionStorage", "holdfast.tab.");
 function on(e, t) {
 	let n = e.prefix + t, r = rn.get(n);
 	if (r) return r;
@@ -165,11 +165,11 @@ function or(e) {
 var V = b(null), sr = 8, cr;
 async function lr() {
 	for (let e = 0; e < sr && !V.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, et).href;
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, tt).href;
 		try {
 			V.value = await import(t);
 		} catch {
-			await ce(ue(e));
+			await ue(de(e));
 		}
 	}
 	cr = void 0;
@@ -266,7 +266,7 @@ function ti({ content: e, given: t, pick: n }) {
 			type: "button",
 			class: "reply",
 			onClick: K(() => n({ picked: [e.id ?? ""] })),
-			children: [O(ni, { item: e }), O(ie, { mirror: !0 })]
+			children: [O(ni, { item: e }), O(ae, { mirror: !0 })]
 		}, e.id))
 	}) : O(M, { children: l((e) => O(G, {
 		item: e,
@@ -336,13 +336,13 @@ function oi({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			O(se, { size: "small" }),
+			O(le, { size: "small" }),
 			O("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			O(ie, { mirror: !0 })
+			O(ae, { mirror: !0 })
 		]
 	}) : O("span", {
 		dir: "auto",
@@ -374,7 +374,7 @@ var ci = {
 	time: function({ content: e, given: t, pick: n }) {
 		return O("div", {
 			class: "rich",
-			children: ct(e.items, ({ at: e = "" }) => oe(e)).map(([e, r]) => O("div", {
+			children: ct(e.items, ({ at: e = "" }) => ce(e)).map(([e, r]) => O("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -643,7 +643,7 @@ function sa({ model: e, onEdit: t, explain: i = n, describeWrite: a = () => "", 
 						onEdit: t
 					}) : O("span", {
 						class: "at state",
-						children: [O(de, { size: "small" }), r("talk.sending")]
+						children: [O(et, { size: "small" }), r("talk.sending")]
 					}),
 					o?.(n)
 				]
@@ -759,7 +759,7 @@ function no({ event: e, model: t, isGone: n, whisper: i, author: a, isStaff: o, 
 		"data-seq": d,
 		"data-id": e.id,
 		children: [
-			i && O(nt, {}),
+			i && O(rt, {}),
 			!i && !m && O(v, {
 				name: t.party(f)?.nick ?? "",
 				highlighted: !0
@@ -882,7 +882,7 @@ setInterval(() => {
 function ao({ at: e }) {
 	return O("p", {
 		class: "day",
-		children: oe(e, Y.value)
+		children: ce(e, Y.value)
 	});
 }
 // src/conversation/timeline/Message.tsx
@@ -965,7 +965,7 @@ function uo({ event: e, to: t, ...n }) {
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			O(nt, {}),
+			O(rt, {}),
 			O("div", {
 				class: "what",
 				children: [O("b", { children: t }), O(oo, {
@@ -1007,7 +1007,7 @@ function ts(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
 		let e = ns(s, t, n, a);
-		e && (o && re(o.at, s.at) === 0 || i.push({
+		e && (o && ie(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
@@ -1053,7 +1053,7 @@ function rs(e, t) {
 // src/conversation/timeline/Timeline.tsx
 var Z = 120, is = 80;
 function as({ model: e, events: t = e.events, Row: n = os, describe: i = ua, whisper: a, author: o, original: s, customer: u, unread: d, pinned: f = 0, id: m, children: h }) {
-	let _ = c(null), v = c(!0), y = c(0), b = c(0), x = g(Z), S = !!u, w = P(() => l(() => (e.parties.value, ts(S ? rt(t.value) : t.value, {
+	let _ = c(null), v = c(!0), y = c(0), b = c(0), x = g(Z), S = !!u, w = P(() => l(() => (e.parties.value, ts(S ? se(t.value) : t.value, {
 		model: e,
 		describe: (t) => i(t, e),
 		unread: d
@@ -1407,7 +1407,7 @@ function ol({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }
 				onClick: () => i({ remove: [e] }),
 				children: O(u, { size: "small" })
 			})]
-		}, e)), l && O(ae, {
+		}, e)), l && O(re, {
 			...a ? { id: a } : {},
 			label: t,
 			icon: S,
@@ -1443,9 +1443,9 @@ async function sl(e, t = "") {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new le({
+	}), r = new oe({
 		session: e,
-		store: new tt("sessionStorage", "holdfast.past."),
+		store: new nt("sessionStorage", "holdfast.past."),
 		isMe: (e) => e.agent === E.peek()?.agent,
 		token: () => E.peek()?.token ?? "",
 		through: t,

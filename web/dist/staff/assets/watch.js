@@ -1,7 +1,7 @@
-import { C as e, D as t, En as n, F as r, Hn as i, Ht as a, In as o, It as s, J as c, Jn as l, Jt as u, Kn as d, Ln as f, Lt as p, M as ee, Mn as m, Mt as h, Nn as g, Ot as te, P as _, Qt as v, Rn as y, Rt as b, S as ne, T as re, Ut as x, Xt as ie, Zt as ae, a as oe, b as se, c as ce, cn as S, et as le, f as C, fn as ue, i as w, j as T, jn as de, jt as E, kn as D, l as et, mn as tt, nn as nt, o as rt, qn as O, r as k, rt as it, tn as at, tt as ot, u as A, ut as j, vn as M, vt as N, yt as P, zn as F, zt as I } from "./shared.js";
+import { C as e, D as t, En as n, F as r, Hn as i, Ht as a, In as o, It as s, J as c, Jn as l, Jt as u, Kn as d, Ln as f, Lt as p, M as ee, Mn as m, Mt as h, Nn as g, Ot as te, P as _, Qt as v, Rn as y, Rt as b, S as ne, T as re, Ut as x, Xt as ie, Zt as ae, _ as S, a as oe, b as se, c as ce, cn as C, et as le, fn as ue, i as w, j as T, jn as de, jt as E, kn as D, l as et, mn as tt, nn as nt, o as rt, qn as O, r as k, rt as it, tn as at, tt as ot, u as A, ut as j, vn as M, vt as N, yt as P, zn as F, zt as I } from "./shared.js";
 import { C as st, a as ct, g as lt, m as ut, r as dt, w as en } from "./talk.js";
 import { a as tn, c as L, d as nn, f as R, i as rn, l as an, m as z, n as on, o as B, p as sn, r as cn, s as ln, t as un, u as dn } from "./board.js";
-import { n as er, t as tr, y as V } from "./channels.js";
+import { b as V, n as er, t as tr } from "./channels.js";
 // src/watch/board/Routing.tsx
 var nr = 3e3;
 function rr({ session: e, name: t, onClose: n }) {
@@ -299,7 +299,7 @@ function ur({ row: e, group: t, supervisor: n }) {
 				capacity: o
 			})]
 		}),
-		t !== "look" && p() && E(C, {
+		t !== "look" && p() && E(S, {
 			label: z("agents.actions", { name: u }),
 			icon: j,
 			children: [m && E("p", {
@@ -879,7 +879,7 @@ function ra({ chat: e, supervisor: t }) {
 }
 function ia({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	let { take: i } = r, a = i.wanted.value.has(e);
-	return E(C, {
+	return E(S, {
 		label: z("seat.more"),
 		icon: j,
 		children: [
@@ -1080,7 +1080,7 @@ var Y = class {
 	async pull(e, t) {
 		await this.supervisor.report(z("take.done"), async () => {
 			let n = {
-				id: S(),
+				id: C(),
 				...t ? { from: t } : {}
 			};
 			await v("POST /v1/sessions/{session}/pull", {
@@ -1093,7 +1093,7 @@ var Y = class {
 		await this.supervisor.report(z("take.comes"), async () => {
 			try {
 				let t = {
-					id: S(),
+					id: C(),
 					agent: this.supervisor.me
 				};
 				await v("POST /v1/sessions/{session}/transfer", {
@@ -1115,7 +1115,7 @@ var Y = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: S(),
+				id: C(),
 				session: t
 			}
 		};
@@ -1135,14 +1135,14 @@ var Y = class {
 	async ready() {
 		let { value: e } = this.own;
 		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await v("POST /v1/agents/me/state", { body: {
-			id: S(),
+			id: C(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
 		this.before = null, e && await v("POST /v1/agents/me/state", { body: {
-			id: S(),
+			id: C(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
@@ -1190,7 +1190,7 @@ var Y = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: S(),
+			id: C(),
 			then: "keep"
 		};
 		v("POST /v1/sessions/{session}/leave", {
@@ -1202,7 +1202,7 @@ var Y = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = S();
+		let t = C();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Y = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: S(),
+			id: C(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1226,13 +1226,13 @@ var Y = class {
 			r && await v("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: S(),
+					id: C(),
 					text: r
 				}
 			}), await v("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: S(),
+					id: C(),
 					...t
 				}
 			});
@@ -1241,7 +1241,7 @@ var Y = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: S() }
+			body: { id: C() }
 		};
 		await this.report(z("done.closed"), () => v("POST /v1/sessions/{session}/close", t));
 	}
@@ -1249,7 +1249,7 @@ var Y = class {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: S(),
+				id: C(),
 				state: n
 			}
 		};
@@ -1270,7 +1270,7 @@ var Y = class {
 		}
 	}
 	onConnect() {
-		b(), this.boardRequestId = S(), this.socket.send({
+		b(), this.boardRequestId = C(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
