@@ -218,8 +218,7 @@ export class ConversationModel {
       this.parties.value = this.partyMap;
       this.read.value = this.readUpTo;
       this.answers.value = this.answerMap;
-      if (this.events.value.length !== this.eventList.length || !this.eventList.length)
-        this.events.value = [...this.eventList];
+      if (this.events.value.length !== this.eventList.length || !this.eventList.length) this.events.value = [...this.eventList];
       // Copied because the thread mutates its entries.
       this.outbox.value = this.thread.outbox.map((entry) => ({ ...entry }));
     });
