@@ -112,7 +112,7 @@ async function holdAndExport(history) {
   await look(page, "privacy-holds");
   await redactButton(history, "My PIN").click();
   await button(history, "Redact whole message").click();
-  await history.getByText("A legal hold protects this conversation.").waitFor();
+  await history.getByText("A legal hold protects this data.").waitFor();
   await history.keyboard.press("Escape");
 
   console.log("privacy: retention and the access export");
