@@ -118,8 +118,7 @@ async fn a_skilled_agent_is_chosen_and_only_supervisors_see_the_others() {
     assert_eq!(supervised["decisions"][0]["skipped"], json!([{"agent": "nova", "cause": "skills"}]));
 
     assert_eq!(routing(&nova, &customer).await.status, 403);
-    let administered = routing(&Agent::sign_in(&node, "ada").await, &customer).await.good();
-    assert_eq!(administered["decisions"][0]["agent"], Value::Null);
+    assert_eq!(routing(&Agent::sign_in(&node, "ada").await, &customer).await.status, 404);
     assert_eq!(routing(&Agent::sign_in(&node, "oli").await, &customer).await.status, 404);
     assert_eq!(routing(&Agent::with_token(&node, &customer.token), &customer).await.status, 401);
     assert_eq!(customer.ask("GET", "/routing").send().await.status, 404);
