@@ -69,14 +69,15 @@ async function auditLog(cluster, page) {
   await page.getByLabel("Who").fill(" Tim ");
   await page.getByLabel("From").fill("2020-01-01");
   await sue.press("Search");
-  await page.getByRole("link", { name: "record_list" }).first().waitFor({ state: "detached" });
+  await rows.filter({ hasNotText: "tim" }).first().waitFor({ state: "detached" });
   await page.getByRole("link", { name: DEVICE }).waitFor();
   await look(page, "audit");
   await page.setViewportSize({ width: 420, height: 800 });
   await look(page, "audit-narrow");
   const [download] = await Promise.all([page.waitForEvent("download"), sue.press("Export CSV")]);
   const file = await readFile(await download.path(), "utf8");
-  assert.ok(file.startsWith("\uFEFFat,actor,") && file.includes(`,'${DEVICE},`) && !file.includes("record_list"), file);
+  assert.ok(file.startsWith("\uFEFFat,actor,") && file.includes(`,'${DEVICE},`), file);
+  for (const line of file.trim().split("\n").slice(1)) assert.match(line, /,agent:tim,/);
 
   await page.getByRole("link", { name: "password_change" }).first().click();
   await shown(5);

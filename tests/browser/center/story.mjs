@@ -201,13 +201,14 @@ async function mergeAndSplit({ cluster, ben, duplicate, step, look }) {
   await side.getByText("Ulm", { exact: true }).waitFor();
 
   await ben.button("Merge: L. Demir").click();
-  await ben.dialog().getByRole("radio", { name: "Bonn" }).check();
+  await ben.dialog().getByText("Contact to keep").waitFor();
+  assert.equal(await ben.dialog().getByText("Bonn").count(), 0, "an agent sees no attribute of a duplicate");
   await look(ben, "merge");
   await step(
     "merge",
     "contacts",
     () => ben.button("Merge", ben.dialog()).click(),
-    () => Promise.all([call.waitFor(), side.getByText("Bonn", { exact: true }).waitFor()]),
+    () => Promise.all([call.waitFor(), side.getByText("Ulm", { exact: true }).waitFor()]),
   );
   assert.equal(await survivorOf(duplicate), await side.locator(".contact-profile").getAttribute("data-contact"));
   await step(
