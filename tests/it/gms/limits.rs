@@ -43,7 +43,7 @@ async fn only_an_upload_may_be_large() {
     for (url, ended) in [(chat.base.clone(), true), (format!("{}/{}/send", chat.base, chat.id), false)] {
         let (_, answer) = Partial::start("POST", &url, &[MULTIPART], 15_000_000).await.response().await;
         assert_eq!(outcome(&answer), json!([2, ended, 204]));
-        assert!(answer["errors"][0]["advice"].to_string().contains("262,144"), "{answer}");
+        assert!(answer["errors"][0]["advice"].to_string().contains("256 KiB"), "{answer}");
     }
     let url = format!("{}/genesys/2/chat-ntf", node.public());
     let (large, file) = (field("subject", &"4 ".repeat(500_000)), format!("{FILE}text\r\n"));

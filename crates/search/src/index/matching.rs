@@ -118,36 +118,49 @@ fn with_pieces(field: &InvertedIndexReader, reference: &Reference, candidates: &
 
 /// The candidates in which adjacent terms spell the reference.
 fn in_sequence(field: &InvertedIndexReader, reference: &Reference, candidates: &Docs) -> io::Result<Docs> {
-    let (mut docs, mut positions) = (candidates.cleared(), Vec::new());
+    let mut docs = candidates.cleared();
     // For each byte of the reference, the documents and positions at which it would continue.
     let mut reached: BTreeMap<usize, Vec<(DocId, u32)>> = BTreeMap::new();
     reached.extend((!candidates.is_empty()).then(|| (0, Vec::new())));
     while let Some((start, mut expected)) = reached.pop_first() {
         expected.sort_unstable();
         for (end, term) in reference.pieces(start) {
-            expand(field, &term, |info| {
-                let mut postings =
-                    field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
-                while postings.doc() != TERMINATED {
-                    let doc = postings.doc();
-                    positions.clear();
-                    if candidates.contains(doc) && !docs.contains(doc) {
-                        postings.positions(&mut positions);
-                    }
-                    positions
-                        .retain(|position| start == 0 || expected.binary_search(&(doc, *position)).is_ok());
-                    match &positions[..] {
-                        [] => {}
-                        _ if end == reference.bytes() => docs.insert(doc),
-                        found => reached.entry(end).or_default().extend(found.iter().map(|at| (doc, at + 1))),
-                    }
-                    postings.advance();
+            let advance = |doc: DocId, positions: &mut Vec<u32>, docs: &mut Docs| {
+                positions.retain(|at| start == 0 || expected.binary_search(&(doc, *at)).is_ok());
+                match &positions[..] {
+                    [] => {}
+                    _ if end == reference.bytes() => docs.insert(doc),
+                    found => reached.entry(end).or_default().extend(found.iter().map(|at| (doc, at + 1))),
                 }
-                Ok(())
-            })?;
+            };
+            each_position(field, &term, candidates, &mut docs, advance)?;
         }
     }
     Ok(docs)
+}
+
+/// Visits the positions of a term in each candidate that is not in `found` yet.
+fn each_position(
+    field: &InvertedIndexReader,
+    term: &Term,
+    candidates: &Docs,
+    found: &mut Docs,
+    mut visit: impl FnMut(DocId, &mut Vec<u32>, &mut Docs),
+) -> io::Result<()> {
+    let mut positions = Vec::new();
+    expand(field, term, |info| {
+        let mut postings =
+            field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
+        while postings.doc() != TERMINATED {
+            let doc = postings.doc();
+            if candidates.contains(doc) && !found.contains(doc) {
+                postings.positions(&mut positions);
+                visit(doc, &mut positions, found);
+            }
+            postings.advance();
+        }
+        Ok(())
+    })
 }
 
 /// The candidates in which a term with the prefix completes the sequence.

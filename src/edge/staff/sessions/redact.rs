@@ -177,7 +177,8 @@ impl Redactor<'_> {
         for step in steps.into_iter().filter(|_| !is_id_used).collect::<Vec<_>>() {
             match self.submit(step, self.shared.draw_id()).await {
                 Err(problem) if problem.code == Code::TooLarge => is_complete = false,
-                result => drop(result?),
+                Err(problem) => return Err(problem),
+                Ok(_) => {}
             }
         }
         let receipt = self.submit(last, id.clone()).await?;

@@ -111,6 +111,10 @@ fn same_notice(a: &Notice, b: &Notice) -> bool {
     a == b || normalized(a) == normalized(b)
 }
 
+fn same_redaction(redaction: &crate::session::event::MessageRedacted, kind: &EventKind) -> bool {
+    matches!(kind, EventKind::MessageRedacted(stored) if stored.includes(redaction) && redaction.includes(stored))
+}
+
 /// Whether `event` can be the first event of `act`. If something in the event was masked, the original text
 /// is unknown, so texts are not compared.
 fn same_content(act: &Act, event: &Event) -> bool {
@@ -182,9 +186,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::RemoveDeliveryTarget(_) => matches!(kind, Kind::DeliveryTargetRemoved(_)),
         Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
         Act::Retract { seq } => matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq),
-        Act::Redact { redaction, .. } => {
-            matches!(kind, Kind::MessageRedacted(stored) if stored.includes(redaction) && redaction.includes(stored))
-        }
+        Act::Redact { redaction, .. } => same_redaction(redaction, kind),
         // It has no content.
         Act::StopForErasure => true,
         Act::StartOnChannel(start) => same_start(start, event),
