@@ -48,7 +48,7 @@ var r = t({
 		one: "{count} contact found",
 		other: "{count} contacts found"
 	},
-	"find.none": "No other contact matches. Enter a whole word, address or number.",
+	"find.none": "No other contact matches. Enter a name, address or number.",
 	"link.title": "Link to another contact",
 	"link.hint": "Only this conversation moves. Linking marks the customer as verified, so confirm their identity first.",
 	"link.go": "Link",

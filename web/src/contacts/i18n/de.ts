@@ -52,7 +52,7 @@ const de: ContactTexts = {
   "find.label": "Name, E-Mail, Telefon oder Kundennummer",
   "find.results": "Kontakte",
   "find.count": { one: "{count} Kontakt gefunden", other: "{count} Kontakte gefunden" },
-  "find.none": "Kein anderer Kontakt gefunden. Geben Sie ein Wort, eine Adresse oder eine Nummer vollständig ein.",
+  "find.none": "Kein anderer Kontakt gefunden. Geben Sie einen Namen, eine Adresse oder eine Nummer ein.",
 
   "link.title": "Anderem Kontakt zuordnen",
   "link.hint": "Nur dieses Gespräch wird verschoben. Der Kunde gilt danach als verifiziert; prüfen Sie vorher seine Identität.",
