@@ -26,8 +26,7 @@ export function Home() {
     <Sheet title={t("page.home")}>
       {level.value < 4 && (
         <Notice kind="warning">
-          {t(level.value < 3 ? "level.low" : "level.previous")}{" "}
-          <Link to={{ section: "storage" }}>{sectionTitle("storage")}</Link>
+          {t(level.value < 3 ? "level.low" : "level.previous")} <Link to={{ section: "storage" }}>{sectionTitle("storage")}</Link>
         </Notice>
       )}
       {latest && <Overwritten detail={latest} />}
