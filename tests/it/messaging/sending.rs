@@ -156,7 +156,7 @@ async fn invalid_requests_and_other_roles_are_rejected() {
     let invitation = harness.staff("POST", &format!("/v1/sessions/{session}/invitations")).send().await;
     assert_eq!(outcome(&invitation), (403, "not_allowed".into()));
     let path = format!("/v1/sessions/{session}/channel");
-    for (name, reads, starts) in [("ann", 403, 409), ("sue", 200, 409), ("ada", 200, 403), ("otto", 404, 404)]
+    for (name, reads, starts) in [("ann", 403, 409), ("sue", 200, 409), ("ada", 404, 403), ("otto", 404, 404)]
     {
         let caller = Agent::sign_in(&harness.node, name).await;
         assert_eq!(caller.ask("GET", &path).send().await.status, reads, "{name}");
