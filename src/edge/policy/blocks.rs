@@ -20,6 +20,7 @@ impl Caller {
         require_level(&self.shared.center())
     }
 
+    /// The block that applies to a conversation's customer.
     pub async fn block_of(&self, session: SessionId) -> Result<Option<Block>, Problem> {
         self.require_contact_features()?;
         current_block(self, &self.conversation(session).await?.summary.head).await

@@ -19,6 +19,7 @@ use crate::shard::api::{Principal, StaffRouter};
 pub struct Backend(Arc<dyn StaffRouter>);
 
 impl Backend {
+    /// Wraps the router, so that handlers cannot reach it.
     pub fn new(router: Arc<dyn StaffRouter>) -> Self {
         Self(router)
     }
@@ -27,6 +28,7 @@ impl Backend {
         Ok(parts.extensions.get::<Self>().ok_or(Code::Internal)?.0.clone())
     }
 
+    /// Checks for a newer configuration.
     pub async fn look_for_center(&self) {
         self.0.look_for_center().await;
     }
@@ -63,6 +65,7 @@ impl Deref for Caller {
 }
 
 impl Caller {
+    /// What the rules grant this caller.
     pub fn rights(&self) -> Rights<'_> {
         Rights::new(&self.shared.center(), &self.who)
     }

@@ -60,6 +60,7 @@ impl Deref for OpenContact {
 pub struct Linkable(Head);
 
 impl Linkable {
+    /// The name of the unit.
     pub const fn unit(&self) -> &String {
         &self.0.unit
     }
@@ -253,6 +254,7 @@ impl ContactUser {
         Ok(self.summaries(&found))
     }
 
+    /// The possible duplicates that the caller may see.
     pub async fn duplicates(&self, contact: &OpenContact) -> Result<Vec<ContactSummary>, Problem> {
         Ok(self.summaries(
             &self.router.contacts().duplicates(contact, &self.readable).await.map_err(unavailable)?,
@@ -271,12 +273,14 @@ impl ContactUser {
         self.router.contacts().history(contact, &query).await.map_err(unavailable)
     }
 
+    /// The notes that the caller may read.
     pub async fn notes(&self, contact: &OpenContact) -> Result<Vec<Note>, Problem> {
         let mut notes = self.router.contacts().notes(contact).await.map_err(unavailable)?;
         notes.retain(|note| self.readable.contains(&note.unit));
         Ok(notes)
     }
 
+    /// Whether the caller may delete this note.
     pub fn may_delete(&self, note: &Note) -> bool {
         self.staff.rights().covers(Permission::DeleteNote, &note.unit, note.author == self.staff.name())
     }
@@ -298,6 +302,7 @@ impl ContactUser {
         Ok(contact.map(|contact| (item, ContactSummary::new(&contact, false))))
     }
 
+    /// A conversation that the caller may link to a contact.
     pub async fn linkable(&self, session: SessionId) -> Result<Linkable, Problem> {
         let summary = if self.uses_any_contact() {
             own_summary(&self.shared, &self.staff, session).await?.0

@@ -240,6 +240,7 @@ impl Caller {
 }
 
 impl Conversation {
+    /// The conversation's state when access was checked.
     pub const fn summary(&self) -> &Summary {
         &self.summary
     }
@@ -309,14 +310,17 @@ pub struct Redactable {
 }
 
 impl Redactable {
+    /// The identity for reading and redacting the conversation.
     pub const fn who(&self) -> &Principal {
         &self.who
     }
 
+    /// Whether a legal hold covers the conversation.
     pub async fn is_held(&self) -> Result<bool, Problem> {
         privacy(&*self.router).is_held(self.session).await.map_err(unavailable)
     }
 
+    /// Streams the conversation's journal.
     pub async fn scan(&self) -> Result<Scan, Problem> {
         Ok(self
             .router

@@ -24,6 +24,7 @@ impl Caller {
         self.shared.audit_hourly(&self.event("record_list").object(list), Outcome::Done);
     }
 
+    /// The part of the live board that the caller may see.
     pub async fn board(&self) -> Response {
         let (shared, router) = (&self.shared, &*self.router);
         let (seen, today) =
@@ -61,6 +62,7 @@ impl Caller {
         agent.roles.contains(&StaffRole::Agent) && agent.units.iter().any(is_covered)
     }
 
+    /// A page of a workbin that the caller may open.
     pub async fn workbin(&self, workbin: WorkbinId, paging: Paging) -> Result<RecordPage, Problem> {
         let center = self.shared.center();
         let is_open = match &workbin {

@@ -37,6 +37,7 @@ pub enum ListUse {
 pub struct ScopedSearch(pub(super) Search);
 
 impl ScopedSearch {
+    /// The search, limited to the caller's scope.
     pub fn into_inner(self) -> Search {
         self.0
     }

@@ -32,6 +32,7 @@ pub enum Contributor {
 }
 
 impl Caller {
+    /// The permit to read reports.
     pub fn reports(&self) -> Result<Reports, Problem> {
         self.rights().require(Permission::ReadReports)?;
         Ok(Reports { caller: self.clone(), rows: self.router.journals().rows() })
@@ -51,6 +52,7 @@ impl Caller {
         Ok(if named.is_empty() { self.who.units.iter().cloned().collect() } else { named })
     }
 
+    /// Exports a dataset within the caller's scope.
     pub fn dataset(
         &self,
         dataset: Dataset,
@@ -81,14 +83,17 @@ impl Reports {
         Ok(selection)
     }
 
+    /// How current the statistics are.
     pub async fn status(&self) -> Result<Status, Problem> {
         progress::status(&*self.rows).await.map_err(unavailable)
     }
 
+    /// Whether the store holds sample data.
     pub async fn is_sample(&self) -> Result<bool, Problem> {
         holdfast_sample::is_present(&*self.rows).await.map_err(unavailable)
     }
 
+    /// A report within the caller's scope.
     pub async fn report(
         &self,
         selection: Selection,
@@ -98,6 +103,7 @@ impl Reports {
         query::report(&*self.rows, &self.narrowed(selection)?, period, step).await.map_err(query_problem)
     }
 
+    /// The conversations behind a figure.
     pub async fn drill_down(
         &self,
         mut query: DrillDown,
@@ -108,6 +114,7 @@ impl Reports {
         query.page(&*self.rows, cursor).await.map_err(query_problem)
     }
 
+    /// What the caller may see of one conversation behind a figure.
     pub async fn contributor(&self, session: SessionId) -> Result<Contributor, Problem> {
         let router = &*self.caller.router;
         let Some(mut head) = router.contacts().head(session).await.map_err(unavailable)? else {

@@ -43,6 +43,7 @@ impl Deref for Roster {
 }
 
 impl Roster {
+    /// Wraps the router, so that handlers cannot reach it.
     pub fn new(router: &Arc<dyn StaffRouter>) -> Self {
         Self(Arc::clone(router))
     }

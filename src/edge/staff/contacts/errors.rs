@@ -10,6 +10,7 @@ pub fn unavailable(_: ReadError) -> Problem {
     Code::Unknown.into()
 }
 
+/// The API error for a failure of the contact directory.
 pub fn problem(error: DirectoryError) -> Problem {
     match error {
         DirectoryError::Request(error) => error.into(),

@@ -195,6 +195,7 @@ impl List {
     }
 }
 
+/// Whether a conversation missed a deadline that the filter names.
 pub async fn has_missed(
     router: &dyn StaffRouter,
     session: SessionId,
