@@ -27,7 +27,7 @@ fn a_version_row_is_small_and_stops_a_release_that_reads_it_as_a_configuration()
         parse(&[Source { name: "configuration", text: &stored }]).expect_err("it is no configuration");
     assert_eq!(errors[0].key, "needs-a-later-release-of-holdfast");
     assert_eq!(VersionRow::read(b"needs-a-later-release-of-holdfast = 3\n[privacy]\n"), None);
-    assert_eq!(VersionRow::read(stored.replacen("= 3", "= 4", 1).as_bytes()), None);
+    assert_eq!(VersionRow::read(stored.replacen("= 3", "= 99", 1).as_bytes()), None);
 }
 
 #[test]
