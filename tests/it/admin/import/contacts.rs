@@ -132,7 +132,8 @@ async fn an_import_replaces_no_value_of_a_held_contact() {
     let (preview, _) = import(&node, "b", "email,name\nkim@example.com,Max\nlou@example.com,Louis\n").await;
     assert!(preview["rows"][0].to_string().contains("legal hold"), "{preview}");
     assert_eq!(statuses(&preview)[1], "3 changed");
-    let rows = json!({"rows": [{"row": 2, "values": {"email": "kim@example.com", "name": "Max", "unit": "demo"}}]});
+    let rows =
+        json!({"rows": [{"row": 2, "values": {"email": "kim@example.com", "name": "Max", "unit": "demo"}}]});
     let applied = apply(&node, "contacts", (&preview, "c"), &rows).await.good();
     assert!(applied["rejected"].to_string().contains("legal hold"), "{applied}");
 }
