@@ -1,6 +1,9 @@
 //! The one door to clocks, chance, tasks and waiting. Shard, journal and door reach the world only through [`Runtime`],
 //! so that a whole cluster can run inside one deterministic simulation. Never decides anything.
 
+#[cfg(feature = "test-util")]
+pub mod paused;
+
 use std::future::Future;
 use std::pin::Pin;
 use std::sync::Arc;

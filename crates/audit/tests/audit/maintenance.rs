@@ -1,9 +1,10 @@
 //! Expiry, and moving entries to another store.
 
 use holdfast_audit::{Class, Entry, Event, Filter, Outcome, contains, expire, restore};
+use holdfast_core::store::rows::doubles::Fault;
 use holdfast_core::types::Time;
 
-use crate::support::{DAY, HOUR, MARCH, Node, Writes, session};
+use crate::support::{DAY, HOUR, MARCH, Node, session};
 
 /// An entry of each class about one conversation: at the end of February, and in the first two hours of March.
 async fn filled() -> Node {
@@ -42,11 +43,11 @@ async fn an_expiry_that_is_interrupted_anywhere_leaves_no_row_after_the_next() {
     // Five periods take three writes each.
     for writes in 0..15 {
         let node = filled().await;
-        node.set_writes(Writes::FailAfter(writes));
+        node.store.after_writes(writes, Fault::Fail);
         assert!(expire(&*node.store, april).await.is_err());
-        node.set_writes(Writes::Succeed);
+        node.store.recover();
         expire(&*node.store, april).await.unwrap();
-        assert_eq!(node.store.live_rows(), 0, "interrupted after {writes} writes");
+        assert_eq!(node.live_rows(), 0, "interrupted after {writes} writes");
     }
 }
 
@@ -58,7 +59,7 @@ async fn restored_entries_equal_the_exported_ones_and_a_second_run_adds_nothing(
     assert_eq!(contains(&*target.store, &read[0]).await, Ok(false));
     for _ in 0..2 {
         restore(&*target.store, &read).await.unwrap();
-        assert_eq!(target.store.live_rows(), source.store.live_rows());
+        assert_eq!(target.live_rows(), source.live_rows());
     }
     assert_eq!(contains(&*target.store, &read[0]).await, Ok(true));
     assert_eq!((target.all().await, copies(&target).await), (exported.clone(), exported));

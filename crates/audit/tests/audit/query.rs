@@ -92,7 +92,10 @@ async fn one_page_scans_a_bounded_number_of_rows_and_partitions() {
         node.tick().await;
         let first = query(&*node.store, &rare, None, 100).await.unwrap();
         assert!(first.entries.is_empty() && first.next.is_some());
-        assert!(node.store.reads.lock().iter().collect::<BTreeSet<_>>().len() <= SCANNED_PARTITIONS);
+        assert!(
+            node.store.take_reads().iter().map(|slice| &slice.partition).collect::<BTreeSet<_>>().len()
+                <= SCANNED_PARTITIONS
+        );
         assert_eq!(first.next, Cursor::parse(&first.next.unwrap().to_string()));
         assert_eq!(node.find(&rare, 100).await.len(), 1);
     }

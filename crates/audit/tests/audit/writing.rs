@@ -3,8 +3,9 @@
 use std::sync::atomic::Ordering::SeqCst;
 
 use holdfast_audit::{Class, Entry, Event, Outcome, QUEUE_ENTRIES, StoreError};
+use holdfast_core::store::rows::doubles::Fault;
 
-use crate::support::{MARCH, Node, Writes};
+use crate::support::{MARCH, Node};
 
 fn outcomes(entries: &[Entry]) -> Vec<(Outcome, &str)> {
     entries.iter().map(|entry| (entry.outcome, entry.detail.as_str())).collect()
@@ -33,14 +34,14 @@ async fn a_change_is_announced_before_it_runs_and_its_outcome_follows() {
 #[tokio::test(start_paused = true)]
 async fn a_change_does_not_start_without_its_entry_and_its_outcome_survives_an_outage() {
     let node = Node::start();
-    node.set_writes(Writes::Hang);
+    node.store.after_writes(0, Fault::Hold);
     assert_eq!(node.log.begin(change()).await.err(), Some(StoreError::Timeout));
 
-    node.set_writes(Writes::FailAfter(1));
+    node.store.after_writes(1, Fault::Fail);
     node.log.begin(change()).await.unwrap().finish(Outcome::Done, None).await;
     node.tick().await;
     assert_eq!(node.all().await.len(), 1);
-    node.set_writes(Writes::Succeed);
+    node.store.recover();
     node.tick().await;
     assert_eq!(node.all().await[0].outcome, Outcome::Done);
 }
@@ -48,12 +49,12 @@ async fn a_change_does_not_start_without_its_entry_and_its_outcome_survives_an_o
 #[tokio::test(start_paused = true)]
 async fn a_full_store_takes_changes_and_keeps_reads_queued() {
     let node = Node::start();
-    node.set_writes(Writes::UseReserve);
+    node.store.fill();
     node.log.record(Class::Access, &Event::new("agent:ann", "record_read"), Outcome::Done);
     node.log.begin(change()).await.unwrap().finish(Outcome::Done, None).await;
     node.tick().await;
     assert_eq!(node.all().await.len(), 2);
-    node.set_writes(Writes::Succeed);
+    node.store.recover();
     node.tick().await;
     assert_eq!(node.all().await.len(), 3);
 }
@@ -61,13 +62,13 @@ async fn a_full_store_takes_changes_and_keeps_reads_queued() {
 #[tokio::test(start_paused = true)]
 async fn retries_store_each_entry_once_and_an_overflow_leaves_a_gap_entry() {
     let node = Node::start();
-    node.set_writes(Writes::LoseResponse);
+    node.store.after_writes(0, Fault::LoseResponse);
     for _ in 0..QUEUE_ENTRIES + 25 {
         node.log.record(Class::Access, &Event::new("agent:ann", "record_read"), Outcome::Done);
     }
     node.tick().await;
     node.set_time(MARCH + 5_000);
-    node.set_writes(Writes::Succeed);
+    node.store.recover();
     node.tick().await;
     let entries = node.all().await;
     assert_eq!(entries.len(), QUEUE_ENTRIES + 1);
@@ -119,14 +120,14 @@ async fn a_polled_read_is_stored_once_an_hour_for_each_object_and_outcome() {
 async fn below_level_3_nothing_is_stored_and_nothing_fails() {
     let node = Node::start();
     node.is_enabled.store(false, SeqCst);
-    node.set_writes(Writes::Hang);
+    node.store.after_writes(0, Fault::Hold);
     node.log.record(Class::Access, &change(), Outcome::Done);
     node.log.record_repeated(&change());
     node.log.record_hourly(&change(), Outcome::Done);
     let raises_the_level = node.log.begin(change()).await.unwrap();
 
     node.is_enabled.store(true, SeqCst);
-    node.set_writes(Writes::Succeed);
+    node.store.recover();
     raises_the_level.finish(Outcome::Done, None).await;
     node.log.close().await;
     assert_eq!(outcomes(&node.all().await), [(Outcome::Done, "on version 1")]);

@@ -13,7 +13,4 @@ mod requests;
 #[cfg(test)]
 mod retention;
 #[cfg(test)]
-#[path = "../../../statistics/tests/statistics/maintenance/store.rs"]
-pub mod store;
-#[cfg(test)]
 mod world;

@@ -10,6 +10,7 @@ use futures_util::FutureExt;
 use futures_util::future::{AbortHandle, abortable};
 use holdfast_core::contact::{Change, ChangeRequest};
 use holdfast_core::runtime::Runtime;
+use holdfast_core::runtime::paused::Clock;
 use holdfast_core::session::event::{Actor, SessionInit};
 use holdfast_core::session::input::{Act, ActRequest};
 use holdfast_core::shard::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
@@ -18,13 +19,12 @@ use holdfast_core::shard::api::{Principal, StaffRouter, Wait};
 use holdfast_core::shard::{Shards, start};
 use holdfast_core::store::reading::{self, Proof};
 use holdfast_core::store::rows::Table;
+use holdfast_core::store::rows::doubles::Memory;
 use holdfast_core::types::{ContactId, JournalId, MessageId, PartyId, SessionId, Time};
 use holdfast_privacy::api::{Erasure, ErasureStatus, NewErasure, NewLegalHold, PlacedHold, RetentionPass};
 use holdfast_privacy::certificate::{self, Statement};
 use holdfast_privacy::{JobEvent, JobPorts, Privacy, PrivacyJob, Requester};
 use parking_lot::Mutex;
-
-use super::store::{Clock, Memory};
 
 /// 2026-03-04 at 12:00 UTC.
 pub const START: Time = Time(1_772_625_600_000);

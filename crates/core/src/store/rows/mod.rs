@@ -11,6 +11,8 @@ use std::pin::Pin;
 use bytes::Bytes;
 
 pub mod contract;
+#[cfg(any(test, feature = "test-util"))]
+pub mod doubles;
 pub mod embedded;
 pub mod fences;
 

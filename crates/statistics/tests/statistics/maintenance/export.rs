@@ -7,13 +7,13 @@ use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize, Ordering::SeqCst};
 
 use holdfast_core::metrics;
 use holdfast_core::runtime::Runtime as _;
+use holdfast_core::runtime::paused::Clock;
 use holdfast_core::shard::api::Wait;
 use holdfast_core::shard::api::background::{Lease, MaintenanceJob as _};
 use holdfast_core::store::changes::ChangeState;
 use holdfast_statistics::export::{Location, NightlyExport};
 use parking_lot::Mutex;
 
-use super::store::Clock;
 use super::world::{END, History, View, World};
 
 const HOUR: u64 = 3_600_000;

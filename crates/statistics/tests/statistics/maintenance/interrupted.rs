@@ -7,30 +7,33 @@ use std::time::Duration;
 use holdfast_core::runtime::Runtime;
 use holdfast_core::store::changes::ChangeState;
 use holdfast_core::store::rows::Table;
+use holdfast_core::store::rows::doubles::{Fault, Faulty, Memory};
 use holdfast_core::types::JournalId;
 use holdfast_statistics::progress::{day_revisions, status};
 use holdfast_statistics::stored::read_summary;
 
-use super::store::Gate;
 use super::world::{CONVERSATIONS, END, History, Running, View, World, days};
 
-/// Backfills half of each conversation and then follows their ends, until the gate holds a write back.
-async fn run_until_held(history: &History, passing: usize) -> (World, Arc<Gate>, Running) {
+/// Backfills half of each conversation and then follows their ends, until a write is held. Half of it is stored.
+async fn run_until_held(history: &History, passing: usize) -> (World, Arc<Faulty<Memory>>, Running) {
     let world = history.world();
     world.views.lock().extend(world.sessions().into_iter().map(|id| (id, View::Half)));
-    let (gate, mut gated) = (Gate::new(world.store.clone(), passing), world.clone());
+    let (gate, mut gated) = (Arc::new(Faulty::new(world.store.clone())), world.clone());
+    gate.after_writes(passing, Fault::Hold);
     gated.rows = gate.clone();
     let task = gated.start(1);
     world
         .clock
-        .until("the backfill", async || gate.is_holding() || world.has_passed(END.moved(-1)).await)
+        .until("the backfill", async || !gate.held().is_empty() || world.has_passed(END.moved(-1)).await)
         .await;
     world.views.lock().clear();
     let now = world.clock.now();
     for id in world.sessions() {
         world.announce(id, ChangeState::Archived, now).await;
     }
-    world.clock.until("the feed", async || gate.is_holding() || world.has_passed(now).await).await;
+    world.clock.until("the feed", async || !gate.held().is_empty() || world.has_passed(now).await).await;
+    let mutations = gate.held().into_iter().take(1).flat_map(|batch| batch.mutations);
+    mutations.skip(1).step_by(2).for_each(|mutation| world.store.apply(mutation));
     (world, gate, task)
 }
 
@@ -49,7 +52,7 @@ async fn a_successor_completes_a_task_that_was_dropped_or_evicted_at_any_write()
     assert!(expected.summaries().await.iter().flatten().count() > CONVERSATIONS, "working days count too");
     for passing in 0.. {
         let (world, gate, evicted) = run_until_held(&history, passing).await;
-        let was_held = gate.is_holding();
+        let was_held = !gate.held().is_empty();
         evicted.fence();
         let _successor = world.start(2);
         world.catch_up().await;
@@ -61,7 +64,7 @@ async fn a_successor_completes_a_task_that_was_dropped_or_evicted_at_any_write()
                 expected.summaries().await,
                 "{when} them after write {passing}"
             );
-            gate.open();
+            gate.release().await;
             world.catch_up().await;
         }
         if !was_held {

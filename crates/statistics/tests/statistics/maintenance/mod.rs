@@ -6,5 +6,4 @@ mod interrupted;
 mod partitions;
 mod ports;
 mod repair;
-mod store;
 mod world;

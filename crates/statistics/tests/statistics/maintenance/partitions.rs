@@ -13,12 +13,12 @@ use holdfast_core::store::changes::{Change, ChangeState, Subject};
 use holdfast_core::store::contacts::{Hasher, rows as contact_rows};
 use holdfast_core::store::journal::{lists, record};
 use holdfast_core::store::monthly::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
+use holdfast_core::store::rows::doubles::Memory;
 use holdfast_core::store::rows::{Mutation, Table};
 use holdfast_core::types::{ContactId, JournalId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
 use holdfast_reports::{Dimension, Quarter};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation, read_intervals};
 
-use super::store::Memory;
 use super::world::{END, History};
 
 const LIMIT: u64 = 100_000_000;

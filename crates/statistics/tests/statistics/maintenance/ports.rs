@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use holdfast_core::agent::event::AgentAct;
 use holdfast_core::runtime::Runtime;
+use holdfast_core::runtime::paused::Clock;
 use holdfast_core::session::event::{Actor, SessionInit};
 use holdfast_core::session::input::{Act, ActRequest};
 use holdfast_core::shard::api::background::{Lease, MaintenanceJob};
@@ -14,12 +15,12 @@ use holdfast_core::shard::{Shards, start};
 use holdfast_core::store::journal::lists::K_MAX;
 use holdfast_core::store::reading;
 use holdfast_core::store::rows::Table;
+use holdfast_core::store::rows::doubles::Memory;
 use holdfast_core::types::{AgentId, Audience, JournalId, MessageId, PartyId, Seq, SessionId};
 use holdfast_statistics::maintenance::MaintenanceTask;
 use holdfast_statistics::stored::read_summary;
 use parking_lot::Mutex;
 
-use super::store::{Clock, Memory};
 use super::world::END;
 
 const SESSION: SessionId = SessionId([7; 16]);

@@ -11,6 +11,7 @@ use futures_util::future::{AbortHandle, abortable};
 use holdfast_core::agent::event::AgentEvent;
 use holdfast_core::center::Center;
 use holdfast_core::runtime::Runtime;
+use holdfast_core::runtime::paused::Clock;
 use holdfast_core::session::event::Event;
 use holdfast_core::shard::api::background::{
     Journal, JournalSource, Lease, MaintenanceJob, SourceError, Sourced,
@@ -20,6 +21,7 @@ use holdfast_core::shard::start;
 use holdfast_core::store::changes::{Change, ChangeState, Subject};
 use holdfast_core::store::journal::lists::ListClock;
 use holdfast_core::store::journal::{Epoch, keys};
+use holdfast_core::store::rows::doubles::Memory;
 use holdfast_core::store::rows::{Rows, Table};
 use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_reports::{Day, Quarter};
@@ -31,8 +33,6 @@ use holdfast_statistics::maintenance::{
 use holdfast_statistics::progress::status;
 use holdfast_statistics::stored::read_summary;
 use parking_lot::Mutex;
-
-use super::store::{Clock, Memory};
 
 /// 2026-03-04 at 23:50 UTC.
 pub const END: Time = Time(1_772_668_200_000);

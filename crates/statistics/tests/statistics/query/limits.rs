@@ -1,7 +1,6 @@
 //! What queries read, and where they stop.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use holdfast_core::store::rows::Mutation;
@@ -13,18 +12,18 @@ use holdfast_statistics::query::{
 };
 use holdfast_statistics::rows::interval_mutation;
 
-use super::store::Store;
+use super::store::{Statistics as _, Store, paged};
 use super::{FIRST_DAY, period, session, set};
 
 /// One conversation in the first quarter hour of [`FIRST_DAY`], and the write of its unit's quarter-hour rollup.
 async fn one_conversation() -> (Store, Mutation) {
-    let (store, mut row) = (Store::new(usize::MAX), IntervalRow::default());
+    let (store, mut row) = (paged(usize::MAX), IntervalRow::default());
     let (queue, agent) = (Some("q".into()), Some("ann".into()));
     row.vector(&Dimensions { unit: "u".into(), queue, agent, ..Dimensions::default() })
         .add(Measure::Handled, 1);
     store.put(FIRST_DAY.quarter(0), &session(0), &row);
     let rollup = store.roll_up(&[FIRST_DAY.quarter(0)]).await[0].mutation(1);
-    store.reads.store(0, Relaxed);
+    store.take_reads();
     (store, rollup)
 }
 
@@ -44,13 +43,13 @@ async fn a_year_takes_about_one_read_per_week() {
     let (store, _) = one_conversation().await;
     let year = period("Europe/Berlin", "2026-01-01", "2026-12-31");
     report(&store, &grouped(None), &year, Some(Step::WeekdayHour)).await.unwrap();
-    assert_eq!(store.reads.swap(0, Relaxed), 54);
+    assert_eq!(store.take_reads().len(), 54);
     // The two partial UTC days at the ends take one read for each bucket of agents.
     report(&store, &grouped(Some(Dimension::Agent)), &year, None).await.unwrap();
-    assert_eq!(store.reads.swap(0, Relaxed), 52 + 2 * 8);
+    assert_eq!(store.take_reads().len(), 52 + 2 * 8);
     // A second dimension reads one rollup per day, and only the quarter hours that have figures.
     report(&store, &agents_of_a_queue(), &year, None).await.unwrap();
-    assert_eq!(store.reads.swap(0, Relaxed), 366 + 1);
+    assert_eq!(store.take_reads().len(), 366 + 1);
 }
 
 #[tokio::test]
@@ -58,7 +57,7 @@ async fn any_failed_read_fails_the_report() {
     let (store, _) = one_conversation().await;
     let days = period("UTC", "2026-03-26", "2026-03-28");
     for read in 0..4 {
-        store.failing_read.store(store.reads.load(Relaxed) + read, Relaxed);
+        store.fail_read_after(read);
         assert!(matches!(report(&store, &agents_of_a_queue(), &days, None).await, Err(QueryError::Read(_))));
     }
 }

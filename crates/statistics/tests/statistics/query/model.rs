@@ -12,7 +12,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
-use super::store::Store;
+use super::store::{Statistics as _, Store, paged};
 use super::{FIRST_DAY, period, session};
 
 /// Spans two of the seven-day periods of daily rollups.
@@ -70,7 +70,7 @@ fn any_period() -> impl Strategy<Value = Period> {
 }
 
 async fn stored(facts: &[Fact]) -> Store {
-    let store = Store::new(3);
+    let store = paged(3);
     let mut rows = BTreeMap::<(Quarter, u32), IntervalRow>::new();
     for fact in facts {
         rows.entry((fact.quarter, fact.session)).or_default().vector(&fact.dimensions).merge(&fact.vector);

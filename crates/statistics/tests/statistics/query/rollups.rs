@@ -7,7 +7,7 @@ use holdfast_reports::{Dimension, Dimensions, IntervalRow, Measure};
 use holdfast_statistics::query::{QueryError, Selection, report};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation};
 
-use super::store::Store;
+use super::store::{Statistics as _, paged};
 use super::{FIRST_DAY, period, session, set};
 
 fn handled_by(agent: &str) -> IntervalRow {
@@ -30,7 +30,7 @@ fn values(changes: &[RollupChange]) -> Vec<&str> {
 
 #[tokio::test]
 async fn rows_match_their_golden_lines() {
-    let (store, quarters) = (Store::new(100), [FIRST_DAY.quarter(2), FIRST_DAY.quarter(95)]);
+    let (store, quarters) = (paged(100), [FIRST_DAY.quarter(2), FIRST_DAY.quarter(95)]);
     quarters.iter().for_each(|quarter| store.put(*quarter, &session(1), &handled_by("ann")));
     let mut totals = IntervalRow::default();
     let (tags, missed_deadlines) = (vec!["t".into()], vec!["none".into()]);
@@ -49,7 +49,7 @@ async fn rows_match_their_golden_lines() {
 
 #[tokio::test]
 async fn only_changed_rollups_are_written_and_vanished_ones_are_emptied() {
-    let (store, quarter) = (Store::new(2), FIRST_DAY.quarter(40));
+    let (store, quarter) = (paged(2), FIRST_DAY.quarter(40));
     store.put(quarter, &session(1), &handled_by("ann"));
     assert_eq!(values(&store.roll_up(&[quarter]).await), ["u", "u", "ann", "ann"]);
     assert_eq!(store.changes(&[quarter]).await, []);
@@ -65,7 +65,7 @@ async fn only_changed_rollups_are_written_and_vanished_ones_are_emptied() {
 #[tokio::test]
 async fn the_next_pass_completes_an_interrupted_one() {
     for stored in [Resolution::QuarterHour, Resolution::Daily] {
-        let (store, quarter) = (Store::new(2), FIRST_DAY.quarter(40));
+        let (store, quarter) = (paged(2), FIRST_DAY.quarter(40));
         store.put(quarter, &session(1), &handled_by("ann"));
         let changes = store.changes(&[quarter]).await;
         let (written, lost): (Vec<_>, Vec<_>) =
@@ -77,7 +77,7 @@ async fn the_next_pass_completes_an_interrupted_one() {
 
 #[tokio::test]
 async fn a_damaged_rollup_fails_reports_until_its_whole_day_is_summed_again() {
-    let (store, quarters) = (Store::new(2), [FIRST_DAY.quarter(1), FIRST_DAY.quarter(2)]);
+    let (store, quarters) = (paged(2), [FIRST_DAY.quarter(1), FIRST_DAY.quarter(2)]);
     quarters.iter().for_each(|quarter| store.put(*quarter, &session(1), &handled_by("ann")));
     let intact = store.roll_up(&quarters).await.remove(0);
     let Mutation::Put { table, partition, clustering, .. } = intact.mutation(1) else {

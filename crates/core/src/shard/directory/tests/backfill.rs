@@ -12,6 +12,7 @@ use crate::shard::history::records::{clear_list, month};
 use crate::shard::tests::life::{Clock, auditor, birth, center, customer, live, session};
 use crate::store::journal::record::index_partition;
 use crate::store::reading;
+use crate::store::rows::doubles::Fault;
 use crate::store::rows::{Rows, Table};
 
 const RECORDS: u64 = 150;
@@ -84,7 +85,7 @@ fn earlier_records_are_linked_and_stay_findable_throughout() {
         assert_eq!(old.change("find", find).await, Err(ContactError::LevelTooLow.into()));
         assert_eq!((filtered(&old).await, clear_rows(&old, 0).await), (RECORDS / PEOPLE, 3));
 
-        old.gate.allow(120);
+        old.gate.after_writes(120, Fault::Hold);
         old.node.router.apply_center(1, center() + "[contacts]\n").await.unwrap();
         old.gate.holds().await;
         create(&old, RECORDS).await;

@@ -10,6 +10,7 @@ use super::{Owner, UNIT, email, phone, plain};
 use crate::contact::{Change, ChangeRequest, ContactRequest, Conversation, Edit, NewItem, Outcome};
 use crate::shard::api::request::Request;
 use crate::shard::tests::life::{live, session};
+use crate::store::rows::doubles::Fault;
 use crate::types::{ContactId, MessageId};
 
 /// Contacts `a` (session 1) and `b` (session 2), `c` (session 3) merged into `b`, and the unlinked session 4.
@@ -90,7 +91,7 @@ fn assert_retry_completes(request: impl Fn(&Setup) -> ContactRequest) {
         for writes in 0.. {
             let setup = Setup::new().await;
             let (old, request) = (&setup.owner, request(&setup));
-            old.gate.allow(writes);
+            old.gate.after_writes(writes, Fault::Hold);
             let first = pin!(perform(old, &request));
             let Either::Right(((), first)) = select(first, pin!(old.gate.holds())).await else {
                 return assert!(writes > 0);
@@ -98,7 +99,7 @@ fn assert_retry_completes(request: impl Fn(&Setup) -> ContactRequest) {
             let new = old.successor().await;
             assert_succeeded(perform(&new, &request).await);
             assert_eq!(visible(&new).await, expected, "stopped after {writes} writes");
-            old.gate.open().await;
+            old.gate.release().await;
             assert_eq!(first.await, None, "an evicted directory acknowledges nothing");
             assert_eq!(visible(&new).await, expected, "late writes after {writes}");
             assert_succeeded(perform(&new, &request).await);
@@ -193,14 +194,14 @@ fn late_writes_do_not_replace_what_the_successor_acknowledged() {
             let setup = Setup::new().await;
             let (old, request) = (&setup.owner, by_staff(request(&setup)));
             let expected = visible(old).await;
-            old.gate.allow(0);
+            old.gate.after_writes(0, Fault::Hold);
             let first = pin!(perform(old, &request));
             let Either::Right(((), first)) = select(first, pin!(old.gate.holds())).await else {
                 panic!("the request writes nothing");
             };
             let new = old.successor().await;
             assert_eq!(new.identify(plain(setup.first.clone())).await.contact, setup.a);
-            old.gate.open().await;
+            old.gate.release().await;
             assert_eq!(first.await, None);
             assert_eq!(visible(&new).await, expected);
         });

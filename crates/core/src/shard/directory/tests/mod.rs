@@ -2,14 +2,12 @@
 //! the directory; each test supplies the identifiers itself.
 
 mod backfill;
-mod gate;
 mod interrupted;
 mod rules;
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use self::gate::Gate;
 use crate::contact::{
     Change, ChangeRequest, Contact, ContactRequest, Conversation, Identification, Identifier, IdentifierKind,
     Identify, Written,
@@ -20,6 +18,7 @@ use crate::shard::api::request::Request;
 use crate::shard::start;
 use crate::shard::tests::life::{self, Clock, Node, SHARDS, session};
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
+use crate::store::rows::doubles::Faulty;
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::types::{ContactId, MessageId};
@@ -68,7 +67,7 @@ fn empty_store() -> Arc<Embedded> {
 /// A single node. Starting another on its store evicts it.
 struct Owner {
     node: Node,
-    gate: Arc<Gate>,
+    gate: Arc<Faulty<Embedded>>,
     clock: Arc<Clock>,
 }
 
@@ -84,7 +83,7 @@ impl Owner {
     }
 
     async fn on(store: Arc<Embedded>, clock: Arc<Clock>) -> Self {
-        let gate = Gate::new(store.clone());
+        let gate = Arc::new(Faulty::new(store.clone()).only(is_of_directory));
         let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
         Self { node: Node { router, store }, gate, clock }
     }
@@ -139,5 +138,16 @@ impl Owner {
             query.cursor = crate::store::contacts::HistoryCursor::parse(&cursor.to_string());
             assert_eq!(query.cursor, Some(cursor));
         }
+    }
+}
+
+fn is_of_directory(mutation: &crate::store::rows::Mutation) -> bool {
+    use crate::store::rows::{Mutation, Table};
+    match mutation {
+        Mutation::Put { table: Table::RecordHeads, clustering, .. } => {
+            *clustering == crate::store::contacts::keys::LINK
+        }
+        Mutation::Put { table, .. } | Mutation::Delete { table, .. } => *table == Table::Contacts,
+        Mutation::DeletePartition { .. } => false,
     }
 }

@@ -12,6 +12,7 @@ use crate::shard::directory::tests::{email, identify};
 use crate::shard::tests::life::live;
 use crate::store::changes::{ChangeState, FeedScan, Subject};
 use crate::store::rows::Table;
+use crate::store::rows::doubles::Fault;
 use crate::types::{ContactId, MessageId, SessionId, Time};
 
 /// A contact with one member. The conversations `held` and `excluded` are not erased.
@@ -113,7 +114,7 @@ fn a_contact_erasure_that_is_interrupted_after_any_write_is_completed() {
         let was_interrupted = live(async {
             let setup = Setup::new().await;
             let old = &setup.owner;
-            old.connection.allow(Some(writes));
+            old.connection.after_writes(writes, Fault::Hold);
             let first = old.eraser.erase_contact(setup.request());
             if let Either::Left((result, _)) = select(first, pin!(old.connection.holds())).await {
                 result.unwrap();

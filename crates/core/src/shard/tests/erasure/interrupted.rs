@@ -13,6 +13,7 @@ use crate::shard::api::{RecordQuery, RequestError};
 use crate::shard::tests::delivery::until;
 use crate::shard::tests::life::{auditor, live};
 use crate::store::rows::Table;
+use crate::store::rows::doubles::Fault;
 use crate::types::JournalId;
 
 #[test]
@@ -21,7 +22,7 @@ fn an_erasure_that_is_interrupted_after_any_write_is_completed() {
         let was_interrupted = live(async {
             let old = Owner::new().await;
             let id = old.conversation(1).await;
-            old.connection.allow(Some(writes));
+            old.connection.after_writes(writes, Fault::Hold);
             if let Either::Left((result, _)) =
                 select(pin!(old.stop_and_erase(id)), pin!(old.connection.holds())).await
             {
@@ -53,7 +54,7 @@ fn an_erasure_waits_for_a_delayed_write_on_a_store_without_tombstones() {
         owner.eraser.stop(id).await.unwrap();
         until("the archiving", async || !owner.is_listed(id).await).await;
         // An owner that loads a record for no request stores part 0 again.
-        owner.connection.allow(Some(0));
+        owner.connection.after_writes(0, Fault::Hold);
         let load = async {
             loop {
                 let request = Request::Published { journal: JournalId::Session(id), load: true };
@@ -62,7 +63,7 @@ fn an_erasure_waits_for_a_delayed_write_on_a_store_without_tombstones() {
             }
         };
         select(pin!(owner.connection.holds()), pin!(load)).await;
-        owner.connection.allow(None);
+        owner.connection.recover();
         let release = async {
             // These reads take far longer than an erasure that does not wait.
             for _ in 0..20 {

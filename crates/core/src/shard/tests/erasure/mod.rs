@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use parking_lot::Mutex;
 
-use self::store::{Connection, Store};
+use self::store::Store;
 use crate::session::Refusal;
 use crate::session::event::Notice;
 use crate::session::input::Act;
@@ -25,6 +25,7 @@ use crate::store::erasure::Marker;
 use crate::store::monthly::ListWriter;
 use crate::store::reading;
 use crate::store::rows::Table;
+use crate::store::rows::doubles::Faulty;
 use crate::types::file::FileId;
 use crate::types::{Audience, ContactId, JournalId, SessionId};
 
@@ -61,7 +62,7 @@ struct Owner {
     node: Node,
     eraser: Arc<dyn Eraser>,
     store: Arc<Store>,
-    connection: Arc<Connection>,
+    connection: Arc<Faulty<Store>>,
     files: Arc<Files>,
     clock: Arc<Clock>,
     list_writer: Arc<ListWriter>,
@@ -83,7 +84,7 @@ impl Owner {
     }
 
     async fn on(store: Arc<Store>, files: Arc<Files>, clock: Arc<Clock>) -> Self {
-        let connection = Connection::new(store.clone());
+        let connection = Arc::new(Faulty::new(store.clone()));
         let Shards { router, list_writer, .. } =
             start(clock.runtime(), connection.clone(), SHARDS).await.unwrap();
         let node = Node { router, store: store.rows.clone() };

@@ -1,7 +1,5 @@
 //! Journals are erased in every state.
 
-use std::sync::atomic::Ordering;
-
 use super::{CANARY, ERASED, FILE_KEY, Owner};
 use crate::agent::event::AgentAct;
 use crate::session::event::Park;
@@ -20,6 +18,7 @@ use crate::store::erasure::Marker;
 use crate::store::journal::record::{self, Parts};
 use crate::store::reading;
 use crate::store::rows::Table;
+use crate::store::rows::{Batch, Rows as _};
 use crate::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId, Time};
 
 const OPEN: Result<Marker, RequestError> = Err(RequestError::Refused(Refusal::SessionOpen));
@@ -37,7 +36,7 @@ fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full
         assert_eq!(forged, Err(Refusal::NotAllowed.into()));
         assert!(owner.store.find(CANARY).await.contains(&Table::Journal));
 
-        owner.store.is_full.store(true, Ordering::Relaxed);
+        owner.connection.fill();
         assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Archived));
         let events = owner.node.all(id).await.unwrap().last().unwrap().seq.0;
         assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, Ok(Marker { events, files: 1 }));
@@ -111,7 +110,7 @@ fn an_interrupted_import_is_erased_with_its_clear_text_index_row() {
             rows.extend(parts.push(&journal, Seq(seq), CANARY.into()));
             rows.extend(parts.close(&journal));
         }
-        owner.store.write(rows).await.unwrap();
+        owner.store.write(Batch { mutations: rows }).await.unwrap();
         assert_eq!(owner.store.find(CANARY).await.len(), 5);
         assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Empty));
         assert_eq!(owner.eraser.erase(journal).await, Ok(Marker::default()));

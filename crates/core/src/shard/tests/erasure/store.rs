@@ -1,13 +1,11 @@
-//! A store that keeps tombstones as Cassandra does, can be searched, and holds back one owner's writes.
+//! A store that keeps tombstones of rows and partitions as Cassandra does, and can be searched.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use crate::runtime::watch;
 use crate::store::reading;
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
@@ -22,7 +20,6 @@ type TombstoneKey = (Table, Bytes, Option<Bytes>);
 /// What all owners share.
 pub(super) struct Store {
     pub(super) rows: Arc<Embedded>,
-    pub(super) is_full: AtomicBool,
     keeps_tombstones: bool,
     partitions: Mutex<BTreeSet<(Table, Bytes)>>,
     /// The timestamps of deletes.
@@ -39,19 +36,10 @@ impl Store {
         };
         Arc::new(Self {
             rows: open_at(Box::new(Disk::new()), options).unwrap(),
-            is_full: AtomicBool::new(false),
             keeps_tombstones,
             partitions: Mutex::default(),
             tombstones: Mutex::default(),
         })
-    }
-
-    pub(super) fn write(&self, mut mutations: Vec<Mutation>) -> Pending<Result<(), WriteError>> {
-        mutations.retain(|mutation| self.takes_effect(mutation));
-        if mutations.is_empty() {
-            return Box::pin(std::future::ready(Ok(())));
-        }
-        self.rows.write(Batch { mutations })
     }
 
     fn takes_effect(&self, mutation: &Mutation) -> bool {
@@ -98,68 +86,26 @@ impl Store {
     }
 }
 
-/// One owner's connection to the store.
-pub(super) struct Connection {
-    store: Arc<Store>,
-    /// The writes that may still pass; `None` for all.
-    allowed: Mutex<Option<usize>>,
-    held: watch::Sender<Vec<Batch>>,
-}
-
-impl Connection {
-    pub(super) fn new(store: Arc<Store>) -> Arc<Self> {
-        Arc::new(Self { store, allowed: Mutex::default(), held: watch::Sender::default() })
-    }
-
-    pub(super) fn allow(&self, writes: Option<usize>) {
-        *self.allowed.lock() = writes;
-    }
-
-    /// Completes when a write is held back.
-    pub(super) async fn holds(&self) {
-        self.held.subscribe().wait_for(|held| !held.is_empty()).await.unwrap();
-    }
-
-    /// Stores what was held back, even if its writer has ended, and lets the writer continue.
-    pub(super) async fn release(&self) {
-        self.allow(None);
-        let held = self.held.borrow().clone();
-        for batch in held {
-            self.store.write(batch.mutations).await.unwrap();
-        }
-        self.held.send_replace(Vec::new());
-    }
-}
-
-impl Rows for Connection {
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
-        let mut allowed = self.allowed.lock();
-        if *allowed != Some(0) {
-            *allowed = allowed.map(|left| left - 1);
-            return self.store.write(batch.mutations);
-        }
-        self.held.send_modify(|held| held.push(batch));
-        let mut held = self.held.subscribe();
-        Box::pin(async move {
-            let released = held.wait_for(Vec::is_empty).await.map(drop);
-            released.map_err(|error| WriteError::Unknown(error.to_string()))
-        })
+impl Rows for Store {
+    fn write(&self, mut batch: Batch) -> Pending<Result<(), WriteError>> {
+        batch.mutations.retain(|mutation| self.takes_effect(mutation));
+        if batch.mutations.is_empty() { Box::pin(std::future::ready(Ok(()))) } else { self.rows.write(batch) }
     }
 
     fn admits(&self) -> Option<Refused> {
-        self.store.is_full.load(Ordering::Relaxed).then_some(Refused::Full)
+        None
     }
 
     fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
-        self.store.rows.read(slice)
+        self.rows.read(slice)
     }
 
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
-        self.store.rows.check_fence(of)
+        self.rows.check_fence(of)
     }
 
     fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
-        self.store.rows.fence(of)
+        self.rows.fence(of)
     }
 
     fn compare_and_set(
@@ -169,6 +115,6 @@ impl Rows for Connection {
         expected: Option<Bytes>,
         value: Bytes,
     ) -> Pending<Result<Swap, WriteError>> {
-        self.store.rows.compare_and_set(table, key, expected, value)
+        self.rows.compare_and_set(table, key, expected, value)
     }
 }

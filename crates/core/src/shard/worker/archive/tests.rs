@@ -2,58 +2,14 @@
 
 use std::sync::Arc;
 
-use bytes::Bytes;
-use parking_lot::Mutex;
-
 use super::{Archiver, Listing, Record};
 use crate::runtime::Real;
 use crate::store::journal::record::{RecordHead, delete_journal};
 use crate::store::journal::{Epoch, lists};
-use crate::store::rows::embedded::{Embedded, Options, open};
-use crate::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
-};
+use crate::store::rows::doubles::Faulty;
+use crate::store::rows::embedded::{Options, open};
+use crate::store::rows::{Batch, Mutation, Rows};
 use crate::types::{JournalId, Seq, SessionId};
-
-/// A store that records its writes.
-struct RecordingStore {
-    inner: Arc<Embedded>,
-    written: Mutex<Vec<Mutation>>,
-}
-
-impl Rows for RecordingStore {
-    fn admits(&self) -> Option<Refused> {
-        self.inner.admits()
-    }
-
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
-        self.written.lock().extend(batch.mutations.iter().cloned());
-        self.inner.write(batch)
-    }
-
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
-        self.inner.read(slice)
-    }
-
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
-        self.inner.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
-        self.inner.fence(of)
-    }
-
-    fn compare_and_set(
-        &self,
-        table: Table,
-        key: (Bytes, Bytes),
-        expected: Option<Bytes>,
-        value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
-        self.inner.compare_and_set(table, key, expected, value)
-    }
-}
 
 const ID: JournalId = JournalId::Session(SessionId([7; 16]));
 
@@ -68,7 +24,7 @@ async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
     if !before.is_empty() {
         assert_eq!(inner.write(Batch { mutations: before }).await, Ok(()));
     }
-    let rows = Arc::new(RecordingStore { inner, written: Mutex::default() });
+    let rows = Arc::new(Faulty::new(inner));
     let place = lists::ListPosition { epoch: Epoch::new(1, 1), k: 1 };
     let archiver = Archiver {
         rows: rows.clone(),
@@ -81,7 +37,7 @@ async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
         unlists: vec![lists::unlist(0, &ID, place, 2)],
     };
     archiver.run().await;
-    std::mem::take(&mut *rows.written.lock())
+    rows.written()
 }
 
 /// Part 0 byte for byte, then the journal's deletes, then the list's.

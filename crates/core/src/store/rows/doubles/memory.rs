@@ -1,32 +1,40 @@
-//! A store in memory, a wrapper that holds back its writes, and a runtime on tokio's paused clock.
+//! A store in memory that keeps the tombstones of rows, as Cassandra does.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::future::ready;
+use std::ops::Bound;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering::SeqCst};
-use std::time::Duration;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::SeqCst;
 
 use bytes::Bytes;
-use holdfast_core::runtime::{Runtime, watch};
-use holdfast_core::store::rows::{
+use parking_lot::Mutex;
+
+use crate::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Row, Rows, Slice, Swap, Table,
     WriteError,
 };
-use holdfast_core::types::Time;
-use parking_lot::Mutex;
 
 /// Rows by clustering key, each with its timestamp. A deleted row has no value.
 type Partition = BTreeMap<Bytes, (i64, Option<Bytes>)>;
 
+/// Every call completes at once.
 #[derive(Default)]
 pub struct Memory {
     partitions: Mutex<BTreeMap<(Table, Bytes), Partition>>,
     fences: Mutex<BTreeSet<FenceKey>>,
+    page_rows: Option<usize>,
     /// Whether reads and writes fail.
     pub is_down: AtomicBool,
 }
 
 impl Memory {
+    /// A store whose pages have at most so many rows.
+    pub fn with_page_rows(rows: usize) -> Self {
+        Self { page_rows: Some(rows), ..Self::default() }
+    }
+
+    /// A backup of its rows.
     pub fn copy(&self) -> Arc<Self> {
         Arc::new(Self { partitions: Mutex::new(self.partitions.lock().clone()), ..Self::default() })
     }
@@ -51,6 +59,7 @@ impl Memory {
             value;
     }
 
+    /// Stores a mutation. Among equal timestamps a delete wins, and then the greater value.
     pub fn apply(&self, mutation: Mutation) {
         let mut partitions = self.partitions.lock();
         let (table, partition, clustering, new) = match mutation {
@@ -91,18 +100,19 @@ impl Rows for Memory {
             return Box::pin(ready(Err(ReadError("the store is down".into()))));
         }
         let partitions = self.partitions.lock();
-        let all = partitions.get(&(slice.table, slice.partition)).into_iter().flatten();
+        let end = slice.to.map_or(Bound::Unbounded, |to| Bound::Excluded(to.max(slice.from.clone())));
+        let partition = partitions.get(&(slice.table, slice.partition));
         let wanted =
-            all.filter(|(key, _)| **key >= slice.from && slice.to.as_ref().is_none_or(|to| *key < to));
+            partition.map(|rows| rows.range((Bound::Included(slice.from), end))).into_iter().flatten();
         let row = |(key, (_, value)): (&Bytes, &(i64, Option<Bytes>))| {
             Some(Row { clustering: key.clone(), value: value.clone()? })
         };
-        let mut rows: Vec<_> = wanted.filter_map(row).collect();
-        if slice.reverse {
-            rows.reverse();
-        }
-        let more = rows.len() > slice.limit;
-        rows.truncate(slice.limit);
+        let limit = slice.limit.min(self.page_rows.unwrap_or(usize::MAX));
+        let (live, one_more) = (wanted.filter_map(row), limit.saturating_add(1));
+        let mut rows: Vec<_> =
+            if slice.reverse { live.rev().take(one_more).collect() } else { live.take(one_more).collect() };
+        let more = rows.len() > limit;
+        rows.truncate(limit);
         Box::pin(ready(Ok(Page { rows, more })))
     }
 
@@ -130,132 +140,5 @@ impl Rows for Memory {
         }
         self.damage(table, &key, Some(value));
         Box::pin(ready(Ok(Swap::Won)))
-    }
-}
-
-/// Lets a number of writes pass. Of the next it stores half, and holds everything else back until it opens.
-pub struct Gate {
-    store: Arc<Memory>,
-    passing: usize,
-    writes: AtomicUsize,
-    is_open: watch::Sender<bool>,
-}
-
-impl Gate {
-    pub fn new(store: Arc<Memory>, passing: usize) -> Arc<Self> {
-        Arc::new(Self { store, passing, writes: AtomicUsize::new(0), is_open: watch::Sender::new(false) })
-    }
-
-    pub fn is_holding(&self) -> bool {
-        self.writes.load(SeqCst) > self.passing
-    }
-
-    pub fn open(&self) {
-        self.is_open.send_replace(true);
-    }
-}
-
-impl Rows for Gate {
-    fn admits(&self) -> Option<Refused> {
-        None
-    }
-
-    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
-        let number = self.writes.fetch_add(1, SeqCst);
-        if number < self.passing {
-            return self.store.write(batch);
-        }
-        if number == self.passing {
-            batch.mutations.iter().skip(1).step_by(2).for_each(|mutation| self.store.apply(mutation.clone()));
-        }
-        let (store, mut is_open) = (self.store.clone(), self.is_open.subscribe());
-        Box::pin(async move {
-            is_open.wait_for(|is_open| *is_open).await.map(drop).expect("the gate outlives its writes");
-            store.write(batch).await
-        })
-    }
-
-    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
-        self.store.read(slice)
-    }
-
-    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
-        self.store.check_fence(of)
-    }
-
-    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
-        self.store.fence(of)
-    }
-
-    fn compare_and_set(
-        &self,
-        table: Table,
-        key: (Bytes, Bytes),
-        expected: Option<Bytes>,
-        value: Bytes,
-    ) -> Pending<Result<Swap, WriteError>> {
-        self.store.compare_and_set(table, key, expected, value)
-    }
-}
-
-pub struct Clock {
-    origin: tokio::time::Instant,
-    /// The time of day at `origin`.
-    start: AtomicU64,
-    draws: AtomicU64,
-}
-
-impl Clock {
-    pub fn starting(start: Time) -> Arc<Self> {
-        Arc::new(Self {
-            origin: tokio::time::Instant::now(),
-            start: AtomicU64::new(start.0),
-            draws: AtomicU64::new(1),
-        })
-    }
-
-    /// Sets the time of day forward without running the timers in between.
-    pub fn skip(&self, millis: u64) {
-        self.start.fetch_add(millis, SeqCst);
-    }
-
-    /// Lets simulated time pass until the condition holds, for at most ten minutes.
-    pub async fn until(&self, what: &str, mut condition: impl AsyncFnMut() -> bool) {
-        let deadline = self.now().plus(600_000);
-        while !condition().await {
-            assert!(self.now() < deadline, "timed out waiting for {what}");
-            self.sleep(Duration::from_millis(500)).await;
-        }
-    }
-}
-
-#[expect(clippy::disallowed_methods, reason = "this is the runtime")]
-impl Runtime for Clock {
-    fn now(&self) -> Time {
-        Time(self.start.load(SeqCst)).plus(self.monotonic() / 1_000_000)
-    }
-
-    fn monotonic(&self) -> u64 {
-        self.origin.elapsed().as_nanos() as u64
-    }
-
-    fn spawn(&self, task: Pending<()>) {
-        tokio::spawn(task);
-    }
-
-    fn sleep(&self, wait: Duration) -> Pending<()> {
-        Box::pin(tokio::time::sleep(wait))
-    }
-
-    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
-        work();
-    }
-
-    fn give_up(&self, why: &str) {
-        panic!("the node gave up: {why}");
-    }
-
-    fn random(&self) -> u128 {
-        u128::from(self.draws.fetch_add(1, SeqCst)).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835)
     }
 }

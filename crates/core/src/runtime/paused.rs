@@ -1,0 +1,75 @@
+//! A runtime on Tokio's paused clock, behind the feature `test-util`.
+
+use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::SeqCst;
+use std::time::Duration;
+
+use super::Runtime;
+use crate::types::Time;
+
+type Pending<T> = std::pin::Pin<Box<dyn Future<Output = T> + Send>>;
+
+/// Its random numbers are the same in every run.
+pub struct Clock {
+    origin: tokio::time::Instant,
+    /// The time of day at `origin`.
+    start: AtomicU64,
+    draws: AtomicU64,
+}
+
+impl Clock {
+    /// A clock that shows `start` now.
+    pub fn starting(start: Time) -> Arc<Self> {
+        Arc::new(Self {
+            origin: tokio::time::Instant::now(),
+            start: AtomicU64::new(start.0),
+            draws: AtomicU64::new(1),
+        })
+    }
+
+    /// Sets the time of day forward without running the timers in between.
+    pub fn skip(&self, millis: u64) {
+        self.start.fetch_add(millis, SeqCst);
+    }
+
+    /// Lets simulated time pass until the condition holds, for at most ten minutes.
+    pub async fn until(&self, what: &str, mut condition: impl AsyncFnMut() -> bool) {
+        let deadline = self.now().plus(600_000);
+        while !condition().await {
+            assert!(self.now() < deadline, "timed out waiting for {what}");
+            self.sleep(Duration::from_millis(500)).await;
+        }
+    }
+}
+
+#[expect(clippy::disallowed_methods, reason = "this is the runtime")]
+impl Runtime for Clock {
+    fn now(&self) -> Time {
+        Time(self.start.load(SeqCst)).plus(self.monotonic() / 1_000_000)
+    }
+
+    fn monotonic(&self) -> u64 {
+        self.origin.elapsed().as_nanos() as u64
+    }
+
+    fn spawn(&self, task: Pending<()>) {
+        tokio::spawn(task);
+    }
+
+    fn sleep(&self, wait: Duration) -> Pending<()> {
+        Box::pin(tokio::time::sleep(wait))
+    }
+
+    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+        work();
+    }
+
+    fn give_up(&self, why: &str) {
+        panic!("the node gave up: {why}");
+    }
+
+    fn random(&self) -> u128 {
+        u128::from(self.draws.fetch_add(1, SeqCst)).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835)
+    }
+}

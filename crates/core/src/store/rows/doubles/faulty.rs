@@ -1,0 +1,166 @@
+//! A wrapper that counts, fails and holds calls to a store.
+
+use std::future::ready;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use parking_lot::Mutex;
+
+use crate::runtime::watch;
+use crate::store::rows::{
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
+    WriteError,
+};
+
+/// What happens to a write.
+#[derive(Clone, Copy, Debug)]
+pub enum Fault {
+    /// It is not stored, and its outcome is reported as unknown.
+    Fail,
+    /// It is stored, but its outcome is reported as unknown.
+    LoseResponse,
+    /// It waits for [`Faulty::release`].
+    Hold,
+}
+
+#[derive(Default)]
+struct State {
+    /// The writes that still pass, and what happens to later ones.
+    fault: Option<(usize, Fault)>,
+    /// The reads that still pass before one fails.
+    reads_until_failure: Option<usize>,
+    is_full: bool,
+    reads: Vec<Slice>,
+    written: Vec<Mutation>,
+}
+
+/// One client's connection to a store.
+pub struct Faulty<R: ?Sized = dyn Rows> {
+    pub inner: Arc<R>,
+    /// Faults apply only to batches with such a mutation.
+    affects: fn(&Mutation) -> bool,
+    state: Mutex<State>,
+    held: watch::Sender<Vec<Batch>>,
+}
+
+impl<R: Rows + ?Sized> Faulty<R> {
+    /// Passes every call on until a fault is set.
+    pub fn new(inner: Arc<R>) -> Self {
+        Self { inner, affects: |_| true, state: Mutex::default(), held: watch::Sender::default() }
+    }
+
+    /// Restricts faults to some writes. The others always pass, and are not counted.
+    #[must_use]
+    pub fn only(self, affects: fn(&Mutation) -> bool) -> Self {
+        Self { affects, ..self }
+    }
+
+    /// Lets `passing` more writes pass, and applies the fault to all later ones.
+    pub fn after_writes(&self, passing: usize, fault: Fault) {
+        self.state.lock().fault = Some((passing, fault));
+    }
+
+    /// Lets `passing` more reads pass, and fails the next one.
+    pub fn fail_read_after(&self, passing: usize) {
+        self.state.lock().reads_until_failure = Some(passing);
+    }
+
+    /// Rejects new input as a full store does. Writes still succeed, as they do from its reserve.
+    pub fn fill(&self) {
+        self.state.lock().is_full = true;
+    }
+
+    /// Ends all faults. Held writes stay held.
+    pub fn recover(&self) {
+        let mut state = self.state.lock();
+        (state.fault, state.reads_until_failure, state.is_full) = (None, None, false);
+    }
+
+    /// The writes that are held.
+    pub fn held(&self) -> Vec<Batch> {
+        self.held.borrow().clone()
+    }
+
+    /// Completes when a write is held.
+    pub async fn holds(&self) {
+        self.held.subscribe().wait_for(|held| !held.is_empty()).await.expect("`self` has the sender");
+    }
+
+    /// Recovers, stores the held writes even if their writers have ended, and lets the writers continue.
+    pub async fn release(&self) {
+        self.recover();
+        for batch in self.held() {
+            self.inner.write(batch).await.expect("the inner store accepts writes");
+        }
+        self.held.send_replace(Vec::new());
+    }
+
+    /// The reads since the last call.
+    pub fn take_reads(&self) -> Vec<Slice> {
+        std::mem::take(&mut self.state.lock().reads)
+    }
+
+    /// Every mutation that was submitted, in order.
+    pub fn written(&self) -> Vec<Mutation> {
+        self.state.lock().written.clone()
+    }
+
+    fn next_fault(&self, batch: &Batch) -> Option<Fault> {
+        let mut state = self.state.lock();
+        state.written.extend(batch.mutations.iter().cloned());
+        let (passing, fault) = state.fault.as_mut().filter(|_| batch.mutations.iter().any(self.affects))?;
+        let is_due = *passing == 0;
+        *passing = passing.saturating_sub(1);
+        is_due.then_some(*fault)
+    }
+}
+
+impl<R: Rows + ?Sized> Rows for Faulty<R> {
+    fn admits(&self) -> Option<Refused> {
+        if self.state.lock().is_full { Some(Refused::Full) } else { self.inner.admits() }
+    }
+
+    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+        let unknown = Err(WriteError::Unknown("injected".into()));
+        match self.next_fault(&batch) {
+            None => self.inner.write(batch),
+            Some(Fault::Fail) => Box::pin(ready(unknown)),
+            Some(Fault::LoseResponse) => {
+                let stored = self.inner.write(batch);
+                Box::pin(async move { stored.await.and(unknown) })
+            }
+            Some(Fault::Hold) => {
+                self.held.send_modify(|held| held.push(batch));
+                let mut held = self.held.subscribe();
+                Box::pin(async move { held.wait_for(Vec::is_empty).await.map_or(unknown, |_| Ok(())) })
+            }
+        }
+    }
+
+    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        let mut state = self.state.lock();
+        state.reads.push(slice.clone());
+        let fails = state.reads_until_failure == Some(0);
+        state.reads_until_failure = state.reads_until_failure.and_then(|passing| passing.checked_sub(1));
+        drop(state);
+        if fails { Box::pin(ready(Err(ReadError("injected".into())))) } else { self.inner.read(slice) }
+    }
+
+    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+        self.inner.check_fence(of)
+    }
+
+    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+        self.inner.fence(of)
+    }
+
+    fn compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> Pending<Result<Swap, WriteError>> {
+        self.inner.compare_and_set(table, key, expected, value)
+    }
+}
