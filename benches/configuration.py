@@ -12,10 +12,11 @@ import resource
 import subprocess
 import sys
 import tempfile
-import time
 import urllib.request
-from json import loads
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests"))
+import launcher
 
 BINARY = str(Path(sys.argv[1] if len(sys.argv) > 1 else "target/release/holdfast").resolve())
 RUNS = 3
@@ -67,19 +68,9 @@ def check_ms(folder, text, code):
 
 def serve(folder, work=lambda ops: None):
     """Starts a node, calls `work` once it is ready, and stops it."""
-    addresses = folder / "data" / "addresses.json"
-    addresses.unlink(missing_ok=True)
-    ports = [word for name in ("public", "staff", "ops", "peer") for word in (f"--{name}", "127.0.0.1:0")]
-    command = [BINARY, "serve", "--data", "data", "--center", "center.toml", "--log-level", "error", *ports]
-    node = subprocess.Popen(command, cwd=folder)
-    try:
-        while not addresses.exists():
-            assert node.poll() is None, "the node exited"
-            time.sleep(0.005)
-        work(loads(addresses.read_text())["ops"])
-    finally:
-        node.terminate()
-        node.wait()
+    with launcher.Node([BINARY], folder, flags=["--log-level", "error"]) as node:
+        work(node.addresses["ops"])
+        node.stop()
 
 
 def apply_versions(ops, text, last):

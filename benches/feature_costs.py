@@ -29,6 +29,9 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests"))
+import launcher
+
 CLIENTS = 8
 TEXT = "My order has not arrived yet, although the carrier says it was delivered on Tuesday. Please help me."
 KEY, SECRET = "hk_" + secrets.token_hex(32), secrets.token_bytes(24)
@@ -84,49 +87,16 @@ def center(url, keep=""):
     return text
 
 
-class Node:
+class Node(launcher.Node):
     def __init__(self, stack, binary, url):
-        self.binary, self.directory = binary, Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        self.settings = {
-            name: value for name, value in os.environ.items() if not name.startswith("HOLDFAST_")
-        }
-        self.settings |= {
-            "HOLDFAST_CREATE__PER_ADDRESS": "0",
-            "HOLDFAST_FILES__URL": str(self.directory / "files"),
-        }
-        self.store = "store"
-        if cassandra := os.environ.get("HOLDFAST_CASSANDRA"):
-            self.use_cassandra(cassandra)
-        (self.directory / "center.toml").write_text(center(url))
-        command = [binary, "serve", "--data", "data", "--center", "center.toml"]
-        command += [
-            word for name in ["public", "staff", "ops", "peer"] for word in [f"--{name}", "127.0.0.1:0"]
-        ]
-        with (self.directory / "log").open("w") as log:
-            self.process = subprocess.Popen(
-                command, cwd=self.directory, env=self.settings, stdout=log, stderr=log
-            )
-        stack.callback(self.process.wait)
-        stack.callback(self.process.kill)
-        addresses, self.connections = self.directory / "data/addresses.json", threading.local()
-        wait_for("the node", lambda: addresses.exists() or self.process.poll() is not None)
-        if not addresses.exists():
-            sys.exit("the node did not start:\n" + (self.directory / "log").read_text())
-        self.addresses = json.loads(addresses.read_text())
-
-    def use_cassandra(self, address):
-        datacenter = os.environ.get("HOLDFAST_CASSANDRA_DATACENTER", "datacenter1")
-        self.store, keyspace = "cassandra", f"hf_costs_{secrets.token_hex(4)}"
-        self.settings |= {
-            "HOLDFAST_NODE__NAME": "n1",
-            "HOLDFAST_STORE__KIND": "cassandra",
-            "HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": address,
-            "HOLDFAST_STORE__CASSANDRA__DATACENTER": datacenter,
-            "HOLDFAST_STORE__CASSANDRA__KEYSPACE": keyspace,
-        }
-        print(f"creating the keyspace {keyspace}", file=sys.stderr)
-        command = [self.binary, "schema", "apply", "--replication", f"{datacenter}:1"]
-        subprocess.run(command, env=self.settings, check=True, stdout=sys.stderr)
+        directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        (directory / "center.toml").write_text(center(url))
+        settings = {"HOLDFAST_CREATE__PER_ADDRESS": "0", "HOLDFAST_FILES__URL": str(directory / "files")}
+        self.binary, self.connections, self.store = binary, threading.local(), "store"
+        if os.environ.get("HOLDFAST_CASSANDRA"):
+            self.store, settings = "cassandra", settings | launcher.cassandra(binary, "costs")
+        super().__init__([binary], directory, settings)
+        stack.enter_context(self)
 
     def apply(self, text):
         (self.directory / "center.toml").write_text(text)
@@ -137,7 +107,7 @@ class Node:
             "--ops",
             "http://" + self.addresses["ops"].split("/")[-1],
         ]
-        settings = self.settings | {"HOLDFAST_KEY": KEY}
+        settings = self.env | {"HOLDFAST_KEY": KEY}
         subprocess.run(command, cwd=self.directory, env=settings, check=True, capture_output=True)
 
     def call(self, listener, path, token=None, body=None, headers=None):
@@ -183,11 +153,7 @@ class Node:
 
 
 def wait_for(what, condition):
-    deadline = time.monotonic() + TIMEOUT
-    while not condition():
-        if time.monotonic() > deadline:
-            sys.exit(f"timed out waiting for {what}")
-        time.sleep(0.5)
+    launcher.until(what, condition, TIMEOUT, interval=0.5)
 
 
 class Client:

@@ -52,7 +52,7 @@ jobs:
         uses: actions/cache@v5
         with:
           path: ${{ env.HOLDFAST_CACHE }}
-          key: tools-${{ inputs.parts }}-${{ hashFiles('.ci/run', 'xtask/src/cassandra/settings.rs', 'xtask/src/test/tools.rs', 'xtask/src/test/chart/*') }}
+          key: tools-${{ inputs.parts }}-${{ hashFiles('.ci/run', 'crates/testkit/src/cassandra/settings.rs', 'xtask/src/test/tools.rs', 'xtask/src/test/chart/*') }}
       - run: xargs .ci/run <<< "$PARTS"
         env:
           PARTS: ${{ inputs.parts }}

@@ -24,12 +24,14 @@ import secrets
 import socket
 import statistics
 import struct
-import subprocess
 import sys
 import tempfile
 import time
 import urllib.parse
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+import launcher
 
 KIB, MIB = 1 << 10, 1 << 20
 MEMORY_LIMIT = 1 << 30
@@ -40,27 +42,12 @@ MULTIPART = {"content-type": "multipart/form-data; boundary=b"}
 FILE_PART = b'--b\r\ncontent-disposition: form-data; name="file"; filename="a.txt"\r\n\r\n'
 
 
-class Node:
+class Node(launcher.Node):
     """A node or an edge. `key` is the admin key of the node's configuration."""
 
-    def __init__(self, command, directory, settings, key):
-        self.key, self.directory, self.command = key, directory, command
-        with (directory / "log").open("w") as log:
-            limited = ["prlimit", f"--data={MEMORY_LIMIT}", *command]
-            self.process = subprocess.Popen(limited, cwd=directory, env=settings, stdout=log, stderr=log)
-        self.processes = [self.process]
-
-    def stop(self):
-        self.process.kill()
-        self.process.wait()
-
-    def wait_until_ready(self):
-        path, deadline = self.directory / "data/addresses.json", time.monotonic() + 60
-        while not path.exists():
-            if self.process.poll() is not None or time.monotonic() > deadline:
-                sys.exit("the node did not start:\n" + (self.directory / "log").read_text())
-            time.sleep(0.05)
-        self.addresses = json.loads(path.read_text())
+    def __init__(self, binary, directory, settings, key):
+        self.key, self.binary, self.others = key, binary, []
+        super().__init__(["prlimit", f"--data={MEMORY_LIMIT}", binary], directory, settings)
 
     def connect(self, listener):
         port = int(self.addresses[listener].rsplit(":", 1)[1])
@@ -68,7 +55,7 @@ class Node:
 
     def cpu_ms(self):
         total = 0
-        for process in self.processes:
+        for process in [self.process, *self.others]:
             for stat in Path(f"/proc/{process.pid}/task").glob("*/schedstat"):
                 with contextlib.suppress(OSError):
                     total += int(stat.read_text().split()[0])
@@ -312,41 +299,26 @@ def run(label, node, inputs, cpu_limit):
 
 def start(stack, binary, settings, key, tables=""):
     directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-    command = [binary, "serve", "--data", "data", "--public", "127.0.0.1:0", "--ops", "127.0.0.1:0"]
     if settings.get("HOLDFAST_NODE__ROLE") != "edge":
         demo = Path(__file__).resolve().parents[2] / "config"
         center = (demo / "demo.toml").read_text() + (demo / "demo-flow.toml").read_text() + tables
         center += f'\n[gms]\n[key.limits]\nkey_sha256 = "{hashlib.sha256(key.encode()).hexdigest()}"\n'
         (directory / "center.toml").write_text(center + 'roles = ["supervisor", "admin"]\nunits = ["demo"]\n')
-        command += ["--center", "center.toml", "--staff", "127.0.0.1:0", "--peer", "127.0.0.1:0"]
-    node = Node(command, directory, settings, key)
-    stack.callback(node.stop)
-    node.wait_until_ready()
-    return node
+    return stack.enter_context(Node(binary, directory, settings, key))
 
 
 def run_all(stack, binary, cpu_limit):
     key, cassandra = "hk_" + secrets.token_hex(32), os.environ.get("HOLDFAST_CASSANDRA")
-    settings = {name: value for name, value in os.environ.items() if not name.startswith("HOLDFAST_")}
     if not cassandra:
         print("HOLDFAST_CASSANDRA is not set: the peer listener and edges are not measured")
-        node = start(stack, binary, settings, key)
+        node = start(stack, binary, {}, key)
         return run("node", node, [*public_inputs(node), *internal_inputs(node)], cpu_limit)
-    datacenter = os.environ.get("HOLDFAST_CASSANDRA_DATACENTER", "datacenter1")
-    settings["HOLDFAST_CLUSTER__EDGE_SECRET"] = secrets.token_hex(32)
-    store = settings | {
-        "HOLDFAST_NODE__NAME": "n1",
-        "HOLDFAST_STORE__KIND": "cassandra",
-        "HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": cassandra,
-        "HOLDFAST_STORE__CASSANDRA__DATACENTER": datacenter,
-        "HOLDFAST_STORE__CASSANDRA__KEYSPACE": f"hf_limits_{secrets.token_hex(4)}",
-    }
-    subprocess.run([binary, "schema", "apply", "--replication", f"{datacenter}:1"], env=store, check=True)
-    node = start(stack, binary, store, key)
+    settings = {"HOLDFAST_CLUSTER__EDGE_SECRET": secrets.token_hex(32)}
+    node = start(stack, binary, settings | launcher.cassandra(binary, "limits"), key)
     ok = run("node", node, [*public_inputs(node), *internal_inputs(node), *peer_inputs(node)], cpu_limit)
     role = {"HOLDFAST_NODE__ROLE": "edge", "HOLDFAST_CLUSTER__JOIN": node.addresses["peer"]}
     edge = start(stack, binary, settings | role | {"HOLDFAST_NODE__NAME": "e1"}, key)
-    edge.processes.append(node.process)  # What an edge forwards costs the node CPU time too.
+    edge.others.append(node.process)  # What an edge forwards costs the node CPU time too.
     return run("edge", edge, list(public_inputs(edge)), cpu_limit) and ok
 
 

@@ -24,7 +24,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from input_limits import FORM, JSON, Node, head, start
+from input_limits import FORM, JSON, head, start
 
 ADDED_MB, OTHER_CHAT_SECONDS = 200, 5
 MESSAGES, TEXT = 1250, "x" * 32_000
@@ -153,14 +153,9 @@ def until_idle(node):
         quiet = quiet + 1 if node.cpu_ms() - before < 25 else 0
 
 
-def restart(stack, node):
-    node.process.terminate()
-    node.process.wait()
-    (node.directory / "data/addresses.json").unlink(missing_ok=True)
-    node = Node(node.command, node.directory, {"PATH": os.environ["PATH"]}, node.key)
-    stack.callback(node.stop)
-    node.wait_until_ready()
-    return node
+def restart(node):
+    node.stop()
+    node.start()
 
 
 def measure(node, open_reader, readers):
@@ -183,7 +178,7 @@ def measure(node, open_reader, readers):
 
 def move(stack, source, chat):
     """Exports the conversation and imports it into a new node. Returns whether the transcripts are equal."""
-    binary, settings = source.command[0], {"PATH": os.environ["PATH"]}
+    binary, settings = source.binary, {"PATH": os.environ["PATH"]}
     target = start(stack, binary, settings, source.key, SERVICE)
     for node, action in ((source, "export"), (target, "import")):
         access = {"HOLDFAST_OPS_URL": f"http://127.0.0.1:{port(node, 'ops')}", "HOLDFAST_KEY": node.key}
@@ -201,16 +196,16 @@ def move(stack, source, chat):
 
 def run(stack, arguments):
     key = "hk_" + secrets.token_hex(32)
-    node = start(stack, arguments.binary.resolve(), {"PATH": os.environ["PATH"]}, key, SERVICE)
+    node = start(stack, arguments.binary.resolve(), {}, key, SERVICE)
     chat, ok = Chat(node, MESSAGES), True
     print(f"{'state':8}{'transport':18}{'node MB':>8}{'kernel MB':>11}{'stalled':>9}{'other chat ms':>15}")
     for state in ("open", "closed"):
         if state == "closed":
-            node = restart(stack, node)
+            restart(node)
             call(node, f"POST {chat.path}/leave", chat.token, {})
         list(until_idle(node))
         for name in arguments.only or transports(chat, key):
-            node = restart(stack, node)
+            restart(node)
             if (chat.page(node)["state"] == "online") != (state == "open"):
                 sys.exit(f"the conversation is not {state}")
             try:
@@ -224,7 +219,8 @@ def run(stack, arguments):
                 passed, figures = False, str(error)
             print(f"{state:8}{name:18}{figures}{'' if passed else '  FAILED'}", flush=True)
             ok &= passed
-    return move(stack, restart(stack, node), chat) and ok
+    restart(node)
+    return move(stack, node, chat) and ok
 
 
 def main():

@@ -4,15 +4,17 @@ import contextlib
 import json
 import os
 import re
-import subprocess
+import sys
 import tempfile
-import time
 from pathlib import Path
 
 import httpx
 from jsonschema import Draft202012Validator
 from jsonschema.exceptions import best_match
 from websockets.sync.client import connect
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+import launcher
 
 ROOT = Path(__file__).resolve().parents[2]
 OPENAPI = ROOT / "docs/openapi"
@@ -23,13 +25,7 @@ PASSWORD = "holdfast-demo"
 TIMEOUT = 30
 
 
-def until(what, attempt):
-    """Returns the first truthy result of `attempt`."""
-    deadline = time.monotonic() + TIMEOUT
-    while not (result := attempt()):
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.02)
-    return result
+until = launcher.until
 
 
 def closed(schema, schemas):
@@ -152,18 +148,8 @@ def node(documents, more_configuration=""):
     """Runs a node with the release's configuration, and yields its listeners by name."""
     with tempfile.TemporaryDirectory() as directory:
         Path(directory, "center.toml").write_text((RELEASE / "center.toml").read_text() + more_configuration)
-        command = [os.environ["HOLDFAST_BIN"], "serve", "--data", "data", "--center", "center.toml"]
-        for listener in ("--public", "--staff", "--ops", "--peer"):
-            command += [listener, "127.0.0.1:0"]
-        environment = {"HOLDFAST_LOG__LEVEL": "error"}
-        process = subprocess.Popen(command, cwd=directory, env=environment, stdout=subprocess.DEVNULL)
-        try:
-            addresses = Path(directory, "data/addresses.json")
-            until("the node", lambda: addresses.exists() or process.poll() is not None)
-            urls = json.loads(addresses.read_text())
+        with launcher.Node([os.environ["HOLDFAST_BIN"]], directory) as started:
+            urls = started.addresses
             listeners = {name: Listener(urls[name], document) for name, document in documents.items()}
             with listeners["public"].http, listeners["staff"].http, listeners["ops"].http:
                 yield listeners
-        finally:
-            process.kill()
-            process.wait()

@@ -10,12 +10,14 @@ mod demo;
 mod drill;
 mod k8s;
 mod load;
+mod machine;
 mod providers;
 mod release;
-mod step;
+mod report;
 mod test;
 
 use clap::Parser;
+use holdfast_testkit::step;
 
 const EXAMPLES: &str = "\
 Examples:

@@ -8,9 +8,9 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::http::{Client, Response, Timeouts};
 use serde_json::{Value, json};
 
-use crate::bench::server::http::{Answer, Client};
 use crate::binaries::{self, Profile};
 
 /// The simulator's binary.
@@ -72,10 +72,11 @@ impl Simulator {
     }
 
     /// A request to the control API: a `POST` if there is a body.
-    pub fn request(&self, path: &str, body: Option<&Value>) -> anyhow::Result<Answer> {
+    pub fn request(&self, path: &str, body: Option<&Value>) -> anyhow::Result<Response> {
         let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(Value::to_string));
-        let mut client = Client::connect_within(self.address, (Duration::from_secs(10), PATIENCE))?;
-        client.ask(method, &format!("/control/{path}"), (None, body.as_deref()))
+        let client =
+            Client::with_timeouts(self.address, Timeouts { response: PATIENCE, ..Timeouts::DEFAULT });
+        client.send(method, &format!("/control/{path}"), (None, body.as_deref()))
     }
 
     /// The body of a request that must succeed.

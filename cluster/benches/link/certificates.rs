@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
+use holdfast_testkit::tls;
 use rustls::crypto::aws_lc_rs::default_provider;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::server::WebPkiClientVerifier;
@@ -13,18 +13,16 @@ const NAME: &str = "peer.holdfast";
 
 /// An authority.
 pub struct Authority {
-    issuer: Issuer<'static, KeyPair>,
+    issuer: tls::Authority,
     roots: Arc<RootCertStore>,
 }
 
 impl Authority {
     pub fn new() -> Self {
-        let mut params = CertificateParams::new(Vec::new()).unwrap();
-        params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        let key = KeyPair::generate().unwrap();
+        let issuer = tls::Authority::generate().unwrap();
         let mut roots = RootCertStore::empty();
-        roots.add(params.self_signed(&key).unwrap().der().clone()).unwrap();
-        Self { issuer: Issuer::new(params, key), roots: Arc::new(roots) }
+        roots.add(issuer.certificate.der().clone()).unwrap();
+        Self { issuer, roots: Arc::new(roots) }
     }
 
     pub fn name() -> ServerName<'static> {
@@ -32,9 +30,7 @@ impl Authority {
     }
 
     fn issue(&self) -> (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>) {
-        let key = KeyPair::generate().unwrap();
-        let params = CertificateParams::new(vec![NAME.to_owned()]).unwrap();
-        let certificate = params.signed_by(&key, &self.issuer).unwrap();
+        let tls::Identity { cert: certificate, signing_key: key } = self.issuer.issue(&[NAME]).unwrap();
         (vec![certificate.der().clone()], PrivateKeyDer::Pkcs8(key.serialize_der().into()))
     }
 

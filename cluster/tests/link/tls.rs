@@ -7,7 +7,8 @@ use futures_util::StreamExt as _;
 use holdfast_cluster::link::{
     ConnectionKind, DialError, Dialer, DialerTls, HelloError, PipeLane, Pushed, TlsFault,
 };
-use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
+use holdfast_testkit::tls;
+use rcgen::CertificateParams;
 use rustls::crypto::aws_lc_rs::default_provider;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::server::WebPkiClientVerifier;
@@ -23,7 +24,7 @@ const NAME: &str = "peer.holdfast";
 
 /// An authority, and what it issues.
 pub struct Authority {
-    issuer: Issuer<'static, KeyPair>,
+    issuer: tls::Authority,
     roots: Arc<RootCertStore>,
 }
 
@@ -31,12 +32,10 @@ type Issued = (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>);
 
 impl Authority {
     pub fn new() -> Self {
-        let mut params = CertificateParams::new(Vec::new()).unwrap();
-        params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        let key = KeyPair::generate().unwrap();
+        let issuer = tls::Authority::generate().unwrap();
         let mut roots = RootCertStore::empty();
-        roots.add(params.self_signed(&key).unwrap().der().clone()).unwrap();
-        Self { issuer: Issuer::new(params, key), roots: Arc::new(roots) }
+        roots.add(issuer.certificate.der().clone()).unwrap();
+        Self { issuer, roots: Arc::new(roots) }
     }
 
     fn issue(&self) -> Issued {
@@ -44,10 +43,9 @@ impl Authority {
     }
 
     fn issue_until(&self, end: time::OffsetDateTime) -> Issued {
-        let key = KeyPair::generate().unwrap();
         let mut params = CertificateParams::new(vec![NAME.to_owned()]).unwrap();
         params.not_after = end;
-        let certificate = params.signed_by(&key, &self.issuer).unwrap();
+        let tls::Identity { cert: certificate, signing_key: key } = self.issuer.sign(&params).unwrap();
         (vec![certificate.der().clone()], PrivateKeyDer::Pkcs8(key.serialize_der().into()))
     }
 

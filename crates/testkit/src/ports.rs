@@ -38,6 +38,11 @@ impl Reserved {
     }
 }
 
+/// A loopback address that was free a moment ago, for a server that may not set `SO_REUSEADDR`.
+pub fn free() -> SocketAddr {
+    Reserved::loopback().address()
+}
+
 #[cfg(test)]
 mod tests {
     use std::net::{TcpListener, TcpStream};

@@ -4,8 +4,7 @@ use std::io::Write as _;
 
 /// Whether the program is on the `PATH`. If not, prints that the calling test skips the steps that need it.
 pub fn available(program: &str) -> bool {
-    let path = std::env::var_os("PATH").unwrap_or_default();
-    let is_found = std::env::split_paths(&path).any(|folder| folder.join(program).is_file());
+    let is_found = crate::step::installed(program);
     if !is_found {
         let thread = std::thread::current();
         let notice = format!("!!! SKIPPED: {}: {program} is missing\n", thread.name().unwrap_or("a test"));

@@ -1,29 +1,24 @@
 //! The real binary on a real cluster: what it says while the cluster is away or not made, and who ends when a second node
 //! comes.
 
-#![expect(clippy::disallowed_methods, reason = "a test of real processes waits in real time")]
+#![expect(clippy::disallowed_methods, reason = "a proxy runs in tasks of the test")]
 
-use std::io::{Read as _, Write as _};
-use std::net::{SocketAddr, TcpStream, ToSocketAddrs as _};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::net::{SocketAddr, ToSocketAddrs as _};
+use std::process::{Command, ExitStatus};
 use std::time::Duration;
 
+use holdfast_testkit::http::{Response, probe};
+use holdfast_testkit::node;
 use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::wait::Wait;
 
 use super::fresh::Fresh;
 
-/// Tries of [`until`], each after a twentieth of a second.
-const TRIES: usize = 1_200;
+const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Waits until something is so.
-async fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    for _ in 0..TRIES {
-        if let Some(found) = look() {
-            return found;
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-    panic!("waited too long for {what}");
+/// Blocks the test's own thread; its tasks run on the runtime's workers.
+fn until<T>(what: &str, mut check: impl FnMut() -> Option<T>) -> T {
+    Wait::within(TIMEOUT).every(50).until(what, || Ok(check())).expect("the condition holds")
 }
 
 /// Reserves a port on a host; `None` when the host is not this machine.
@@ -32,64 +27,39 @@ fn reserve(host: &str) -> Option<Reserved> {
 }
 
 struct Node {
-    child: Child,
-    ops: Reserved,
-    directory: tempfile::TempDir,
+    process: node::Node,
+    _directory: tempfile::TempDir,
 }
 
 impl Node {
     /// Starts one on the keyspace of a test, by way of these contact points.
     fn start(fresh: &Fresh, points: &str) -> Self {
-        let (directory, ops) = (tempfile::tempdir().expect("a directory"), Reserved::loopback());
-        let log = std::fs::File::create(directory.path().join("log")).expect("a log");
+        let directory = tempfile::tempdir().expect("a directory");
         let mut command = Command::new(env!("CARGO_BIN_EXE_holdfast"));
         command.args(["serve", "--demo", "--store", "cassandra", "--contact-points", points]);
-        command.args(["--public", "127.0.0.1:0", "--staff", "127.0.0.1:0", "--peer", "127.0.0.1:0"]);
-        command.arg("--ops").arg(ops.address().to_string()).arg("--data").arg(directory.path().join("data"));
+        command.args(["--data", "data"]).current_dir(directory.path());
         command.env("HOLDFAST_STORE__CASSANDRA__DATACENTER", &fresh.options.datacenter);
         command.env("HOLDFAST_STORE__CASSANDRA__KEYSPACE", &fresh.options.keyspace);
-        command.current_dir(directory.path()).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
-        Self { child: command.spawn().expect("the binary starts"), ops, directory }
+        let mut process = node::Node::new(command, directory.path().join("log"));
+        process.spawn().expect("the binary starts");
+        Self { process, _directory: directory }
     }
 
-    /// Status and body of a probe; `None` while nobody answers.
+    /// Status and body of a probe; `None` without a response.
     fn get(&self, path: &str) -> Option<(u16, String)> {
-        let mut stream = TcpStream::connect_timeout(&self.ops.address(), Duration::from_secs(1)).ok()?;
-        stream.set_read_timeout(Some(Duration::from_secs(2))).ok()?;
-        stream
-            .write_all(format!("GET {path} HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").as_bytes())
-            .ok()?;
-        let mut text = String::new();
-        stream.read_to_string(&mut text).ok()?;
-        let status = text.split(' ').nth(1)?.parse().ok()?;
-        Some((status, text.split_once("\r\n\r\n")?.1.to_owned()))
+        probe(self.process.listeners.ops, path, None).ok().map(|Response { status, body }| (status, body))
     }
 
-    async fn ready(&self) {
-        until("a node to be ready", || self.get("/readyz").filter(|(status, _)| *status == 200)).await;
+    fn ready(&self) {
+        until("a node to be ready", || node::is_ready(self.process.listeners.ops).then_some(()));
     }
 
-    async fn metric(&self, line: &str) {
-        until(line, || self.get("/metrics").filter(|(_, text)| text.lines().any(|found| found == line)))
-            .await;
+    fn metric(&self, line: &str) {
+        until(line, || self.get("/metrics").filter(|(_, text)| text.lines().any(|found| found == line)));
     }
 
-    async fn ended(&mut self) -> ExitStatus {
-        until("a node to end", || self.child.try_wait().expect("it can be asked")).await
-    }
-
-    fn log(&self) -> String {
-        std::fs::read_to_string(self.directory.path().join("log")).unwrap_or_default()
-    }
-}
-
-impl Drop for Node {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-        if std::thread::panicking() {
-            eprintln!("--- the node's log\n{}", self.log());
-        }
+    fn ended(&mut self) -> ExitStatus {
+        until("a node to end", || self.process.exit_status().expect("it runs"))
     }
 }
 
@@ -97,8 +67,8 @@ impl Drop for Node {
 async fn a_node_without_its_tables_says_what_to_run() {
     let Some(fresh) = Fresh::of("tables").await else { return };
     let mut node = Node::start(&fresh, &fresh.options.contact_points.join(","));
-    assert_eq!(node.ended().await.code(), Some(1));
-    assert!(node.log().contains("run holdfast schema apply"), "{}", node.log());
+    assert_eq!(node.ended().code(), Some(1));
+    assert!(node.process.log().contains("run holdfast schema apply"), "{}", node.process.log());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -107,14 +77,12 @@ async fn a_second_node_ends_the_first_even_when_it_is_idle() {
     fresh.tables().await;
     let points = fresh.options.contact_points.join(",");
     let mut first = Node::start(&fresh, &points);
-    first.ready().await;
-    first.metric("holdfast_store_assumption{code=\"redundancy\"} 1").await;
+    first.ready();
+    first.metric("holdfast_store_assumption{code=\"redundancy\"} 1");
     let mut second = Node::start(&fresh, &points);
-    second.ready().await;
-    assert_eq!(first.ended().await.code(), Some(holdfast::runtime::EXIT_GAVE_UP));
-    let pid = rustix::process::Pid::from_child(&second.child);
-    rustix::process::kill_process(pid, rustix::process::Signal::TERM).expect("signalled");
-    assert!(second.ended().await.success());
+    second.ready();
+    assert_eq!(first.ended().code(), Some(holdfast::runtime::EXIT_GAVE_UP));
+    assert!(second.process.stop(TIMEOUT).expect("it exits").success());
 }
 
 /// Passes bytes on to a server for as long as it lives.
@@ -147,19 +115,19 @@ async fn a_node_waits_for_a_cluster_that_is_away_and_outlives_its_loss() {
     fresh.tables().await;
     let node = Node::start(&fresh, &door.to_string());
     let starting = || node.get("/readyz").filter(|(_, body)| body.contains("waiting for Cassandra"));
-    let (status, body) = until("the node to say what it waits for", starting).await;
+    let (status, body) = until("the node to say what it waits for", starting);
     assert!(status == 503 && body.contains("\"phase\":\"starting\""), "{status} {body}");
     assert_eq!(node.get("/livez").map(|(status, _)| status), Some(200));
 
     let way = tokio::spawn(passage(door, server.clone()));
-    node.ready().await;
-    node.metric("holdfast_cassandra_connected 1").await;
+    node.ready();
+    node.metric("holdfast_cassandra_connected 1");
     way.abort();
     assert!(way.await.expect_err("it was ended").is_cancelled());
-    node.metric("holdfast_cassandra_circuit_open 1").await;
+    node.metric("holdfast_cassandra_circuit_open 1");
     assert_eq!(node.get("/readyz").map(|(status, _)| status), Some(200), "no other node could do better");
 
     let _way = tokio::spawn(passage(door, server));
-    node.metric("holdfast_cassandra_circuit_open 0").await;
-    node.metric("holdfast_cassandra_connected 1").await;
+    node.metric("holdfast_cassandra_circuit_open 0");
+    node.metric("holdfast_cassandra_connected 1");
 }

@@ -9,6 +9,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { Node } from "../../browser/support/node.mjs";
 
 const smpp = createRequire(join(process.env.INTEROP_DIR, "smpp.js"))("smpp");
 const KEY = `hk_${randomBytes(32).toString("hex")}`;
@@ -99,25 +100,13 @@ async function startNode(channels) {
     roles = ["admin", "supervisor"]
     units = ["shop"]`;
   writeFileSync(file("center.toml"), common + channels.join(""));
-  const listeners = ["public", "staff", "ops", "peer"].flatMap((name) => [`--${name}`, "127.0.0.1:0"]);
-  const options = ["serve", "--data", file("data"), "--center", file("center.toml"), ...listeners];
-  const env = { ...process.env, SSL_CERT_FILE: file("root.pem"), HOLDFAST_LOG__LEVEL: "error" };
-  const child = spawn(process.env.HOLDFAST_BIN, options, { env, stdio: ["ignore", "ignore", "inherit"] });
-  process.on("exit", () => child.kill("SIGKILL"));
-  const read = () => {
-    try {
-      return JSON.parse(readFileSync(file("data/addresses.json")));
-    } catch {
-      return null;
-    }
-  };
-  return { child, urls: await until("the node", read) };
+  return Node.start(process.env.HOLDFAST_BIN, file("data"), file("center.toml"), { SSL_CERT_FILE: file("root.pem") });
 }
 
 async function staff(path, body) {
   const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };
   const request = body ? { method: "POST", body: JSON.stringify(body) } : {};
-  const response = await fetch(`${node.urls.staff}/v1/${path}`, { headers, ...request });
+  const response = await fetch(`${node.staff}/v1/${path}`, { headers, ...request });
   assert.ok(response.ok, `${path}: ${response.status}`);
   return response.json();
 }
@@ -192,13 +181,13 @@ async function checkFileLink(center) {
   const [{ session }, before] = [await conversation("gsm"), center.submitted.length];
   const body = Buffer.concat([Buffer.from("89504e470d0a1a0a0000000d49484452", "hex"), randomBytes(3_000)]);
   const request = { method: "POST", headers: { authorization: `Bearer ${KEY}` }, body };
-  assert.ok((await fetch(`${node.urls.staff}/v1/sessions/${session}/files?name=label.png`, request)).ok);
+  assert.ok((await fetch(`${node.staff}/v1/sessions/${session}/files?name=label.png`, request)).ok);
   await until("the link", () => center.submitted.length >= before + 2);
   const text = center.submitted
     .slice(before)
     .map((pdu) => pdu.short_message.message)
     .join("");
-  const response = await fetch(node.urls.public + new URL(text.split("\n").pop()).pathname);
+  const response = await fetch(node.public + new URL(text.split("\n").pop()).pathname);
   assert.deepEqual(Buffer.from(await response.arrayBuffer()), body);
 }
 
@@ -218,7 +207,7 @@ async function checkLatin1(center) {
 
 /** `holdfast channel try`, from the bind to the receipt. */
 async function checkTrial(center) {
-  const env = { ...process.env, HOLDFAST_OPS_URL: node.urls.ops, HOLDFAST_KEY: KEY };
+  const env = { ...process.env, HOLDFAST_OPS_URL: node.ops, HOLDFAST_KEY: KEY };
   const trial = spawn(process.env.HOLDFAST_BIN, ["channel", "try", "gsm", "--wait", "20"], { env });
   const exited = once(trial, "close");
   let output = "";
@@ -248,8 +237,8 @@ const isDown = (own) => own.status === "disconnected";
 const down = await until("the status", async () => (await staff("channels")).channels.find(isDown));
 assert.deepEqual([down.name, untrusted.binds.length], ["untrusted", 0]);
 assert.match(down.last_error.detail, /certificate/);
-node.child.kill("SIGTERM");
-assert.deepEqual(await once(node.child, "exit"), [0, null]);
+node.process.kill("SIGTERM");
+assert.deepEqual(await once(node.process, "exit"), [0, null]);
 assert.deepEqual([plain.unbinds, secure.unbinds], [2, 1]);
 console.log(`${plain.submitted.length + secure.submitted.length} submissions verified`);
 process.exit(0);

@@ -7,14 +7,16 @@ import http.server
 import json
 import os
 import queue
-import subprocess
+import sys
 import tempfile
 import threading
-import time
 import urllib.request
 from pathlib import Path
 
 from standardwebhooks.webhooks import Webhook, WebhookVerificationError
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
+import launcher
 
 KEY = "hk_" + os.urandom(32).hex()
 SECRETS = ["whsec_" + base64.b64encode(os.urandom(24)).decode() for _ in range(3)]
@@ -109,21 +111,8 @@ def main():
     threading.Thread(target=server.serve_forever, daemon=True).start()
     with tempfile.TemporaryDirectory() as directory:
         Path(directory, "center.toml").write_text(configuration(server.server_port))
-        command = [os.environ["HOLDFAST_BIN"], "serve", "--data", "data", "--center", "center.toml"]
-        for listener in ("--public", "--staff", "--ops", "--peer"):
-            command += [listener, "127.0.0.1:0"]
-        node = subprocess.Popen(
-            command, cwd=directory, env={"HOLDFAST_LOG__LEVEL": "error"}, stdout=subprocess.DEVNULL
-        )
-        try:
-            addresses, deadline = Path(directory, "data/addresses.json"), time.monotonic() + 30
-            while not addresses.exists():
-                assert node.poll() is None and time.monotonic() < deadline, "the node did not start"
-                time.sleep(0.05)
-            check(json.loads(addresses.read_text()))
-        finally:
-            node.kill()
-            node.wait()
+        with launcher.Node([os.environ["HOLDFAST_BIN"]], directory) as node:
+            check(node.addresses)
 
 
 main()

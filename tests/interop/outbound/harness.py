@@ -5,11 +5,15 @@ import json
 import os
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 import urllib.request
 import uuid
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
+import launcher
 
 CENTER = """
 [unit.shop]
@@ -62,16 +66,8 @@ def node(tables, steps, **environment):
     flow = "".join(f'[[flow.help]]\nstep = "s{index}"\n{step}\n' for index, step in enumerate(steps))
     with tempfile.TemporaryDirectory() as directory:
         Path(directory, "center.toml").write_text(f"{CENTER}{flow}{tables}\n")
-        public = f"127.0.0.1:{free_port()}"
-        command = [os.environ["HOLDFAST_BIN"], "serve", "--data", "data", "--center", "center.toml"]
-        command += ["--public", public]
-        for listener in ("--staff", "--ops", "--peer"):
-            command += [listener, "127.0.0.1:0"]
-        variables = os.environ | {"HOLDFAST_LOG__LEVEL": "warn"} | environment
-        with process(command, cwd=directory, env=variables, stdout=subprocess.DEVNULL) as child:
-            until("the node", lambda: child.poll() or request(f"http://{public}/v1/services/help"))
-            assert child.poll() is None, "the node did not start"
-            yield f"http://{public}"
+        with launcher.Node([os.environ["HOLDFAST_BIN"]], directory, environment) as started:
+            yield started.addresses["public"]
 
 
 class Customer:

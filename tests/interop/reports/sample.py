@@ -3,24 +3,21 @@
 import contextlib
 import json
 import os
-import subprocess
+import sys
 import tempfile
-import time
 import urllib.request
 from pathlib import Path
 
 from compare import Api, compare, compare_report, connect
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
+import launcher
+
 BERLIN = "Europe/Berlin"
 
 
 def until(what, condition):
-    deadline = time.monotonic() + 600
-    while time.monotonic() < deadline:
-        if found := condition():
-            return found
-        time.sleep(0.2)
-    raise TimeoutError(what)
+    return launcher.until(what, condition, seconds=600, interval=0.2)
 
 
 def sign_in(url):
@@ -34,31 +31,13 @@ def sign_in(url):
 def node(*options):
     """Yields the API of a node whose sample data is counted, and the directory of its nightly export."""
     with tempfile.TemporaryDirectory() as directory:
-        command = [
-            os.environ["HOLDFAST_BIN"],
-            "serve",
-            "--data",
-            "data",
-            "--log-level",
-            "warn",
-            "--sample-data",
-        ]
-        for listener in ("--public", "--staff", "--ops", "--peer"):
-            command += [listener, "127.0.0.1:0"]
-        variables = os.environ | {"HOLDFAST_EXPORT__URL": "export", "HOLDFAST_SEARCH__INDEX": "false"}
-        child = subprocess.Popen(
-            [*command, *options], cwd=directory, env=variables, stdout=subprocess.DEVNULL
-        )
-        try:
-            addresses = Path(directory, "data", "addresses.json")
-            until("the node", lambda: addresses.exists() or child.poll() is not None)
-            api = sign_in(json.loads(addresses.read_text())["staff"])
+        settings = {"HOLDFAST_EXPORT__URL": "export", "HOLDFAST_SEARCH__INDEX": "false"}
+        flags = ["--sample-data", *options]
+        with launcher.Node([os.environ["HOLDFAST_BIN"]], directory, settings, flags, seconds=600) as started:
+            api = sign_in(started.addresses["staff"])
             any_day = {"from": "2025-01-01", "to": "2025-01-01"}
             until("the backfill", lambda: not json.loads(api.get("/v1/statistics", any_day))["backfilling"])
             yield api, Path(directory, "export")
-        finally:
-            child.kill()
-            child.wait()
 
 
 def check_change_of_time(saturday, sunday, monday, hours):

@@ -3,39 +3,27 @@
 use std::os::unix::fs::{PermissionsExt as _, chown};
 use std::os::unix::process::CommandExt as _;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 
 use holdfast::node::addresses::{self, Addresses};
+use holdfast_testkit::node::Node;
 use tokio::net::TcpStream;
 
 use crate::support::http::ask;
 use crate::support::node::holdfast;
 use crate::support::wait::until;
 
-/// A process that goes with its test.
-struct Started(Child, Addresses);
-
-impl Drop for Started {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
-
 /// Starts a node on a directory by a command that has everything else, and waits until it is ready.
-async fn start(mut command: Command, data: &Path) -> Started {
+async fn start(mut command: Command, data: &Path) -> (Node, Addresses) {
     command.args(["serve", "--demo", "--data"]).arg(data);
-    for door in ["--public", "--staff", "--ops", "--peer"] {
-        command.args([door, "127.0.0.1:0"]);
-    }
-    command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
-    let mut child = command.spawn().expect("it starts");
+    let mut node = Node::new(command, data.with_extension("log"));
+    node.spawn().expect("it starts");
     let ready = until("the node to be ready", || {
-        assert!(child.try_wait().expect("it can be asked").is_none(), "the node ended");
+        assert!(node.exit_status().expect("it runs").is_none(), "the node ended");
         std::future::ready(addresses::read(data))
     });
     let addresses = ready.await;
-    Started(child, addresses)
+    (node, addresses)
 }
 
 #[tokio::test]

@@ -1,12 +1,11 @@
 //! A node as a process of its own, in a directory of its own, on ports reserved for it. Killed, stopped and started
 //! again as tests need it; its log is shown when the test fails.
 
-use std::fs::File;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus, Output, Stdio};
+use std::process::{Command, ExitStatus, Output};
 
 use holdfast::node::addresses::{self, Addresses};
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::node::{self, Signal};
 
 use super::http::{Ask, ask};
 use super::wait::until;
@@ -89,10 +88,20 @@ impl Plan {
         self.directory.path().join("data")
     }
 
+    fn command(&self) -> Command {
+        let mut command = holdfast();
+        command.arg("serve").arg("--data").arg(self.data()).current_dir(self.directory.path());
+        if !self.flags.iter().any(|flag| flag == SAMPLE_DATA) {
+            command.arg("--center").arg(self.directory.path().join("center.toml"));
+        }
+        command.args(&self.flags).envs(self.variables.iter().cloned());
+        command
+    }
+
     /// Starts it and waits until it is ready.
     pub async fn start(self) -> Node {
-        let ports = std::array::from_fn(|_| Reserved::loopback());
-        let mut node = Node { plan: self, ports, child: None, addresses: None };
+        let process = node::Node::new(self.command(), self.directory.path().join("log"));
+        let mut node = Node { process, plan: self, addresses: None };
         node.start_again().await;
         if node.plan.applies_center {
             let text = std::fs::read_to_string(node.scratch().join("center.toml")).expect("a configuration");
@@ -104,10 +113,9 @@ impl Plan {
 
 /// A running node.
 pub struct Node {
+    /// Dropped before the plan, whose directory holds the log.
+    process: node::Node,
     plan: Plan,
-    /// Public, staff, ops and peer.
-    ports: [Reserved; 4],
-    child: Option<Child>,
     addresses: Option<Addresses>,
 }
 
@@ -155,10 +163,10 @@ impl Node {
     /// Starts the process and waits until it is ready; the second time on the ports of the first.
     pub async fn start_again(&mut self) {
         self.spawn();
-        let pid = self.child.as_ref().map(Child::id);
+        let pid = self.process.pid();
         let data = self.data();
         let found = until("the node to be ready", || {
-            let ended = self.child.as_mut().and_then(|child| child.try_wait().ok().flatten());
+            let ended = self.process.exit_status().expect("it runs");
             assert!(ended.is_none(), "the node ended: {ended:?}");
             // A file that a killed process left behind names another pid.
             std::future::ready(addresses::read(&data).filter(|found| Some(found.pid) == pid))
@@ -169,56 +177,33 @@ impl Node {
 
     /// Starts the process and waits for nothing.
     pub fn spawn(&mut self) {
-        assert!(self.child.is_none(), "it runs already");
-        self.child = Some(self.command().spawn().expect("the binary starts"));
-    }
-
-    fn command(&self) -> Command {
-        let scratch = self.plan.directory.path();
-        let log = File::options().create(true).append(true).open(scratch.join("log")).expect("a log");
-        let mut command = holdfast();
-        command.arg("serve").arg("--data").arg(self.data());
-        if !self.plan.flags.iter().any(|flag| flag == SAMPLE_DATA) {
-            command.arg("--center").arg(scratch.join("center.toml"));
-        }
-        for (flag, port) in ["--public", "--staff", "--ops", "--peer"].into_iter().zip(&self.ports) {
-            command.arg(flag).arg(port.address().to_string());
-        }
-        command.args(&self.plan.flags).envs(self.plan.variables.iter().cloned());
-        command.current_dir(scratch).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
-        command
+        self.process.spawn().expect("the binary starts");
     }
 
     /// `kill -9`, and waits until the process is gone.
     pub fn kill(&mut self) {
-        let mut child = self.child.take().expect("it runs");
-        child.kill().expect("killed");
-        child.wait().expect("gone");
+        self.process.kill().expect("it runs");
     }
 
     /// Sends a signal.
-    pub fn signal(&self, signal: rustix::process::Signal) {
-        let child = self.child.as_ref().expect("it runs");
-        let pid = rustix::process::Pid::from_child(child);
-        rustix::process::kill_process(pid, signal).expect("signalled");
+    pub fn signal(&self, signal: Signal) {
+        self.process.signal(signal).expect("it runs");
     }
 
     /// Waits until the process ends by itself.
     pub async fn ended(&mut self) -> ExitStatus {
-        let mut child = self.child.take().expect("it runs");
-        let looking = || std::future::ready(child.try_wait().expect("it can be asked"));
-        until("the node to end", looking).await
+        until("the node to end", || std::future::ready(self.process.exit_status().expect("it runs"))).await
     }
 
     /// Stops it gently.
     pub async fn stop(&mut self) -> ExitStatus {
-        self.signal(rustix::process::Signal::TERM);
+        self.signal(Signal::TERM);
         self.ended().await
     }
 
     /// Everything that it logged.
     pub fn log(&self) -> String {
-        std::fs::read_to_string(self.plan.directory.path().join("log")).unwrap_or_default()
+        self.process.log()
     }
 
     /// Runs the command line against this node, as an admin.
@@ -230,29 +215,9 @@ impl Node {
     }
 }
 
-impl Drop for Node {
-    fn drop(&mut self) {
-        if let Some(child) = &mut self.child {
-            let _ = child.kill();
-            let _ = child.wait();
-        }
-        if std::thread::panicking() {
-            let log = self.log();
-            let from = log.char_indices().rev().nth(8_000).map_or(0, |(at, _)| at);
-            eprintln!("--- the node's log\n{}", &log[from..]);
-        }
-    }
-}
-
 /// The binary, without settings of whoever runs the tests.
 pub fn holdfast() -> Command {
-    let mut command = Command::new(super::binary());
-    let is_setting = |name: &String| name.starts_with("HOLDFAST_") || name.starts_with("AWS_");
-    let ours = std::env::vars().map(|(name, _)| name).filter(is_setting);
-    ours.for_each(|name| {
-        command.env_remove(name);
-    });
-    command
+    node::command(super::binary())
 }
 
 /// Runs a command to its end without blocking the test's runtime.

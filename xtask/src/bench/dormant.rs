@@ -1,13 +1,13 @@
 //! `bench dormant`: what a million sleeping sessions add to a node's memory and to its start after SIGKILL.
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::http;
 use serde_json::Value;
 
-use super::machine::settled_memory;
-use super::report::{Bound, Report};
-use super::server::http;
 use super::server::{Center, Server};
 use super::{fill, folder, ids, machine};
+use crate::machine::settled_memory;
+use crate::report::{Bound, Report};
 
 /// Sleeping sessions.
 #[derive(Debug, clap::Args)]
@@ -66,7 +66,7 @@ fn take(data: &std::path::Path, center: &Center) -> anyhow::Result<Taken> {
         for number in 0..20 {
             let body = format!("{{\"service\":\"default\",\"text\":\"hello {number}\"}}");
             let answer =
-                http::Client::connect(server.public)?.ask("POST", "/v1/sessions", (None, Some(&body)))?;
+                http::Client::new(server.public).send("POST", "/v1/sessions", (None, Some(&body)))?;
             ensure!(answer.status == 201, "no session: {} {}", answer.status, answer.body);
         }
         server.kill()?;

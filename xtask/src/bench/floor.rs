@@ -6,14 +6,15 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version};
+use holdfast_testkit::wait::{Wait, now};
+use holdfast_testkit::{node, ports};
 use serde_json::Value;
 
-use super::machine::{self, busy, cpu, now, pause};
-use super::report::{Bound, Report, median};
 use super::server::{Center, Server};
 use super::{built, existing_file, folder, holdfast};
-use crate::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version};
-use crate::load::node;
+use crate::machine::{self, busy, cpu};
+use crate::report::{Bound, Report, median};
 
 /// Longest wait for the floor to serve.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -248,22 +249,13 @@ struct Floor {
 
 impl Floor {
     fn start(program: &Path, points: &str) -> anyhow::Result<Self> {
-        let [public, ops, ..] = node::free()?;
+        let (public, ops) = (ports::free(), ports::free());
         let data = folder().join("floor-data");
         let mut command = Command::new(program);
         command.arg("serve").arg(data).args([points, &public.to_string(), &ops.to_string()]);
-        let log = std::fs::File::create(folder().join("floor-data.log"))?;
-        let process = command
-            .stdout(log.try_clone()?)
-            .stderr(log)
-            .spawn()
-            .context("cannot start the baseline server")?;
+        let process = node::spawn(&mut command, &folder().join("floor-data.log"))?;
         let floor = Self { process, url: format!("http://{public}") };
-        let began = now();
-        while !node::is_ready(ops) {
-            ensure!(began.elapsed() < PATIENCE, "the baseline server is not ready after {PATIENCE:?}");
-            pause(Duration::from_millis(50));
-        }
+        Wait::within(PATIENCE).until("the baseline server", || Ok(node::is_ready(ops).then_some(())))?;
         Ok(floor)
     }
 }

@@ -6,8 +6,7 @@ use std::os::unix::process::CommandExt as _;
 use std::process::Command;
 
 use anyhow::{Context as _, bail, ensure};
-
-use super::server::http;
+use holdfast_testkit::http;
 
 /// A masked pong without content, with the mask 0.
 const PONG: [u8; 6] = [0x8a, 0x80, 0, 0, 0, 0];

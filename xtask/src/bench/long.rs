@@ -1,13 +1,14 @@
 //! `bench long`: how fast sessions with a hundred thousand events open, and what they hold then.
 
 use anyhow::ensure;
+use holdfast_testkit::http::Client;
+use holdfast_testkit::wait::now;
 use serde_json::Value;
 
-use super::machine::{now, settled_memory};
-use super::report::{Bound, Report, median};
-use super::server::http::Client;
 use super::server::{Center, Server};
 use super::{fill, folder, machine};
+use crate::machine::settled_memory;
+use crate::report::{Bound, Report, median};
 
 /// Long sessions.
 #[derive(Debug, clap::Args)]
@@ -31,10 +32,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     // The first start puts the filler's log into the database; what that took would hide what sessions take.
     Server::start(&data, &center, false)?.kill()?;
     let server = Server::start(&data, &center, false)?;
-    let mut client = Client::connect(server.staff)?;
-    let mut ask = |path: String| -> anyhow::Result<(f64, Value)> {
+    let client = Client::new(server.staff);
+    let ask = |path: String| -> anyhow::Result<(f64, Value)> {
         let began = now();
-        let answer = client.ask("GET", &path, (Some(&center.key), None))?;
+        let answer = client.send("GET", &path, (Some(&center.key), None))?;
         ensure!(answer.status == 200, "GET {path}: {} {}", answer.status, answer.body);
         Ok((began.elapsed().as_secs_f64() * 1e3, serde_json::from_str(&answer.body)?))
     };
@@ -53,7 +54,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         held > 0.0,
         "memory fell while sessions were being opened; the measurement is invalid, so run it again"
     );
-    let mut page = |from: u64| -> anyhow::Result<f64> {
+    let page = |from: u64| -> anyhow::Result<f64> {
         let times = known.iter().map(|id| Ok(ask(format!("/v1/sessions/{id}/events?from={from}"))?.0));
         Ok(median(&times.collect::<anyhow::Result<Vec<_>>>()?))
     };

@@ -7,11 +7,9 @@ mod dormant;
 mod floor;
 mod idle;
 mod long;
-pub mod machine;
 mod pace;
 mod parked;
 mod peers;
-pub mod report;
 mod reports;
 mod sends;
 pub mod server;
@@ -25,7 +23,7 @@ use std::sync::OnceLock;
 use anyhow::Context as _;
 
 use crate::binaries::Profile;
-use crate::{providers, step};
+use crate::{machine, providers, step};
 
 /// The value of `--binary`.
 static BINARY: OnceLock<PathBuf> = OnceLock::new();

@@ -4,13 +4,14 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::wait::{now, pause};
 
-use super::machine::{cpu, memory, now, pause};
-use super::report::Report;
 use super::sends::{after, outcome};
 use super::server::{Center, Server};
 use super::{folder, machine};
 use crate::corpus;
+use crate::machine::{cpu, memory};
+use crate::report::Report;
 
 /// Agents that answer.
 const AGENTS: u32 = 50;

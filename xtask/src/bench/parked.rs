@@ -6,14 +6,15 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::http::Client;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
 use super::folder;
-use super::machine::{self, now, pause, settled_memory};
-use super::report::{Bound, Report, median};
-use super::server::http::Client;
 use super::server::{Center, Server};
 use crate::load::center::{PASSWORD, PREFIX};
+use crate::machine::{self, settled_memory};
+use crate::report::{Bound, Report, median};
 
 /// Connections that fill the store.
 const WRITERS: u64 = 32;
@@ -98,9 +99,9 @@ fn start(data: &Path, center: &Center) -> anyhow::Result<Server> {
     Server::start_with(data, center, (false, &SETTINGS))
 }
 
-fn call(client: &mut Client, path: &str, token: Option<&str>, body: Option<Value>) -> anyhow::Result<Value> {
+fn call(client: &Client, path: &str, token: Option<&str>, body: Option<Value>) -> anyhow::Result<Value> {
     let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(|body| body.to_string()));
-    let answer = client.ask(method, path, (token, body.as_deref()))?;
+    let answer = client.send(method, path, (token, body.as_deref()))?;
     ensure!(answer.status < 300, "{method} {path}: {} {}", answer.status, answer.body);
     Ok(serde_json::from_str(&answer.body).unwrap_or_default())
 }
@@ -124,13 +125,13 @@ pub fn fill(server: &Server, center: &Center, count: u64) -> anyhow::Result<Vec<
 }
 
 fn park(server: &Server, center: &Center, count: u64) -> anyhow::Result<Vec<Parked>> {
-    let (mut public, mut staff) = (Client::connect(server.public)?, Client::connect(server.staff)?);
+    let (public, staff) = (Client::new(server.public), Client::new(server.staff));
     let one = |_| {
         let body = json!({"service": "parked", "text": "Where is my parcel?"});
-        let created = call(&mut public, "/v1/sessions", None, Some(body))?;
+        let created = call(&public, "/v1/sessions", None, Some(body))?;
         let path = format!("/v1/sessions/{}", text(&created["session"])?);
         let body = json!({"workbin": format!("agent:{PREFIX}1")});
-        call(&mut staff, &format!("{path}/park"), Some(&center.key), Some(body))?;
+        call(&staff, &format!("{path}/park"), Some(&center.key), Some(body))?;
         Ok(Parked { path, token: text(&created["token"])? })
     };
     (0..count).map(one).collect()
@@ -152,22 +153,22 @@ fn wake_all<'a>(
     center: &Center,
     sample: impl Iterator<Item = &'a Parked>,
 ) -> anyhow::Result<Vec<f64>> {
-    let (mut public, mut staff) = (Client::connect(server.public)?, Client::connect(server.staff)?);
+    let (public, staff) = (Client::new(server.public), Client::new(server.staff));
     let body = json!({"agent": format!("{PREFIX}1"), "password": PASSWORD});
-    let token = text(&call(&mut staff, "/v1/sign-in", None, Some(body))?["token"])?;
-    call(&mut staff, "/v1/agents/me/state", Some(&token), Some(json!({"state": "ready"})))?;
+    let token = text(&call(&staff, "/v1/sign-in", None, Some(body))?["token"])?;
+    call(&staff, "/v1/agents/me/state", Some(&token), Some(json!({"state": "ready"})))?;
     let mut times = Vec::new();
     for Parked { path, token: customer } in sample {
         let began = now();
         let sent =
-            call(&mut public, &format!("{path}/messages"), Some(customer), Some(json!({"text": "News?"})))?;
+            call(&public, &format!("{path}/messages"), Some(customer), Some(json!({"text": "News?"})))?;
         let events = format!("{path}/events?from={}", sent["seq"]);
-        while !has_offer(&call(&mut staff, &events, Some(&center.key), None)?) {
+        while !has_offer(&call(&staff, &events, Some(&center.key), None)?) {
             ensure!(began.elapsed() < PATIENCE, "{path} was not offered");
             pause(Duration::from_millis(1));
         }
         times.push(began.elapsed().as_secs_f64() * 1e3);
-        call(&mut public, &format!("{path}/close"), Some(customer), Some(json!({})))?;
+        call(&public, &format!("{path}/close"), Some(customer), Some(json!({})))?;
     }
     Ok(times)
 }

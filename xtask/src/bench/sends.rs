@@ -7,10 +7,10 @@ use anyhow::{Context as _, ensure};
 
 use super::beside::round::{Cost, Round, Sample, Workload};
 use super::beside::{fsync, postgres};
-use super::machine::cpu;
-use super::report::{Bound, Report, median};
 use super::server::{Center, Server};
 use super::{folder, machine};
+use crate::machine::cpu;
+use crate::report::{Bound, Report, median};
 
 /// Agents that listen.
 const AGENTS: u32 = 10;

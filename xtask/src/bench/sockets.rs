@@ -4,14 +4,15 @@ use std::net::TcpStream;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::http::Client;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
 use super::idle::{Idle, need_files};
-use super::machine::{now, pause, settled_memory};
-use super::report::{Bound, Report};
-use super::server::http::Client;
 use super::server::{Center, Server};
 use super::{folder, machine};
+use crate::machine::settled_memory;
+use crate::report::{Bound, Report};
 
 /// Idle WebSockets.
 #[derive(Debug, clap::Args)]
@@ -95,10 +96,10 @@ fn create_all(server: &Server, count: usize) -> anyhow::Result<Vec<(String, Stri
 }
 
 fn create(server: &Server, count: usize) -> anyhow::Result<Vec<(String, String)>> {
-    let mut client = Client::connect(server.public)?;
+    let client = Client::new(server.public);
     (0..count)
         .map(|_| {
-            let answer = client.ask(
+            let answer = client.send(
                 "POST",
                 "/v1/sessions",
                 (None, Some("{\"service\":\"default\",\"nick\":\"Idle\"}")),
@@ -135,13 +136,13 @@ fn server_share(server: &Server) -> anyhow::Result<f64> {
 /// The 99th percentile of 200 sends of one customer, one after the other.
 fn probe(server: &Server) -> anyhow::Result<f64> {
     let (session, token) = create(server, 1)?.pop().context("one was made")?;
-    let mut client = Client::connect(server.public)?;
+    let client = Client::new(server.public);
     let mut waits = Vec::new();
     for number in 0..200 {
         let began = now();
         let body = format!("{{\"id\":\"p{number}\",\"text\":\"still there?\"}}");
         let path = format!("/v1/sessions/{session}/messages");
-        let answer = client.ask("POST", &path, (Some(&token), Some(&body)))?;
+        let answer = client.send("POST", &path, (Some(&token), Some(&body)))?;
         ensure!(
             (200..300).contains(&answer.status),
             "a send beside idle sockets: {} {}",

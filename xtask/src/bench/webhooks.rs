@@ -4,14 +4,15 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
-use super::machine::{self, memory, now, pause, settled_memory};
-use super::report::{Bound, Report};
 use super::server::{Center, Server};
 use super::{folder, parked};
-use crate::cluster::look::Look;
+use crate::machine::{self, memory, settled_memory};
 use crate::providers::{BINARY, Simulator};
+use crate::report::{Bound, Report};
 
 /// Conversations per second while the customers write their first message.
 const OPENING_RATE: u32 = 200;

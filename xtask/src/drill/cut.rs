@@ -6,9 +6,8 @@ use std::fmt::Write as _;
 use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context as _, ensure};
-
-use crate::cassandra::{is_root, nft};
-use crate::cluster::plan::{NodeSlot, Plan};
+use holdfast_testkit::cassandra::{is_root, nft};
+use holdfast_testkit::cluster::plan::{NodeSlot, Plan};
 
 /// The port of Cassandra.
 const CQL: u16 = 9042;
@@ -130,7 +129,7 @@ fn warden(table: &str) -> anyhow::Result<Child> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::store::Store;
+    use holdfast_testkit::cluster::store::Store;
 
     fn rules(from: &[From]) -> Vec<String> {
         let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");

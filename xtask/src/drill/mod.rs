@@ -24,9 +24,9 @@ use std::path::PathBuf;
 use anyhow::Context as _;
 use clap::ValueEnum as _;
 
-use crate::bench::machine;
-use crate::bench::report::{Bound, Report};
 use crate::cluster::Program;
+use crate::machine;
+use crate::report::{Bound, Report};
 use crate::step;
 use play::People;
 use report::{chart, figures, table};

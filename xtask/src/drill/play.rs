@@ -6,10 +6,10 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::wait::{now, pause};
 
 use super::address::Address;
-use crate::bench::machine::{now, pause};
-use crate::cluster::whole::Cluster;
 use crate::load::center;
 
 /// Longer than any drill: it is told when to end.

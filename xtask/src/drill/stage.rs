@@ -4,6 +4,13 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cassandra::{
+    self, Cluster as Servers, ClusterLayout, Compilers, Settings, VARIABLE, Version,
+};
+use holdfast_testkit::cluster::key;
+use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::{Cluster, Guard};
 
 use super::address::Address;
 use super::cut::Cuts;
@@ -18,11 +25,6 @@ use super::scene::round::Round;
 use super::scene::side::Side;
 use super::scene::{Scene, growth};
 use super::{Takeover, folder, silent};
-use crate::cassandra::{self, Cluster as Servers, ClusterLayout, Compilers, Settings, VARIABLE, Version};
-use crate::cluster::key;
-use crate::cluster::plan::Plan;
-use crate::cluster::store::Store;
-use crate::cluster::whole::{Cluster, Guard};
 use crate::load::center;
 
 /// The last number of the first address of a drill's own servers of Cassandra.

@@ -6,9 +6,8 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
 use clap::ValueEnum;
-
-use crate::bench::machine::{now, pause};
-use crate::cassandra::{Cluster, Cut};
+use holdfast_testkit::cassandra::{Cluster, Cut};
+use holdfast_testkit::wait::{now, pause};
 
 /// Before the first one: agents sign in, and conversations begin.
 const BEGINNING: Duration = Duration::from_secs(20);

@@ -4,15 +4,19 @@
 pub mod center;
 pub mod check;
 mod disturb;
-pub mod node;
 mod store;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::time::Duration;
 
 use anyhow::{Context as _, bail};
+use holdfast_testkit::node::Node;
 
 use crate::{corpus, step};
+
+/// The longest wait for the node to be ready.
+const START_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Play conversations of people against a node as real customers and agents, and judge what they saw.
 #[derive(Debug, clap::Args)]
@@ -99,6 +103,20 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
 }
 
+/// Starts a node with an empty data directory and enough agents.
+fn start_node(holdfast: &Path, store: &store::Store, args: &Args) -> anyhow::Result<Node> {
+    let [data, file, log] = ["data", "center.toml", "node.log"].map(|name| folder().join(name));
+    if data.exists() {
+        std::fs::remove_dir_all(&data).with_context(|| format!("cannot remove {}", data.display()))?;
+    }
+    center::write(holdfast, &file, (args.sessions, args.agents))?;
+    eprintln!("--- start a node; its log is {}", log.display());
+    let mut serve = Command::new(holdfast);
+    store.tell(&mut serve);
+    serve.args(["serve", "--log-level", "warn", "--data"]).arg(data).arg("--center").arg(file);
+    Node::start(serve, log, START_TIMEOUT, || {})
+}
+
 /// Starts store and node unless a node is named, plays, and stops them.
 fn play(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<Option<i32>> {
     if !args.url.is_empty() {
@@ -109,8 +127,11 @@ fn play(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<Opti
     }
     let store = store::Store::start(args.store.unwrap_or(store::Kind::Embedded), holdfast)?;
     // Stopped before its store, for it was started after it.
-    let node = node::Node::start(holdfast, (&folder(), &store), args)?;
-    node.address(load, args.agents);
+    let node = start_node(holdfast, &store, args)?;
+    load.args(["--url", &format!("http://{}", node.listeners.public)]);
+    load.args(["--staff-url", &format!("http://{}", node.listeners.staff)]);
+    load.args(["--agents-prefix", center::PREFIX, "--agents-count", &args.agents.to_string()]);
+    load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
     if args.disturb.is_none() {
         eprintln!("--- play");
         return Ok(load.args(&args.load).status().context("holdfast load cannot be run")?.code());

@@ -6,8 +6,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 use clap::ValueEnum;
-
-use crate::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version, named};
+use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version, named};
 
 /// The last number of the first address that load runs use; a cluster that a person started has others.
 const FIRST: u8 = 151;

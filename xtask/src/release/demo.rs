@@ -2,21 +2,20 @@
 
 use std::net::SocketAddr;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::http::{self, Client};
+use holdfast_testkit::node::{Listeners, Node};
+use holdfast_testkit::wait::Wait;
 use serde_json::{Value, json};
 
 use super::{Scratch, VERSION};
-use crate::bench::machine::{now, pause};
-use crate::bench::server::http::{self, Client};
 use crate::k8s::image::program::said;
-use crate::load::node;
 
 /// Longest wait for readiness and for an offer. A debug build generates the sample data slowly.
 const TIMEOUT: Duration = Duration::from_secs(600);
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const QUESTION: &str = "Where is my order?";
 const REPLY: &str = "It arrives tomorrow.";
 
@@ -29,18 +28,11 @@ pub fn check(binary: &Path) -> anyhow::Result<()> {
         "the binary must be holdfast {VERSION}, but reports {version:?}"
     );
     let directory = Scratch::new("demo")?;
-    let [public, staff, ops, peer] = node::free()?;
     let mut serve = Command::new(binary);
     serve.args(["serve", "--sample-data", "--log-format", "text", "--log-level", "warn"]);
-    for (flag, address) in [("--public", public), ("--staff", staff), ("--ops", ops), ("--peer", peer)] {
-        serve.arg(flag).arg(address.to_string());
-    }
-    serve.env_clear().current_dir(&directory.0).stdin(Stdio::null()).stdout(Stdio::null());
-    let mut server = Server(serve.spawn().context("cannot start the demo")?);
-    wait_for("readiness", || match server.0.try_wait()? {
-        Some(status) => bail!("the demo exited ({status})"),
-        None => Ok(node::is_ready(ops).then_some(())),
-    })?;
+    serve.env_clear().current_dir(&directory.0);
+    let node = Node::start(serve, directory.0.join("log"), TIMEOUT, || {})?;
+    let Listeners { public, staff, .. } = node.listeners;
     http::get(public, "/chat.js", None)?;
     let pages = [(public, "/"), (public, "/docs"), (staff, "/"), (staff, "/admin"), (staff, "/reports")];
     for (listener, path) in pages {
@@ -49,28 +41,6 @@ pub fn check(binary: &Path) -> anyhow::Result<()> {
     chat(public, staff)?;
     eprintln!("    pages, sign-in and chat: ok");
     Ok(())
-}
-
-/// The demo's process, which is killed when dropped.
-struct Server(Child);
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        // It may have exited already.
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
-
-fn wait_for<T>(what: &str, mut poll: impl FnMut() -> anyhow::Result<Option<T>>) -> anyhow::Result<T> {
-    let began = now();
-    loop {
-        if let Some(value) = poll()? {
-            return Ok(value);
-        }
-        ensure!(began.elapsed() < TIMEOUT, "timed out after {TIMEOUT:?} waiting for {what}");
-        pause(POLL_INTERVAL);
-    }
 }
 
 /// Loads a page, and the scripts and style sheets that it references.
@@ -102,7 +72,7 @@ impl Party {
 }
 
 fn post(listener: SocketAddr, path: &str, token: Option<&str>, body: &Value) -> anyhow::Result<Value> {
-    let response = Client::connect(listener)?.ask("POST", path, (token, Some(&body.to_string())))?;
+    let response = Client::new(listener).send("POST", path, (token, Some(&body.to_string())))?;
     ensure!((200..300).contains(&response.status), "POST {path}: {} {}", response.status, response.body);
     serde_json::from_str(&response.body).with_context(|| format!("POST {path}: the response is not JSON"))
 }
@@ -120,7 +90,7 @@ fn chat(public: SocketAddr, staff: SocketAddr) -> anyhow::Result<()> {
     let created = post(public, "/v1/sessions", None, &request)?;
     let (session, customer) =
         (text(&created, "session")?, Party { listener: public, token: text(&created, "token")? });
-    let offer = wait_for("an offer", || {
+    let offer = Wait::within(TIMEOUT).until("an offer", || {
         let state: Value = serde_json::from_str(&agent.get("/v1/agents/me/events?from=0")?)?;
         Ok(state["offers"]
             .as_array()

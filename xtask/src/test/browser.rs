@@ -38,6 +38,6 @@ fn binary() -> PathBuf {
 
 fn command(program: &str) -> Command {
     let mut command = Command::new(program);
-    command.current_dir(step::root().join("tests/browser")).env_remove(crate::cassandra::VARIABLE);
+    command.current_dir(step::root().join("tests/browser")).env_remove(holdfast_testkit::cassandra::VARIABLE);
     command
 }

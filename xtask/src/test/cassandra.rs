@@ -6,10 +6,10 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, missing, named};
 
 use super::browser;
 use super::summary::Summary;
-use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, missing, named};
 use crate::step;
 
 /// How long the tests may take that write for many minutes.

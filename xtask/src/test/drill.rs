@@ -9,11 +9,11 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::process::State;
+use holdfast_testkit::wait::pause;
 
-use crate::bench::machine::pause;
-use crate::cassandra::State;
 use crate::cluster::Program;
-use crate::cluster::whole::Cluster;
 use crate::drill::stage;
 use crate::load::center::PASSWORD;
 use crate::step;

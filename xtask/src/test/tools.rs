@@ -9,7 +9,7 @@ use anyhow::Context as _;
 
 use super::rust::NEXTEST;
 use crate::k8s::conda;
-use crate::{cassandra, step};
+use crate::step;
 
 /// Each program, and the packages that provide it.
 const PACKAGES: [(&str, &[&str]); 8] = [
@@ -78,6 +78,6 @@ pub fn skipped_end_to_end() -> Vec<String> {
     let programs = ["curl", "jq", "openssl", "python3", "nginx", "systemd-analyze"].into_iter();
     let missing =
         programs.filter(|name| !step::installed(name) && !Path::new("/usr/sbin").join(name).is_file());
-    let missing = missing.chain((!cassandra::is_root()).then_some("root"));
+    let missing = missing.chain((!holdfast_testkit::cassandra::is_root()).then_some("root"));
     missing.map(|name| format!("end-to-end tests that need {name}")).collect()
 }

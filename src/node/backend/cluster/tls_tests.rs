@@ -7,7 +7,6 @@ use std::path::Path;
 use holdfast_cluster::link::{ConnectionKind, DialError, HelloError, LinkState, Peer, TlsFault};
 use holdfast_cluster::ownership::{Command, Nonce};
 use holdfast_cluster::transport;
-use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
 use tempfile::TempDir;
 
 use super::*;
@@ -18,26 +17,20 @@ use crate::runtime::Real;
 const PATIENCE: Duration = Duration::from_secs(20);
 
 /// An authority of the test.
-struct Authority(Issuer<'static, KeyPair>, String);
+struct Authority(holdfast_testkit::tls::Authority);
 
 impl Authority {
     fn new() -> Self {
-        let mut params = CertificateParams::new(Vec::new()).expect("no names");
-        params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        let key = KeyPair::generate().expect("a key");
-        let text = params.self_signed(&key).expect("a certificate").pem();
-        Self(Issuer::new(params, key), text)
+        Self(holdfast_testkit::tls::Authority::generate().expect("an authority"))
     }
 
     /// Writes what a node shows, and whom it believes.
     fn issue(&self, folder: &Path, believed: &[&Self]) {
-        let key = KeyPair::generate().expect("a key");
-        let params = CertificateParams::new(vec!["127.0.0.1".to_owned()]).expect("an address");
-        let certificate = params.signed_by(&key, &self.0).expect("it signs");
+        let issued = self.0.issue(&["127.0.0.1"]).expect("a certificate");
         let write = |name: &str, text: String| std::fs::write(folder.join(name), text).expect("written");
-        write("key.pem", key.serialize_pem());
-        write("node.pem", certificate.pem());
-        write("ca.pem", believed.iter().map(|authority| authority.1.clone()).collect());
+        write("key.pem", issued.signing_key.serialize_pem());
+        write("node.pem", issued.cert.pem());
+        write("ca.pem", believed.iter().map(|authority| authority.0.certificate.pem()).collect());
     }
 }
 

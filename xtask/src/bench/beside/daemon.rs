@@ -7,9 +7,10 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::wait::Wait;
 
 use crate::bench::folder;
-use crate::bench::machine::{self, now, pause};
+use crate::machine;
 
 /// The longest wait for a server to be ready.
 const START_TIMEOUT: Duration = Duration::from_secs(120);
@@ -81,18 +82,13 @@ impl Daemon {
         let path = home.log();
         let log = File::create(&path).with_context(|| format!("cannot write {}", path.display()))?;
         let process = command.stdout(log.try_clone()?).stderr(log).spawn().context("cannot run setpriv")?;
-        let (mut daemon, began) = (Self { process, home }, now());
-        while !is_ready() {
+        let mut daemon = Self { process, home };
+        Wait::within(START_TIMEOUT).until(&format!("the server; see {}", path.display()), || {
             if let Some(status) = daemon.process.try_wait()? {
                 bail!("the server exited ({status}); see {}", path.display());
             }
-            ensure!(
-                began.elapsed() < START_TIMEOUT,
-                "the server is not ready after {START_TIMEOUT:?}; see {}",
-                path.display()
-            );
-            pause(Duration::from_millis(100));
-        }
+            Ok(is_ready().then_some(()))
+        })?;
         Ok(daemon)
     }
 

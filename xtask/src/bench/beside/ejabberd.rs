@@ -4,13 +4,13 @@ use std::net::{SocketAddr, TcpStream};
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
+use holdfast_testkit::ports;
 
 use super::daemon::{self, Daemon, Home};
 use super::postgres::{Login, Postgres};
 use super::round::{Cost, Round, Sample, Workload, ensure_stored, percentiles};
 use super::xmpp::{self, DOMAIN, Pair, RECIPIENT, SENDER};
-use crate::bench::machine::cpu;
-use crate::load::node;
+use crate::machine::cpu;
 use crate::step;
 
 const SCHEMA: &str = "/usr/share/ejabberd/sql/pg.sql";
@@ -36,7 +36,7 @@ pub fn round(workload: Workload, settings: &[String]) -> anyhow::Result<Round> {
          from unnest(array['{SENDER}', '{RECIPIENT}']) role, generate_series(1, {}) number",
         workload.clients
     ))?;
-    let address = node::free()?[0];
+    let address = ports::free();
     let ejabberd = start(address, database)?;
     let connect = |number| Pair::connect(address, number, &password);
     let mut pairs = (1..=workload.clients).map(connect).collect::<anyhow::Result<Vec<_>>>()?;

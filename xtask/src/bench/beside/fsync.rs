@@ -4,7 +4,7 @@ use std::io::{Seek as _, SeekFrom, Write as _};
 use std::path::Path;
 use std::time::Duration;
 
-use crate::bench::machine::now;
+use holdfast_testkit::wait::now;
 
 /// Bytes of a row.
 const ROW: usize = 300;

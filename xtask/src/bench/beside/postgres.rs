@@ -4,12 +4,12 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::Context as _;
+use holdfast_testkit::ports;
 
 use super::daemon::{self, Daemon, Home, output, output_while};
 use super::round::{Cost, Round, Sample, Workload, ensure_stored, percentiles};
-use crate::bench::machine::cpu;
 use crate::bench::sends::after;
-use crate::load::node;
+use crate::machine::cpu;
 
 /// The signal for an immediate shutdown, which also ends the child processes.
 const STOP: &str = "QUIT";
@@ -84,7 +84,7 @@ impl Postgres {
     /// Creates and starts a server with additional settings, each `NAME=VALUE`.
     pub fn start(clients: u32, settings: &[String]) -> anyhow::Result<Self> {
         let binaries = binaries().context("PostgreSQL is not installed (apt package postgresql)")?;
-        let login = Login { binaries, port: node::free()?[0].port(), password: daemon::password()? };
+        let login = Login { binaries, port: ports::free().port(), password: daemon::password()? };
         let home = Home::create("postgres", STOP)?;
         std::fs::write(home.path().join("password"), &login.password)?;
         let mut initdb = home.command(login.binaries.join("initdb"));
@@ -101,7 +101,7 @@ impl Postgres {
         let daemon = Daemon::start(home, server, || login.query("select 1").is_ok())?;
         login.query(RECYCLE_SEGMENTS)?;
         login.query("checkpoint")?;
-        crate::bench::machine::flush_disk()?;
+        crate::machine::flush_disk()?;
         Ok(Self { daemon, login })
     }
 

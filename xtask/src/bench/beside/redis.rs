@@ -3,12 +3,12 @@
 use std::process::Command;
 
 use anyhow::{Context as _, bail};
+use holdfast_testkit::ports;
 
 use super::daemon::{self, Daemon, Home, output, output_while};
 use super::round::{Cost, Round, Sample, Workload, ensure_stored};
-use crate::bench::machine::{self, cpu};
 use crate::bench::sends::after;
-use crate::load::node;
+use crate::machine::{self, cpu};
 use crate::step;
 
 /// Every write is synced before its reply. Snapshots and log rewrites, which would compete with it, are off.
@@ -62,7 +62,7 @@ struct Login {
 
 impl Login {
     fn new() -> anyhow::Result<Self> {
-        Ok(Self { port: node::free()?[0].port().to_string(), password: daemon::password()? })
+        Ok(Self { port: ports::free().port().to_string(), password: daemon::password()? })
     }
 
     fn client(&self, program: &str) -> Command {

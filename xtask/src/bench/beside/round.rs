@@ -3,8 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-
-use crate::bench::machine::{now, pause};
+use holdfast_testkit::wait::{now, pause};
 
 /// Unmeasured load before the round of a peer.
 const WARM_UP: Duration = Duration::from_secs(2);

@@ -9,9 +9,9 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, ensure};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use holdfast_testkit::wait::now;
 
 use super::round::Workload;
-use crate::bench::machine::now;
 
 /// The server's domain.
 pub const DOMAIN: &str = "bench.invalid";

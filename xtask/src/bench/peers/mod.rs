@@ -10,13 +10,14 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use clap::{ValueEnum, value_parser};
+use holdfast_testkit::http;
 use serde_json::Value;
 
 use super::beside::round::{Round, Workload};
 use super::beside::{ejabberd, postgres, redis};
-use super::report::Report;
-use super::server::{Center, Server, http};
+use super::server::{Center, Server};
 use super::{existing_file, folder, holdfast, machine, sends};
+use crate::report::Report;
 use summary::Series;
 
 /// Holdfast and other systems under the same workload.

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use super::System;
 use crate::bench::beside::round::Round;
-use crate::bench::report::{Bound, Report, median};
+use crate::report::{Bound, Report, median};
 
 /// Holdfast's rate relative to PostgreSQL's.
 const POSTGRES_TARGET: Bound = Bound::Least(2.0);

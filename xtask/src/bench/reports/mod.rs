@@ -10,13 +10,14 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::http::{self, Client};
+use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
 use super::folder;
-use super::machine::{self, anonymous_memory, now, pause};
-use super::report::{Bound, Report};
 use super::server::Server;
-use super::server::http::{self, Client};
+use crate::machine::{self, anonymous_memory};
+use crate::report::{Bound, Report};
 
 /// The history fills this local year: 364 whole days and the day of its end.
 const YEAR: &str = "from=2025-01-01&to=2025-12-31&zone=Europe/Berlin";
@@ -95,7 +96,7 @@ impl Store {
         let waiting = || progress.print(|| format!("the store has {:.0} MB", size(&self.data) / 1e6));
         let server = Server::launch(&self.data, &arguments, &settings, PATIENCE, waiting)?;
         let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "bench"}).to_string();
-        let response = Client::connect(server.staff)?.ask("POST", "/v1/sign-in", (None, Some(&body)))?;
+        let response = Client::new(server.staff).send("POST", "/v1/sign-in", (None, Some(&body)))?;
         let signed_in: Value = serde_json::from_str(&response.body)?;
         let token = signed_in["token"].as_str().with_context(|| format!("cannot sign in: {signed_in}"))?;
         Ok(Node { server, token: token.to_owned() })

@@ -1,12 +1,12 @@
 //! The searches and reports that are timed, from sending each request to reading its whole response.
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::http::Client;
+use holdfast_testkit::wait::now;
 use serde_json::Value;
 
 use super::{Node, YEAR};
-use crate::bench::machine::now;
-use crate::bench::report::{Bound, Report, median};
-use crate::bench::server::http::Client;
+use crate::report::{Bound, Report, median};
 
 /// Searches by kind, as query strings. The generator's phrases make each of them find something.
 const SEARCHES: [(&str, &[&str]); 4] = [
@@ -67,9 +67,9 @@ const REPORTS: [(&str, &str, &str); 4] = [
 ];
 
 /// The milliseconds that a request takes. Its response must have entries under `list`.
-fn time(node: &Node, client: &mut Client, path: &str, list: &str) -> anyhow::Result<f64> {
+fn time(node: &Node, client: &Client, path: &str, list: &str) -> anyhow::Result<f64> {
     let began = now();
-    let response = client.ask("GET", path, (Some(&node.token), None))?;
+    let response = client.send("GET", path, (Some(&node.token), None))?;
     let millis = began.elapsed().as_secs_f64() * 1e3;
     ensure!(response.status == 200, "GET {path}: {} {}", response.status, response.body);
     let body: Value = serde_json::from_str(&response.body)?;
@@ -86,11 +86,11 @@ fn percentile(times: &mut [f64], percent: usize) -> anyhow::Result<f64> {
 
 pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("--- searching");
-    let (mut client, mut all) = (Client::connect(node.server.staff)?, Vec::new());
+    let (client, mut all) = (Client::new(node.server.staff), Vec::new());
     for (kind, queries) in SEARCHES {
         let mut times = Vec::new();
         for query in (0..rounds).flat_map(|_| queries) {
-            times.push(time(node, &mut client, &format!("/v1/records?{query}"), "records")?);
+            times.push(time(node, &client, &format!("/v1/records?{query}"), "records")?);
         }
         for (position, query) in queries.iter().enumerate() {
             let own: Vec<f64> = times.iter().copied().skip(position).step_by(queries.len()).collect();
@@ -107,10 +107,10 @@ pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow:
 
 pub(super) fn reports(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("--- requesting reports");
-    let mut client = Client::connect(node.server.staff)?;
+    let client = Client::new(node.server.staff);
     for (name, selection, metrics) in REPORTS {
         let path = format!("/v1/statistics?{YEAR}&{selection}&metrics={metrics}");
-        let times = (0..rounds).map(|_| time(node, &mut client, &path, "rows"));
+        let times = (0..rounds).map(|_| time(node, &client, &path, "rows"));
         let mut times = times.collect::<anyhow::Result<Vec<f64>>>()?;
         report.figure(format!("a year's {name}, median"), median(&times), "ms");
         let slowest = percentile(&mut times, 100)?;

@@ -11,14 +11,14 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
+use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::{Cluster, Guard};
+use holdfast_testkit::wait::now;
 
-use crate::bench::machine::now;
-use crate::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
 use crate::cluster::Program;
-use crate::cluster::plan::Plan;
-use crate::cluster::ready;
-use crate::cluster::store::Store;
-use crate::cluster::whole::{Cluster, Guard};
 use crate::drill::play::{People, Play};
 use crate::load::center;
 use crate::providers::Simulator;
@@ -95,7 +95,7 @@ fn people() -> People {
 }
 
 /// A Cassandra that is named, or a server of our own that stops with us.
-fn store() -> anyhow::Result<(Store, Option<crate::cassandra::Guard>)> {
+fn store() -> anyhow::Result<(Store, Option<holdfast_testkit::cassandra::Guard>)> {
     if let Some(store) = Store::named(NAME) {
         return Ok((store, None));
     }

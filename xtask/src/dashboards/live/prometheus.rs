@@ -9,9 +9,9 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use serde_json::Value;
 
-use crate::bench::machine::{now, pause};
-use crate::cluster::look::get;
-use crate::load::node::free;
+use holdfast_testkit::http::probe;
+use holdfast_testkit::ports;
+use holdfast_testkit::wait::Wait;
 
 /// The program.
 pub const PROMETHEUS: &str = "prometheus";
@@ -44,7 +44,7 @@ impl Prometheus {
                 .context("cannot remove the data of the previous Prometheus run")?;
         }
         std::fs::create_dir_all(&data)?;
-        let [address, ..] = free()?;
+        let address = ports::free();
         let config = data.join("prometheus.yml");
         std::fs::write(&config, settings(targets))?;
         let log = File::create(folder.join("prometheus.log"))?;
@@ -73,23 +73,15 @@ impl Prometheus {
 
     /// Waits until a query has a result.
     pub fn comes(&self, query: &str) -> anyhow::Result<()> {
-        let began = now();
-        // It may not answer yet.
-        while self.instant(query).ok().flatten().is_none() {
-            ensure!(
-                began.elapsed() < PATIENCE,
-                "no data for {query} after {PATIENCE:?}; see the Prometheus log"
-            );
-            pause(Duration::from_millis(200));
-        }
-        Ok(())
+        let wait = Wait::within(PATIENCE).every(200);
+        wait.retry(query, || self.instant(query)?.map(drop).context("no data; see the Prometheus log"))
     }
 
     /// What it answers to one of its routes.
     fn ask(&self, route: &str, parameters: &[(&str, &str)]) -> anyhow::Result<Value> {
         let parameters: Vec<_> =
             parameters.iter().map(|(name, value)| format!("{name}={}", encoded(value))).collect();
-        let (_, answer) = get(self.address, &format!("/api/v1/{route}?{}", parameters.join("&")), None)?;
+        let answer = probe(self.address, &format!("/api/v1/{route}?{}", parameters.join("&")), None)?.body;
         let mut answer: Value = serde_json::from_str(&answer).context("no JSON")?;
         ensure!(answer["status"] == "success", "{}", answer["error"].as_str().unwrap_or("no reason"));
         Ok(answer["data"]["result"].take())

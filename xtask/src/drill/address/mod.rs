@@ -6,10 +6,10 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cassandra::apt;
+use holdfast_testkit::cluster::plan::{NodeSlot, Plan};
+use holdfast_testkit::wait::{now, pause};
 
-use crate::bench::machine::{now, pause};
-use crate::cassandra::apt;
-use crate::cluster::plan::{NodeSlot, Plan};
 use crate::step::installed;
 
 const CONFIGURATION: &str = include_str!("haproxy.cfg");
@@ -51,7 +51,7 @@ impl Address {
     /// Until both of its ports answer for a node.
     fn wait(&mut self, log: &Path) -> anyhow::Result<()> {
         let began = now();
-        let answers = |address| crate::cluster::look::get(address, "/openapi.json", None);
+        let answers = |address| holdfast_testkit::http::probe(address, "/openapi.json", None);
         while [self.public, self.staff].into_iter().any(|address| answers(address).is_err()) {
             let ended = self.process.try_wait()?;
             ensure!(ended.is_none(), "haproxy exited: {}", log.display());
@@ -89,7 +89,7 @@ fn configuration(plan: &Plan, (public, staff): (SocketAddr, SocketAddr)) -> Stri
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::store::Store;
+    use holdfast_testkit::cluster::store::Store;
 
     #[test]
     fn customers_and_staff_begin_at_different_nodes() {

@@ -11,14 +11,15 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::{key, ready};
+use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
 use super::{folder, stage};
-use crate::bench::machine::{now, pause};
-use crate::bench::report::{Bound, Report};
-use crate::cluster::whole::Cluster;
-use crate::cluster::{Program, key, ready};
+use crate::cluster::Program;
 use crate::providers::Simulator;
+use crate::report::{Bound, Report};
 use staff::Staff;
 use traffic::{Sent, Traffic};
 use verdict::Evidence;

@@ -1,40 +1,32 @@
 //! The staff API as a client sees it: a request is retried at the next node until one responds.
 
-use std::io::ErrorKind;
 use std::net::SocketAddr;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
 
 use anyhow::ensure;
+use holdfast_testkit::http::{Nodes, Response, Timeouts, is_timeout};
 use serde_json::Value;
 
 use super::{items, text};
-use crate::bench::machine::{now, pause};
-use crate::bench::server::http::{Answer, Client};
 
-/// The longest outage that a request survives.
-const PATIENCE: Duration = Duration::from_secs(120);
 /// The most error responses that are remembered.
 const ERRORS_MAX: usize = 10_000;
 
 pub struct Staff {
-    nodes: Vec<SocketAddr>,
+    nodes: Nodes,
     key: String,
-    next: AtomicUsize,
     errors: Arc<Mutex<Vec<String>>>,
 }
 
 impl Staff {
     pub fn new(nodes: Vec<SocketAddr>, key: String) -> Self {
-        Self { nodes, key, next: AtomicUsize::new(0), errors: Arc::default() }
+        Self { nodes: Nodes::new(nodes, Timeouts::DEFAULT), key, errors: Arc::default() }
     }
 
     /// A client with another key or token, which shares the list of [`Self::errors`] and starts at the next
     /// node.
     pub fn with_key(&self, key: &str) -> Self {
-        let next = AtomicUsize::new(self.next.fetch_add(1, Ordering::Relaxed));
-        Self { nodes: self.nodes.clone(), key: key.to_owned(), next, errors: Arc::clone(&self.errors) }
+        Self { nodes: self.nodes.clone(), key: key.to_owned(), errors: Arc::clone(&self.errors) }
     }
 
     /// The responses and timeouts that caused a retry. Refused and closed connections are not among them.
@@ -56,7 +48,7 @@ impl Staff {
     }
 
     /// The same with this header in place of the key, and with the body as text.
-    pub fn send(&self, path: &str, header: (&str, &str), body: Option<&Value>) -> anyhow::Result<Answer> {
+    pub fn send(&self, path: &str, header: (&str, &str), body: Option<&Value>) -> anyhow::Result<Response> {
         let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(Value::to_string));
         self.call(method, path, &[header], body.as_deref())
     }
@@ -73,28 +65,17 @@ impl Staff {
         path: &str,
         headers: &[(&str, &str)],
         body: Option<&str>,
-    ) -> anyhow::Result<Answer> {
-        let began = now();
-        loop {
-            let node = self.nodes[self.next.fetch_add(1, Ordering::Relaxed) % self.nodes.len()];
-            let ask = |mut client: Client| client.ask_with(method, path, (headers, body));
-            let failure = match Client::connect(node).and_then(ask) {
-                Ok(answer) if answer.status < 500 && answer.status != 429 => return Ok(answer),
-                Ok(answer) => {
-                    self.note_error(format!("{method} {path} at {node}: {} {}", answer.status, answer.body));
-                    answer.body
-                }
-                Err(error) => {
-                    let kind = error.downcast_ref::<std::io::Error>().map(std::io::Error::kind);
-                    if matches!(kind, Some(ErrorKind::WouldBlock | ErrorKind::TimedOut)) {
-                        self.note_error(format!("{method} {path} at {node}: no response"));
-                    }
-                    error.to_string()
-                }
-            };
-            ensure!(began.elapsed() < PATIENCE, "{method} {path} failed for {PATIENCE:?}: {failure}");
-            pause(Duration::from_millis(100));
-        }
+    ) -> anyhow::Result<Response> {
+        let on_retry = |node, failure: &anyhow::Result<Response>| match failure {
+            Ok(Response { status, body }) => {
+                self.note_error(format!("{method} {path} at {node}: {status} {body}"))
+            }
+            Err(error) if is_timeout(error) => {
+                self.note_error(format!("{method} {path} at {node}: no response"))
+            }
+            Err(_) => {}
+        };
+        self.nodes.send((method, path, (headers, body)), |status| status < 500 && status != 429, on_retry)
     }
 
     pub fn get(&self, path: &str) -> anyhow::Result<Value> {

@@ -8,11 +8,11 @@ use std::thread::ScopedJoinHandle;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
 use super::staff::Staff;
 use super::{items, text};
-use crate::bench::machine::{now, pause};
 use crate::providers::Simulator;
 
 /// A conversation is closed after this many replies, so that messages race with the close.

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::traffic::Sent;
 use super::{EVENTS, text};
-use crate::bench::report::{Bound, Report};
+use crate::report::{Bound, Report};
 
 /// How many violations of one kind are printed.
 const SHOWN: usize = 5;

@@ -10,18 +10,18 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::http::Response;
+use holdfast_testkit::wait::{Wait, now};
 use serde_json::{Value, json};
 
 use super::channels::staff::Staff;
 use super::channels::text;
 use super::reports::{expect_none, restart, start, write_center};
 use super::{folder, stage};
-use crate::bench::machine::{now, pause};
-use crate::bench::report::Report;
-use crate::bench::server::http::Answer;
 use crate::cluster::Program;
-use crate::cluster::store::Store;
-use crate::cluster::whole::Cluster;
+use crate::report::Report;
 use people::{BYSTANDER, HELD, People, VICTIM};
 
 /// The longest wait for reports, search or the erasure.
@@ -98,12 +98,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 
 /// Polls until `check` returns no complaint, and fails with the last one.
 pub(super) fn wait_until(mut check: impl FnMut() -> anyhow::Result<Option<String>>) -> anyhow::Result<()> {
-    let began = now();
-    while let Some(complaint) = check()? {
-        ensure!(began.elapsed() < PATIENCE, "after {PATIENCE:?}: {complaint}");
-        pause(Duration::from_millis(250));
-    }
-    Ok(())
+    let missing = || Ok(check()?.map_or(Ok(()), |missing| Err(anyhow::Error::msg(missing))));
+    Wait::within(PATIENCE).every(250).poll("the drill's next step", missing)
 }
 
 impl Drill<'_> {
@@ -128,7 +124,7 @@ impl Drill<'_> {
         Ok(printed)
     }
 
-    fn transcript(&self, session: &str) -> anyhow::Result<Answer> {
+    fn transcript(&self, session: &str) -> anyhow::Result<Response> {
         let path = format!("/v1/records/{session}/transcript");
         self.admin.send(&path, ("authorization", &self.admin.bearer()), None)
     }
@@ -172,7 +168,7 @@ impl Drill<'_> {
         let mut wrong = Vec::new();
         for (sessions, expected) in [(&people.victim, 410), (&people.bystanders, 200)] {
             for session in sessions {
-                let Answer { status, body } = self.transcript(session)?;
+                let Response { status, body } = self.transcript(session)?;
                 if status != expected || (status == 200 && !body.contains(&format!("I am {BYSTANDER}"))) {
                     wrong.push(format!(
                         "{session} has status {status} instead of {expected}, or lacks its text"

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
+use holdfast_testkit::cassandra::cql::Consistency;
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::http::get;
 use serde_json::Value;
 
 use super::Drill;
-use crate::bench::server::http::get;
-use crate::cassandra::cql::Consistency;
-use crate::cluster::store::Store;
 use crate::drill::channels::{items, text};
 
 /// The tables in which the scan must find the canaries before the erasure.

@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use anyhow::ensure;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
 use super::people::People;
 use super::{Drill, PATIENCE, wait_until};
-use crate::bench::machine::{now, pause};
-use crate::bench::report::{Bound, Report};
 use crate::drill::channels::text;
 use crate::drill::reports::{expect_none, maintenance_node, restart};
+use crate::report::{Bound, Report};
 
 /// After so many kills the request may finish undisturbed.
 const KILLS_MAX: u32 = 12;

@@ -4,12 +4,12 @@ use std::fmt;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cassandra::Cluster as Servers;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::http::Client;
 use serde_json::json;
 
-use crate::bench::server::http::Client;
-use crate::cassandra::Cluster as Servers;
-use crate::cluster::ready;
-use crate::cluster::whole::Cluster;
 use crate::drill::cut::{Cuts, From};
 use crate::drill::observe::owners::Owners;
 use crate::drill::observe::window::UnixMicros;
@@ -188,8 +188,8 @@ impl Scene<'_> {
         let clock =
             json!({ "drill": "nemesis", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": LASTS.1 })
                 .to_string();
-        let mut ops = Client::connect(self.cluster.node(victim)?.slot.ops())?;
-        let answer = ops.ask("POST", "/v1/drill", (Some(&self.key), Some(&clock)))?;
+        let ops = Client::new(self.cluster.node(victim)?.slot.ops());
+        let answer = ops.send("POST", "/v1/drill", (Some(&self.key), Some(&clock)))?;
         ensure!(answer.status == 204, "the clock of node {victim}: {} {}", answer.status, answer.body);
         Ok(())
     }

@@ -26,6 +26,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::wait::now;
 
 use self::fault::{Dice, Fault, Scene, Struck};
 use self::ledger::Ledger;
@@ -34,7 +35,6 @@ use self::voices::{PublicEndpoints, Told};
 use super::cut::Cuts;
 use super::scene::clock::unix;
 use super::stage::{draw, settle, store};
-use crate::bench::machine::now;
 use crate::cluster::Program;
 use crate::step;
 

@@ -4,10 +4,10 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
+use holdfast_testkit::cluster::whole::Cluster;
 use serde_json::json;
 
 use super::visitors;
-use crate::cluster::whole::Cluster;
 use crate::drill::play::{Play, load};
 use crate::drill::silent;
 use crate::load::center;

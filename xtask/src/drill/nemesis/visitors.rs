@@ -6,12 +6,12 @@ use std::fmt::Write as _;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
 use super::fault::Dice;
 use super::phases::{Phase, Talk};
 use super::voices::{PublicEndpoints, Told, Voices};
-use crate::bench::machine::pause;
 use crate::drill::observe::owners::shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};

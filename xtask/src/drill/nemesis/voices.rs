@@ -1,25 +1,19 @@
 //! People of a nemesis who talk by themselves: a few threads speak for all of them, through whichever node answers. What they say
 //! and how they judge is their own.
 
-use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::JoinHandle;
-use std::time::Duration;
 
 use anyhow::anyhow;
+use holdfast_testkit::cluster::plan::NodeSlot;
+use holdfast_testkit::http::{Nodes, Timeouts};
 use serde_json::Value;
 
 use super::phases::Talk;
-use crate::bench::machine::pause;
-use crate::bench::server::http::Client;
-use crate::cluster::plan::NodeSlot;
-use crate::drill::scene::clock::{micros, unix};
 
-/// A connection, and an answer; then another node is asked.
-const PATIENCE: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(4));
-/// What nobody takes for so long is a finding.
-const HOPELESS: Duration = Duration::from_secs(120);
+/// After these, the next node gets the request.
+const TIMEOUTS: Timeouts = Timeouts::seconds(1, 4);
 
 /// What they were through.
 #[derive(Debug, Default)]
@@ -43,11 +37,11 @@ impl Told {
 
 /// The public listeners of the nodes.
 #[derive(Debug, Clone)]
-pub struct PublicEndpoints(Vec<SocketAddr>);
+pub struct PublicEndpoints(Nodes);
 
 impl PublicEndpoints {
     pub fn of(nodes: &[NodeSlot]) -> Self {
-        Self(nodes.iter().map(|node| node.public()).collect())
+        Self(Nodes::new(nodes.iter().map(|node| node.public()).collect(), TIMEOUTS))
     }
 
     /// Asks one node after the other until somebody takes it; nothing when nobody does. Head fields come before the body.
@@ -56,21 +50,10 @@ impl PublicEndpoints {
         (method, path): (&str, &str),
         (fields, body): (&[(&str, &str)], Option<&Value>),
     ) -> Option<Value> {
-        let (began, body) = (unix(), body.map(Value::to_string));
-        for endpoint in self.0.iter().cycle() {
-            let answer = Client::connect_within(*endpoint, PATIENCE)
-                .and_then(|mut client| client.ask_with(method, path, (fields, body.as_deref())));
-            if let Ok(answer) = answer
-                && matches!(answer.status, 200 | 201)
-            {
-                return serde_json::from_str(&answer.body).ok();
-            }
-            if unix() > began + micros(HOPELESS) {
-                return None;
-            }
-            pause(Duration::from_millis(50));
-        }
-        None
+        let body = body.map(Value::to_string);
+        let request = (method, path, (fields, body.as_deref()));
+        let response = self.0.send(request, |status| matches!(status, 200 | 201), |_, _| {});
+        serde_json::from_str(&response.ok()?.body).ok()
     }
 }
 

@@ -5,8 +5,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
+use holdfast_testkit::wait::pause;
+
 use super::window::{Span, UnixMicros};
-use crate::bench::machine::pause;
 use crate::drill::scene::clock::unix;
 
 /// Shorter than any noticeable pause.

@@ -1,10 +1,10 @@
 //! Reads eviction proposals and joins from the node logs.
 
 use anyhow::Context as _;
+use holdfast_testkit::cluster::whole::Cluster;
 use serde_json::Value;
 
 use super::window::UnixMicros;
-use crate::cluster::whole::Cluster;
 
 /// Logged when a node proposes to evict another.
 pub const EVICTION_PROPOSED: &str = "a node is to be deposed";

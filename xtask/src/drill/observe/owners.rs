@@ -3,10 +3,9 @@
 use std::net::SocketAddr;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::ready::SHARDS;
+use holdfast_testkit::http::{Response, probe};
 use serde_json::Value;
-
-use crate::cluster::look::get;
-use crate::cluster::ready::SHARDS;
 
 pub use holdfast_pauses::history::shard;
 
@@ -16,7 +15,7 @@ pub struct Owners(Vec<Option<u8>>);
 
 impl Owners {
     pub fn fetch(ops: SocketAddr, key: &str) -> anyhow::Result<Self> {
-        let (status, body) = get(ops, "/cluster.json", Some(key))?;
+        let Response { status, body } = probe(ops, "/cluster.json", Some(key))?;
         ensure!(status == 200, "/cluster.json: {status}");
         Self::parse(&serde_json::from_str(&body)?)
     }

@@ -6,8 +6,10 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use crate::bench::machine::{now, pause, peak_memory};
-use crate::bench::report::{Bound, Report};
+use holdfast_testkit::wait::{now, pause};
+
+use crate::machine::peak_memory;
+use crate::report::{Bound, Report};
 
 /// The most resident memory of a command, in MB.
 const MEMORY: f64 = 256.0;

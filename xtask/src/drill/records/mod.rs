@@ -9,6 +9,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::key;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
 use self::command::Remote;
@@ -16,10 +18,9 @@ use super::channels::staff::Staff;
 use super::channels::text;
 use super::reports::expect_none;
 use super::{folder, stage};
-use crate::bench::machine::{now, pause};
-use crate::bench::report::Report;
 use crate::bench::server::Server;
-use crate::cluster::{Program, key};
+use crate::cluster::Program;
+use crate::report::Report;
 
 /// The longest wait for the history, and for statistics.
 const PATIENCE: Duration = Duration::from_secs(1_200);

@@ -6,10 +6,10 @@ use holdfast_pauses::limits::Suite;
 
 use super::analysis::RoundAnalysis;
 use super::long_pauses::{LongPauses, NOTICEABLE_MS};
-use crate::bench::report::{Bound, Report};
 use crate::drill::observe::window::Percentiles;
 use crate::drill::scenario::Scenario;
 use crate::drill::scene::round::Fact;
+use crate::report::{Bound, Report};
 
 /// Adds one scenario over all its rounds. Relative limits include the baseline only with more than one
 /// Cassandra server.

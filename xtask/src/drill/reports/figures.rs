@@ -5,16 +5,16 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
 use super::traffic::{METRICS, Tally};
 use super::{SUPERVISOR, expect_none};
-use crate::bench::machine::{now, pause};
-use crate::bench::report::Report;
-use crate::cluster::plan::Plan;
 use crate::drill::channels::staff::Staff;
 use crate::drill::channels::{items, text};
 use crate::load::center::PASSWORD;
+use crate::report::Report;
 use crate::step;
 
 /// The longest wait for the reports to catch up. It includes the feed's second reading.

@@ -10,16 +10,17 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use holdfast_pauses::history::directory_shard;
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::{Cluster, Guard};
+use holdfast_testkit::cluster::{key, ready};
+use holdfast_testkit::wait::{now, pause};
 
 use super::channels::staff::Staff;
 use super::observe::owners::Owners;
 use super::{folder, stage};
-use crate::bench::machine::{now, pause};
-use crate::bench::report::{Bound, Report};
-use crate::cluster::store::Store;
-use crate::cluster::whole::{Cluster, Guard};
-use crate::cluster::{Program, key, ready};
+use crate::cluster::Program;
 use crate::load::center;
+use crate::report::{Bound, Report};
 use figures::Figures;
 use traffic::Traffic;
 

@@ -3,15 +3,15 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::node::Node;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::http::get;
+use holdfast_testkit::wait::{now, pause};
 
 use super::traffic::WORD;
 use super::{expect_none, restart};
-use crate::bench::machine::{now, pause};
-use crate::bench::report::{Bound, Report};
-use crate::bench::server::http::get;
-use crate::cluster::node::Node;
-use crate::cluster::ready;
-use crate::cluster::whole::Cluster;
+use crate::report::{Bound, Report};
 
 /// The longest wait for an index to catch up or to be rebuilt.
 const PATIENCE: Duration = Duration::from_secs(180);

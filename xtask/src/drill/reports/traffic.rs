@@ -9,10 +9,10 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
-use crate::bench::machine::{now, pause};
-use crate::cluster::plan::Plan;
 use crate::drill::channels::staff::Staff;
 use crate::drill::channels::{items, text};
 use crate::load::center::PASSWORD;

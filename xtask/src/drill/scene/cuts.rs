@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::wait::now;
 
 use super::Scene;
 use super::round::Round;
-use crate::bench::machine::now;
-use crate::bench::report::Bound;
 use crate::drill::cut::From;
 use crate::drill::scenario::{STOPPED, Scenario};
+use crate::report::Bound;
 
 impl Scene {
     /// Cuts a node off for a while. Its ops listener can be reached all the time, so it can be looked at.

@@ -3,16 +3,16 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::wait::{now, pause};
 
 use super::Scene;
 use super::clock::unix;
 use super::hog::Hog;
 use super::round::Round;
-use crate::bench::machine::{now, pause};
-use crate::bench::report::Bound;
-use crate::cluster::look::Look;
-use crate::cluster::ready;
 use crate::drill::scenario::{BETWEEN, STOPPED, Scenario};
+use crate::report::Bound;
 
 /// Between two looks at a node that was just woken.
 const BLINK: Duration = Duration::from_millis(2);

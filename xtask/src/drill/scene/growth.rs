@@ -4,16 +4,17 @@
 use std::path::Path;
 use std::time::Duration;
 
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::wait::{now, pause};
+
 use super::clock::{micros, unix};
 use super::looks;
 use super::round::Round;
-use crate::bench::machine::{now, pause};
-use crate::bench::report::Bound;
-use crate::cluster::ready;
-use crate::cluster::whole::Cluster;
 use crate::drill::observe::window::Span;
 use crate::drill::play::{People, Play};
 use crate::drill::scenario::Scenario;
+use crate::report::Bound;
 
 /// Until conversations are begun and their agents found: what comes with them is not of their messages.
 const SETTLING: Duration = Duration::from_secs(20);

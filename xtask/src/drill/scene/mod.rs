@@ -18,6 +18,11 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::cassandra::Cluster as Servers;
+use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::ready::{self, SHARDS};
+use holdfast_testkit::cluster::whole::{Cluster, Guard};
+use holdfast_testkit::wait::pause;
 
 use super::address::Address;
 use super::cut::Cuts;
@@ -25,11 +30,6 @@ use super::observe::owners::Owners;
 use super::observe::window::Span;
 use super::play::Play;
 use super::scenario::Scenario;
-use crate::bench::machine::pause;
-use crate::cassandra::Cluster as Servers;
-use crate::cluster::look::Look;
-use crate::cluster::ready::{self, SHARDS};
-use crate::cluster::whole::{Cluster, Guard};
 use clock::{micros, unix};
 use round::Round;
 use side::Side;

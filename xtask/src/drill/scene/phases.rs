@@ -1,6 +1,6 @@
 //! What nodes measured of their takeovers. Pure.
 
-use crate::cluster::look::Look;
+use holdfast_testkit::cluster::look::Look;
 
 /// What nodes measured of takeovers meanwhile: the growth of each sum and count; a node that was started anew began at nothing.
 pub fn phases(before: &[(u8, Look)], after: &[(u8, Look)]) -> Vec<(String, f64)> {

@@ -2,17 +2,17 @@
 //! anybody else.
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cassandra::cql::Consistency;
+use holdfast_testkit::cluster::plan::NodeSlot;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::http::Client;
 use serde_json::{Value, json};
 
 use super::clock::unix;
 use super::round::Round;
 use super::{Scene, looks};
-use crate::bench::report::Bound;
-use crate::bench::server::http::Client;
-use crate::cassandra::cql::Consistency;
-use crate::cluster::plan::NodeSlot;
-use crate::cluster::ready;
 use crate::drill::observe::owners::{Owners, shard};
+use crate::report::Bound;
 
 /// How often its owner is killed.
 const TAKEOVERS: u32 = 3;
@@ -58,7 +58,7 @@ impl Scene {
 impl Canary {
     fn create(slot: NodeSlot) -> anyhow::Result<Self> {
         let who = json!({ "service": "default", "nick": "Canary" }).to_string();
-        let answer = Client::connect(slot.public())?.ask("POST", "/v1/sessions", (None, Some(&who)))?;
+        let answer = Client::new(slot.public()).send("POST", "/v1/sessions", (None, Some(&who)))?;
         let made: Value = serde_json::from_str(&answer.body).unwrap_or_default();
         let text = |name: &str| made[name].as_str().map(str::to_owned).context("no session was created");
         Ok(Self { session: text("session")?, token: text("token")? })
@@ -71,7 +71,7 @@ impl Canary {
         (rest, body): (&str, Option<&str>),
     ) -> anyhow::Result<(u16, Value)> {
         let path = format!("/v1/sessions/{}/{rest}", self.session);
-        let answer = Client::connect(slot.public())?.ask(method, &path, (Some(&self.token), body))?;
+        let answer = Client::new(slot.public()).send(method, &path, (Some(&self.token), body))?;
         Ok((answer.status, serde_json::from_str(&answer.body).unwrap_or_default()))
     }
 

@@ -1,9 +1,9 @@
 //! What a round was: what was done, to whom, and what was seen of the nodes meanwhile. Never judges.
 
-use crate::bench::report::Bound;
 use crate::drill::observe::owners::Owners;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scenario::Scenario;
+use crate::report::Bound;
 
 /// Something that only one kind of round looks at.
 #[derive(Debug, Clone)]

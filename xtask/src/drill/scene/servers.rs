@@ -4,13 +4,13 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::cassandra::Cluster as Servers;
+use holdfast_testkit::wait::now;
 
 use super::Scene;
 use super::round::Round;
-use crate::bench::machine::now;
-use crate::bench::report::Bound;
-use crate::cassandra::Cluster as Servers;
 use crate::drill::scenario::STOPPED;
+use crate::report::Bound;
 
 /// How long all servers stand still, in turn: as in a collection of garbage, and longer than a connection survives.
 const HANGS: [u64; 4] = [750, 1_100, 900, 10_000];

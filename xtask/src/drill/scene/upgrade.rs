@@ -7,7 +7,7 @@ use anyhow::Context as _;
 
 use super::Scene;
 use super::round::Round;
-use crate::bench::report::Bound;
+use crate::report::Bound;
 
 /// How long the later release stays.
 const STAYS: Duration = Duration::from_secs(5);

@@ -1,6 +1,7 @@
 //! Whom it is done to. Pure.
 
-use crate::cluster::look::Look;
+use holdfast_testkit::cluster::look::Look;
+
 use crate::drill::scenario::Scenario;
 
 /// Whom it is done to; another one each time, where there is a choice.

@@ -4,14 +4,14 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::process::State;
+use holdfast_testkit::wait::now;
 
 use super::Scene;
 use super::clock::unix;
 use super::round::Round;
-use crate::bench::machine::now;
-use crate::bench::report::Bound;
-use crate::cassandra::State;
-use crate::cluster::ready;
+use crate::report::Bound;
 
 /// Longest wait for the old processes to end, and for a node that has founded the cluster anew.
 const FOUND_OUT: Duration = Duration::from_secs(60);

@@ -7,6 +7,9 @@ pub mod people;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::wait::pause;
 
 use super::observe::owners::{Owners, shard};
 use super::observe::window::{Percentiles, Span};
@@ -14,10 +17,7 @@ use super::scenario::Scenario;
 use super::scene::clock::{micros, unix};
 use super::scene::round::Round;
 use super::scene::{looks, phases, who};
-use crate::bench::machine::pause;
-use crate::bench::report::Bound;
-use crate::cluster::ready;
-use crate::cluster::whole::Cluster;
+use crate::report::Bound;
 use late::{LATE, Late};
 use people::{ALERT_MS, Desk};
 

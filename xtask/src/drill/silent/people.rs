@@ -1,17 +1,16 @@
 //! The people of a silent drill: they come, say one thing at most, and fall silent. Never asks anything while it is looked at
 //! what happens without them.
 
-use std::cell::RefCell;
 use std::fmt::Write as _;
 use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::plan::NodeSlot;
+use holdfast_testkit::http::Client;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
-use crate::bench::machine::{now, pause};
-use crate::bench::server::http::Client;
-use crate::cluster::plan::NodeSlot;
 use crate::load::center::{PASSWORD, hash};
 
 /// The agent who accepts everybody.
@@ -63,8 +62,8 @@ pub struct Guest {
 
 /// What the people do, through one node that stays.
 pub struct Desk {
-    public: RefCell<Client>,
-    staff: RefCell<Client>,
+    public: Client,
+    staff: Client,
     slot: NodeSlot,
     talker: String,
     round: u32,
@@ -82,8 +81,8 @@ impl Desk {
 
     /// Signs the one in who accepts, alone.
     pub fn talker(slot: NodeSlot) -> anyhow::Result<Self> {
-        let public = RefCell::new(Client::connect(slot.public())?);
-        let staff = RefCell::new(Client::connect(slot.staff())?);
+        let public = Client::new(slot.public());
+        let staff = Client::new(slot.staff());
         let mut desk = Self { public, staff, slot, talker: String::new(), round: 0 };
         desk.talker = desk.ready(TALKER)?;
         Ok(desk)
@@ -100,12 +99,12 @@ impl Desk {
 
     fn ask(
         &self,
-        client: &RefCell<Client>,
+        client: &Client,
         (method, path): (&str, &str),
         (token, body): (Option<&str>, Option<Value>),
     ) -> anyhow::Result<Value> {
         let body = body.map(|body| body.to_string());
-        let answer = client.borrow_mut().ask(method, path, (token, body.as_deref()))?;
+        let answer = client.send(method, path, (token, body.as_deref()))?;
         ensure!((200..300).contains(&answer.status), "{method} {path}: {} {}", answer.status, answer.body);
         Ok(serde_json::from_str(&answer.body).unwrap_or(Value::Null))
     }
@@ -171,14 +170,14 @@ impl Desk {
     /// All events of a session, as staff see them. The connections of before may be gone.
     pub fn events(&self, session: &str) -> anyhow::Result<Vec<Value>> {
         let path = format!("/v1/sessions/{session}/events?from=0&limit=500");
-        let staff = RefCell::new(Client::connect(self.slot.staff())?);
+        let staff = Client::new(self.slot.staff());
         let page = self.ask(&staff, ("GET", &path), (Some(&self.talker), None))?;
         Ok(page["events"].as_array().context("no events")?.clone())
     }
 
     /// Lets the customers of the line go, so that the next round has a line of its own.
     pub fn close(&self, sessions: &[String]) -> anyhow::Result<()> {
-        let staff = RefCell::new(Client::connect(self.slot.staff())?);
+        let staff = Client::new(self.slot.staff());
         for session in sessions {
             let path = format!("/v1/sessions/{session}/close");
             self.ask(&staff, ("POST", &path), (Some(&self.talker), Some(json!({ "id": "close" }))))?;

@@ -8,6 +8,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::key;
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::wait::now;
 
 use super::channels::staff::Staff;
 use super::observe::history::History;
@@ -17,12 +21,9 @@ use super::reports::figures::Figures;
 use super::reports::traffic::{self, Record, Tally, Traffic};
 use super::reports::{expect_none, search};
 use super::{folder, stage};
-use crate::bench::machine::now;
-use crate::bench::report::{Bound, Report};
-use crate::cluster::store::Store;
-use crate::cluster::whole::Cluster;
-use crate::cluster::{Program, key};
+use crate::cluster::Program;
 use crate::load::center;
+use crate::report::{Bound, Report};
 use operator::{Operator, Release};
 use records::Records;
 

@@ -5,13 +5,13 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::node::Node;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::process::State;
+use holdfast_testkit::wait::{now, pause};
 
 use super::NODES;
-use crate::bench::machine::{now, pause};
-use crate::cassandra::State;
-use crate::cluster::node::Node;
-use crate::cluster::ready;
-use crate::cluster::whole::Cluster;
 
 /// The sections that raise the level.
 const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 4\n";

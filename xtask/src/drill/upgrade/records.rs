@@ -4,16 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
 use super::operator::Release;
-use crate::bench::machine::{now, pause};
-use crate::bench::report::Report;
-use crate::cluster::plan::Plan;
 use crate::drill::channels::staff::Staff;
 use crate::drill::channels::{items, text};
 use crate::drill::reports::expect_none;
 use crate::drill::reports::traffic::{Record, Tally};
+use crate::report::Report;
 
 /// The longest wait for what is written in the background.
 const CATCH_UP: Duration = Duration::from_secs(90);

@@ -7,10 +7,10 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::process::{Process, State};
+use holdfast_testkit::wait::{now, pause};
 
 use super::place::{folder, log, namespace};
-use crate::bench::machine::{now, pause};
-use crate::cassandra::{Process, State};
 
 /// Longest wait until the kernel has taken a machine apart.
 pub const TAKING_APART: Duration = Duration::from_secs(30);

@@ -15,11 +15,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::wait::now;
 
 use super::{image, tools};
-use crate::bench::machine::now;
+use crate::step;
 use crate::test::chart;
-use crate::{cassandra, step};
 use machine::Machine;
 use node::Node;
 use place::{DOOR, folder, kubeconfig};
@@ -62,7 +62,7 @@ const PLACES: [&str; 7] = [
 /// What this machine lacks for a cluster.
 pub fn missing() -> Option<&'static str> {
     let cgroups = Path::new("/sys/fs/cgroup/memory").is_dir();
-    let lacks = [(!cassandra::is_root(), "root"), (!cgroups, "cgroups v1")];
+    let lacks = [(!holdfast_testkit::cassandra::is_root(), "root"), (!cgroups, "cgroups v1")];
     lacks.into_iter().find_map(|(lacks, what)| lacks.then_some(what))
 }
 

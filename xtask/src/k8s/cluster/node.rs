@@ -4,12 +4,12 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::process::State;
+use holdfast_testkit::wait::{now, pause};
 
 use super::machine::{Machine, TAKING_APART};
 use super::place::{address, folder, name, pods};
 use super::{SCRIPTS, network};
-use crate::bench::machine::{now, pause};
-use crate::cassandra::State;
 
 /// A node, by its number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

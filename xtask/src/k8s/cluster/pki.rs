@@ -1,14 +1,10 @@
 //! Who is who in a cluster: one authority, a certificate for each program and node, and what they need to find the API server.
 //! Made for one cluster, gone with it.
 
-use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::PathBuf;
 
-use anyhow::Context as _;
-use rcgen::{
-    BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
-    KeyUsagePurpose,
-};
+use holdfast_testkit::{cluster, tls};
+use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair, KeyUsagePurpose};
 use serde_json::json;
 
 use super::place::{CONTROL, DOOR, KUBERNETES, address, folder, name};
@@ -21,12 +17,7 @@ fn file(name: &str) -> PathBuf {
 }
 
 fn write(name: &str, text: &str) -> anyhow::Result<()> {
-    use std::io::Write as _;
-    let file = file(name);
-    let opened = std::fs::File::options().create(true).write(true).truncate(true).mode(0o600).open(&file);
-    opened
-        .and_then(|mut file| file.write_all(text.as_bytes()))
-        .with_context(|| format!("cannot write {}", file.display()))
+    cluster::tls::write(&file(name), text)
 }
 
 /// Makes everything for a cluster of so many nodes.
@@ -81,18 +72,14 @@ fn show(name: &str, who: &str, server: &str) -> anyhow::Result<()> {
     write(&format!("{name}.json"), &config.to_string())
 }
 
-struct Authority(Issuer<'static, KeyPair>);
+struct Authority(tls::Authority);
 
 impl Authority {
     fn new() -> anyhow::Result<Self> {
-        let mut params = CertificateParams::new(Vec::new())?;
-        params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::DigitalSignature];
-        params.distinguished_name.push(DnType::CommonName, "holdfast xtask k8s");
-        let key = KeyPair::generate()?;
-        write("ca.pem", &params.self_signed(&key)?.pem())?;
-        write("ca.key", &key.serialize_pem())?;
-        Ok(Self(Issuer::new(params, key)))
+        let authority = tls::Authority::generate()?;
+        write("ca.pem", &authority.certificate.pem())?;
+        write("ca.key", &authority.key_pem())?;
+        Ok(Self(authority))
     }
 
     /// A certificate for somebody of a group, who is reached by `names`.
@@ -106,9 +93,9 @@ impl Authority {
         params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
         params.extended_key_usages =
             vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
-        let key = KeyPair::generate()?;
-        write(&format!("{file}.key"), &key.serialize_pem())?;
-        write(&format!("{file}.pem"), &params.signed_by(&key, &self.0)?.pem())
+        let issued = self.0.sign(&params)?;
+        write(&format!("{file}.key"), &issued.signing_key.serialize_pem())?;
+        write(&format!("{file}.pem"), &issued.cert.pem())
     }
 }
 

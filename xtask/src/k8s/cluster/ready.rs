@@ -4,18 +4,14 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::wait::Wait;
 
 use super::machine::Machine;
 use super::node::Node;
 use super::place::{DOOR, KUBERNETES, folder, kubeconfig};
-use crate::bench::machine::{now, pause};
 
 /// Longest wait for one condition; a busy machine of two cores takes a tenth.
 const PATIENCE: Duration = Duration::from_secs(180);
-/// How often it is said what is waited for.
-const SHOWN: Duration = Duration::from_secs(10);
-/// Between two looks.
-const LOOK: Duration = Duration::from_millis(200);
 
 /// Asks the API server.
 pub fn kubectl(arguments: &[&str]) -> Command {
@@ -44,21 +40,9 @@ fn answer(command: &mut Command) -> anyhow::Result<String> {
     Ok(String::from_utf8_lossy(&said.stdout).into_owned())
 }
 
-fn until(what: &str, began: Instant, mut look: impl FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    let (since, mut shown) = (now(), now());
-    while let Err(trouble) = look() {
-        if since.elapsed() > PATIENCE {
-            bail!(
-                "{what}: not after {PATIENCE:?}: {trouble:#}; the logs are in {}",
-                folder().join("log").display()
-            );
-        }
-        if shown.elapsed() > SHOWN {
-            shown = now();
-            eprintln!("    {:.0} s: waiting for {what}: {trouble:#}", began.elapsed().as_secs_f64());
-        }
-        pause(LOOK);
-    }
+fn until(what: &str, began: Instant, check: impl FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
+    let waited = Wait::within(PATIENCE).every(200).retry(&format!("\"{what}\""), check);
+    waited.with_context(|| format!("the logs are in {}", folder().join("log").display()))?;
     eprintln!("    {what} after {:.1} s", began.elapsed().as_secs_f64());
     Ok(())
 }

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Context as _;
+use holdfast_testkit::cassandra::{self, Version};
 use serde_json::json;
 
 use super::archive::{self, Archive, Entry};
 use super::{linked, place};
-use crate::cassandra::{self, Version};
 use crate::step;
 
 /// Its name; the manifest has it, too.

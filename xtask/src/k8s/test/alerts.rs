@@ -8,10 +8,10 @@ use std::process::{Child, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
 use super::step::Step;
-use crate::bench::machine::{now, pause};
 use crate::drill::observe::window::Span;
 use crate::k8s::{cluster, tools};
 use crate::step;

@@ -15,15 +15,16 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use clap::ValueEnum as _;
+use holdfast_testkit::wait::now;
 
 use super::cluster;
 use super::image::{Image, program};
-use crate::bench::machine::{self, now};
-use crate::bench::report::{Bound, Report};
 use crate::drill::observe::window::Span;
 use crate::drill::play::Play;
 use crate::drill::scene::clock::unix;
 use crate::load::center;
+use crate::machine;
+use crate::report::{Bound, Report};
 use alerts::Watch;
 use release::Release;
 use step::Step;

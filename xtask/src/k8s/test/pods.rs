@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::ready::SHARDS;
+use holdfast_testkit::wait::{Wait, now};
 use serde_json::Value;
 
 use super::release::{NAME, NAMESPACE};
-use crate::bench::machine::{now, pause};
-use crate::cluster::look::Look;
-use crate::cluster::ready::SHARDS;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::read;
 
@@ -138,11 +138,12 @@ fn until(
     mut look: impl FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
     let began = now();
-    while let Err(trouble) = look() {
-        alive()?;
-        ensure!(began.elapsed() < patience, "{what}: not after {patience:?}: {trouble:#}");
-        pause(GLANCE);
-    }
+    Wait::within(patience).every(GLANCE.as_millis() as u64).poll(&format!("\"{what}\""), || {
+        match look() {
+            Ok(()) => Ok(Ok(())),
+            Err(missing) => alive().map(|()| Err(missing)),
+        }
+    })?;
     eprintln!("    {what} after {:.1} s", began.elapsed().as_secs_f64());
     Ok(())
 }

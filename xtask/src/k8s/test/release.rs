@@ -7,10 +7,10 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::{key, tls};
 use serde_json::json;
 
 use super::product;
-use crate::cluster::{key, tls};
 use crate::k8s::cluster::place::{OUTSIDE, kubeconfig};
 use crate::k8s::cluster::ready::kubectl;
 use crate::k8s::cluster::{self, store::Store};

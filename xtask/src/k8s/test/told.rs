@@ -8,11 +8,11 @@ use holdfast_pauses::limits::Suite;
 
 use super::alerts::Watched;
 use super::step::{NODES, Step};
-use crate::bench::report::{Bound, Report};
 use crate::drill::observe::history::History;
 use crate::drill::observe::window::{Percentiles, Span};
 use crate::drill::report::chart::{self, Mark};
 use crate::drill::report::figures::add_findings;
+use crate::report::{Bound, Report};
 
 /// A step that was done.
 #[derive(Debug, Clone)]

@@ -4,8 +4,8 @@
 use std::path::Path;
 
 use anyhow::Context as _;
+use holdfast_testkit::cassandra::apt;
 
-use crate::cassandra::apt;
 use crate::step;
 
 /// A program and the Debian package that has it.

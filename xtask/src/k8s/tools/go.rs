@@ -7,9 +7,9 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::wait::now;
 
 use super::{Tool, pins};
-use crate::bench::machine::now;
 use crate::step;
 
 /// Lines that are shown of a build that failed.

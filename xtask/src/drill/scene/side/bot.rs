@@ -9,10 +9,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::http::head;
+use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
-use crate::bench::machine::pause;
-use crate::bench::server::http::head;
 use crate::drill::channels::{items, text};
 
 /// The message that makes the bot end its step with `solved`.

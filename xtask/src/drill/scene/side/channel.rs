@@ -7,11 +7,11 @@ use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
 use super::{Chat, Clients, bot};
-use crate::bench::report::Report;
 use crate::drill::channels::verdict::{Evidence, judge_messages};
 use crate::drill::channels::{received_words, text};
 use crate::drill::erasure::wait_until;
 use crate::providers::Simulator;
+use crate::report::Report;
 
 const CHANNEL: &str = "whatsapp";
 /// A thread sends only this many bot messages in an hour (`docs/channels/sending.md`). In a long round, the last

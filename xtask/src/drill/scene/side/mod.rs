@@ -14,17 +14,18 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicBool, AtomicU32};
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::cluster::key;
+use holdfast_testkit::cluster::plan::Plan;
 use serde_json::{Value, json};
 
 use super::round::Round;
-use crate::bench::report::Bound;
-use crate::cluster::plan::Plan;
-use crate::cluster::{Program, key};
+use crate::cluster::Program;
 use crate::drill::channels::staff::Staff;
 use crate::drill::channels::{items, text};
 use crate::drill::observe::owners::{Owners, shard};
 use crate::drill::reports::traffic::without_token;
 use crate::providers::Simulator;
+use crate::report::Bound;
 use bot::Bot;
 
 /// Conversations that may be created to find one on each node. With eight nodes, this fails once in 10^10.

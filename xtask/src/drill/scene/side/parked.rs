@@ -4,10 +4,10 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use anyhow::ensure;
+use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
 use super::{Chat, Clients};
-use crate::bench::machine::pause;
 use crate::drill::channels::{items, text};
 use crate::drill::erasure::wait_until;
 

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use aws_lc_rs::hmac;
+use holdfast_testkit::http::head;
 use serde_json::{Value, json};
 
 use super::{Args, eventually};
-use crate::bench::server::http::head;
 use crate::drill::Staff;
 
 /// The key of the channel's secret in the chart's `secrets.secretName`.

@@ -8,10 +8,10 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::http::get;
+use holdfast_testkit::wait::Wait;
 use serde_json::{Value, json};
 
-use crate::bench::machine::{now, pause};
-use crate::bench::server::http::get;
 use crate::drill::Staff;
 pub use channel::{CHANNEL_SECRET, SECRET_NAME};
 
@@ -74,14 +74,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 /// Retries until `attempt` succeeds, and otherwise fails with its last error.
-fn eventually<T>(mut attempt: impl FnMut() -> anyhow::Result<T>) -> anyhow::Result<T> {
-    let began = now();
-    loop {
-        match attempt() {
-            Err(_) if began.elapsed() < PATIENCE => pause(Duration::from_millis(500)),
-            result => return result.with_context(|| format!("after {PATIENCE:?}")),
-        }
-    }
+fn eventually<T>(attempt: impl FnMut() -> anyhow::Result<T>) -> anyhow::Result<T> {
+    Wait::within(PATIENCE).every(500).retry("the product check", attempt)
 }
 
 fn load_sessions(staff: &Staff) -> anyhow::Result<Vec<String>> {

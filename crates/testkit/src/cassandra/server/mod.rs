@@ -1,7 +1,6 @@
 //! One server: a process of Apache Cassandra with files and data in a folder of its own. Never waits for the cluster.
 
 mod files;
-mod process;
 
 use std::net::TcpListener;
 use std::path::PathBuf;
@@ -10,12 +9,12 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
+use crate::process::{Process, State};
 pub use files::packed;
-pub use process::{Process, State};
 
 use super::settings::{ClusterLayout, LINK, Settings};
 use super::{artifacts, tls};
-use crate::bench::machine::{now, pause};
+use crate::wait::{now, pause};
 
 /// Longest wait for a server that was asked to stop; then it is killed.
 const POLITENESS: Duration = Duration::from_secs(30);

@@ -6,8 +6,6 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
 
-use crate::cassandra::settings::write;
-
 /// A process, for as long as it is the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Process {
@@ -44,7 +42,8 @@ impl Process {
 
     /// Keeps it in a file.
     pub fn keep(self, file: &Path) -> anyhow::Result<()> {
-        write(file, &format!("{} {}", self.pid, self.began))
+        let written = std::fs::write(file, format!("{} {}", self.pid, self.began));
+        written.with_context(|| format!("cannot write {}", file.display()))
     }
 
     /// What it does now.

@@ -10,7 +10,7 @@ use anyhow::{Context as _, ensure};
 use super::node::Node;
 use super::plan::Plan;
 use super::ready;
-use crate::cassandra::State;
+use crate::process::State;
 
 /// A cluster.
 #[derive(Debug, Clone)]

@@ -5,7 +5,9 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
-use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
+use rcgen::KeyPair;
+
+use crate::tls::Authority;
 
 /// Where a process finds what it shows and whom it believes.
 #[derive(Debug, Clone)]
@@ -48,30 +50,21 @@ pub fn ensure_for(folder: &Path, name: &str, called: &[&str]) -> anyhow::Result<
     std::fs::create_dir_all(folder)?;
     let (files, ca_key) = (Files::of(folder, name), folder.join("ca.key"));
     if !files.ca.is_file() {
-        let key = KeyPair::generate()?;
-        write(&ca_key, &key.serialize_pem())?;
-        write(&files.ca, &authority()?.self_signed(&key)?.pem())?;
+        let authority = Authority::generate()?;
+        write(&ca_key, &authority.key_pem())?;
+        write(&files.ca, &authority.certificate.pem())?;
     }
     if !files.certificate.is_file() {
-        let signs = std::fs::read_to_string(&ca_key).context("cannot generate the CA key")?;
-        let issuer = Issuer::new(authority()?, KeyPair::from_pem(&signs)?);
-        let key = KeyPair::generate()?;
-        let params =
-            CertificateParams::new(called.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>())?;
-        write(&files.key, &key.serialize_pem())?;
-        write(&files.certificate, &params.signed_by(&key, &issuer)?.pem())?;
+        let key = std::fs::read_to_string(&ca_key).context("cannot read the CA key")?;
+        let issued = Authority::with_key(KeyPair::from_pem(&key)?)?.issue(called)?;
+        write(&files.key, &issued.signing_key.serialize_pem())?;
+        write(&files.certificate, &issued.cert.pem())?;
     }
     Ok(files)
 }
 
-fn authority() -> anyhow::Result<CertificateParams> {
-    let mut params = CertificateParams::new(Vec::new())?;
-    params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-    params.distinguished_name.push(rcgen::DnType::CommonName, "holdfast xtask cluster");
-    Ok(params)
-}
-
-fn write(file: &Path, text: &str) -> anyhow::Result<()> {
+/// Writes a file that only its owner can read.
+pub fn write(file: &Path, text: &str) -> anyhow::Result<()> {
     use std::io::Write as _;
     let opened = std::fs::File::options().create(true).write(true).truncate(true).mode(0o600).open(file);
     opened

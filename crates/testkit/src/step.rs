@@ -10,8 +10,8 @@ use anyhow::{Context as _, bail};
 /// The root of the repository.
 #[must_use]
 pub fn root() -> PathBuf {
-    let xtask = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
-    xtask.parent().map_or_else(|| xtask.clone(), ToOwned::to_owned)
+    let testkit = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
+    testkit.ancestors().nth(2).map_or_else(|| testkit.clone(), ToOwned::to_owned)
 }
 
 /// Cargo, in the root of the repository, as the one that runs us.

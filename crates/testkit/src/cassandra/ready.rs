@@ -8,8 +8,8 @@ use anyhow::{Context as _, bail, ensure};
 
 use super::cluster::Cluster;
 use super::cql::{Client, Consistency};
-use super::server::State;
-use crate::bench::machine::{now, pause};
+use crate::process::State;
+use crate::wait::{now, pause};
 
 /// Longest wait: three servers on a busy machine of two cores take a minute.
 const PATIENCE: Duration = Duration::from_secs(240);

@@ -1,9 +1,8 @@
 //! One node or edge: a process of its own with a folder of its own. Never waits for the cluster.
 
-use std::fs::File;
 use std::io::ErrorKind;
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
@@ -11,8 +10,9 @@ use anyhow::{Context as _, ensure};
 use super::look::Look;
 use super::plan::{NodeSlot, Plan, Role};
 use super::tls;
-use crate::bench::machine::{now, pause};
-use crate::cassandra::{Process, State};
+use crate::node::{Listeners, spawn};
+use crate::process::{Process, State};
+use crate::wait::Wait;
 
 /// The default level, so that drills see the log that operators see.
 const LEVEL: &str = "info";
@@ -20,8 +20,6 @@ const LEVEL: &str = "info";
 const POLITENESS: Duration = Duration::from_secs(70);
 /// Longest wait until the kernel has taken a killed process apart, or stopped it.
 const TAKING_APART: Duration = Duration::from_secs(30);
-/// How often that is looked at.
-const GLANCE: Duration = Duration::from_millis(2);
 
 /// The secret that the edges of a cluster on this machine prove: it keeps nobody out who can read this.
 const EDGE_SECRET: &str = "edges of a cluster of this machine alone";
@@ -102,7 +100,6 @@ impl Node<'_> {
             return Ok(());
         }
         std::fs::create_dir_all(self.folder())?;
-        let log = File::options().create(true).append(true).open(self.log())?;
         let mut command = Command::new("setsid");
         command.arg("setpriv");
         if self.plan.apart {
@@ -119,17 +116,17 @@ impl Node<'_> {
         if self.plan.tls {
             command.envs(tls::ensure(&self.plan.folder.join("tls"), &self.slot.name())?.variables());
         }
-        let spawned = command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log).spawn();
-        let child = spawned.context("cannot run setsid and setpriv (package util-linux)")?;
+        let child = spawn(&mut command, &self.log())
+            .context("a cluster needs setsid and setpriv (package util-linux)")?;
         Process::of(child.id())?.keep(&self.pid_file())
     }
 
     fn serve(self, command: &mut Command, founds: bool) {
         let (plan, slot) = (self.plan, self.slot);
         command.args(["serve", "--log-format", "json", "--log-level", LEVEL, "--name", &slot.name()]);
-        command.args(["--public", &slot.public().to_string(), "--staff", &slot.staff().to_string()]);
-        command.args(["--ops", &slot.ops().to_string(), "--peer", &slot.peer().to_string(), "--data"]);
-        command.arg(self.data()).envs(plan.store.variables());
+        let listeners =
+            Listeners { public: slot.public(), staff: slot.staff(), ops: slot.ops(), peer: slot.peer() };
+        command.args(listeners.flags()).arg("--data").arg(self.data()).envs(plan.store.variables());
         command.env("HOLDFAST_CLUSTER__VOTERS", plan.voters.to_string());
         let others = plan.nodes.iter().filter(|other| other.number != slot.number);
         let others: Vec<_> = others.map(|other| other.peer().to_string()).collect();
@@ -200,16 +197,12 @@ impl Node<'_> {
     }
 
     fn heeds(self, then: State, time: Duration) -> anyhow::Result<()> {
-        let began = now();
-        loop {
-            let (number, state) = (self.slot.number, self.state());
-            if state == then {
-                return Ok(());
-            }
-            ensure!(state != State::Gone, "node {number} does not run");
-            ensure!(began.elapsed() < time, "node {number} is {state:?} and not {then:?} after {time:?}");
-            pause(GLANCE);
-        }
+        let number = self.slot.number;
+        Wait::within(time).every(2).until(&format!("node {number} to be {then:?}"), || {
+            let state = self.state();
+            ensure!(state == then || state != State::Gone, "node {number} does not run");
+            Ok((state == then).then_some(()))
+        })
     }
 
     /// Removes its files and data; it must not run.

@@ -1,9 +1,10 @@
 //! What the kernel says about the machine and its processes. Never guesses: a figure that cannot be read is an error.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use anyhow::{Context as _, bail};
+use holdfast_testkit::wait::pause;
 
 use super::report::Report;
 
@@ -72,7 +73,7 @@ fn tree_ticks(pid: u32) -> Option<u64> {
 
 /// Writes out the dirty pages of the benchmarks' file system, so that the next round does not wait for them.
 pub fn flush_disk() -> anyhow::Result<()> {
-    let status = std::process::Command::new("sync").arg("--file-system").arg(super::folder()).status();
+    let status = std::process::Command::new("sync").arg("--file-system").arg(crate::step::target()).status();
     anyhow::ensure!(status.context("cannot run sync")?.success(), "sync failed");
     Ok(())
 }
@@ -121,16 +122,4 @@ pub fn settled_memory(pid: u32) -> anyhow::Result<f64> {
         last = now;
     }
     Ok(last)
-}
-
-/// A stop watch.
-#[expect(clippy::disallowed_methods, reason = "a bench measures real time")]
-pub fn now() -> Instant {
-    Instant::now()
-}
-
-/// Lets time pass.
-#[expect(clippy::disallowed_methods, reason = "a bench waits in real time")]
-pub fn pause(time: Duration) {
-    std::thread::sleep(time);
 }

@@ -8,10 +8,11 @@ use anyhow::{Context as _, bail, ensure};
 
 use super::cql::{Client, ConnectOptions};
 use super::cut::{self, Cut};
-use super::server::{Server, State};
+use super::server::Server;
 use super::settings::{ClusterLayout, Settings, write};
 use super::there::VARIABLE;
 use super::{ready, tls};
+use crate::process::State;
 
 /// Who signs in where a password is asked for.
 pub const LOGIN: (&str, &str) = ("cassandra", "cassandra");

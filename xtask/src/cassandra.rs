@@ -1,28 +1,11 @@
 //! `cargo xtask cassandra`: real servers of Apache Cassandra on loopback addresses, for development, tests and drills.
 //! Stops only what it started, and never listens beyond this machine.
 
-mod artifacts;
-mod cluster;
-pub mod cql;
-mod cut;
-pub mod nft;
-mod ready;
-mod server;
-mod settings;
-mod there;
-mod tls;
-
 use anyhow::Context as _;
-
-use crate::bench::machine::now;
-use cql::Consistency;
-
-pub use artifacts::{apt, ensure, is_root, jars, missing};
-pub use cluster::{Cluster, Guard};
-pub use cut::Cut;
-pub use server::{Process, State, packed};
-pub use settings::{ClusterLayout, Compilers, Settings, Version};
-pub use there::{VARIABLE, named};
+use holdfast_testkit::cassandra::cql::Consistency;
+use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Cut, Settings, there};
+use holdfast_testkit::process::State;
+use holdfast_testkit::wait::now;
 
 /// Start, stop and break real servers of Apache Cassandra on loopback addresses.
 #[derive(Debug, clap::Args)]

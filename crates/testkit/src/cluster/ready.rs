@@ -9,62 +9,38 @@ use super::look::Look;
 use super::whole::Cluster;
 pub use holdfast_pauses::history::SHARDS;
 
-use crate::bench::machine::{now, pause};
-use crate::cassandra::State;
+use crate::process::State;
+use crate::wait::{Wait, now};
 
-/// Longest wait: a debug build on two busy cores takes most of a minute to recover some hundred sessions.
-const PATIENCE: Duration = Duration::from_secs(240);
-/// How often progress is shown.
-const SHOWN: Duration = Duration::from_secs(5);
-/// Between two looks.
-const GLANCE: Duration = Duration::from_millis(100);
+/// A debug build on two busy cores takes most of a minute to recover some hundred sessions.
+const WAIT: Wait = Wait::within(Duration::from_secs(240));
 
 /// Waits until the nodes of the plan, all of which run, have settled.
 pub fn wait(cluster: &Cluster) -> anyhow::Result<Duration> {
-    until(cluster, settled)
+    until(cluster, "the cluster to settle", || settled(cluster))
 }
 
 /// Waits until they work, however unevenly: some of them may still be giving shards away.
 pub fn at_work(cluster: &Cluster) -> anyhow::Result<Duration> {
-    until(cluster, |cluster| looks(cluster).map(|_| ()))
+    until(cluster, "the cluster to serve", || looks(cluster).map(drop))
 }
 
-fn until(cluster: &Cluster, look: fn(&Cluster) -> anyhow::Result<()>) -> anyhow::Result<Duration> {
+fn until(cluster: &Cluster, what: &str, check: impl Fn() -> anyhow::Result<()>) -> anyhow::Result<Duration> {
     let began = now();
-    let mut shown = began;
-    loop {
-        let Err(trouble) = look(cluster) else { return Ok(began.elapsed()) };
-        alive(cluster)?;
-        if began.elapsed() > PATIENCE {
-            bail!(
-                "not settled after {PATIENCE:?}: {trouble:#}; the logs are in {}",
-                cluster.plan.folder.display()
-            );
-        }
-        if shown.elapsed() > SHOWN {
-            shown = now();
-            eprintln!("    {:.0} s: {trouble:#}", began.elapsed().as_secs_f64());
-        }
-        pause(GLANCE);
-    }
+    let waited = WAIT.poll(what, || match check() {
+        Ok(()) => Ok(Ok(began.elapsed())),
+        Err(missing) => alive(cluster).map(|()| Err(missing)),
+    });
+    waited.with_context(|| format!("the logs are in {}", cluster.plan.folder.display()))
 }
 
 /// Waits until one node is ready, whatever the others do.
 pub fn first(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
-    let began = now();
-    loop {
-        let node = cluster.node(number)?;
-        if node.look().is_ok_and(|look| look.is_ready) {
-            return Ok(began.elapsed());
-        }
-        alive(cluster)?;
-        ensure!(
-            began.elapsed() < PATIENCE,
-            "node {number} is not ready after {PATIENCE:?}: {}",
-            node.log().display()
-        );
-        pause(GLANCE);
-    }
+    let node = cluster.node(number)?;
+    until(cluster, &format!("node {number}"), || {
+        ensure!(node.look()?.is_ready, "it is not ready");
+        Ok(())
+    })
 }
 
 /// Waits until all edges are ready and hear every node.
@@ -72,21 +48,16 @@ pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
     let (began, nodes) = (now(), cluster.numbers().len());
     let hears_all = |look: Look| look.is_ready && look.count("holdfast_edge_nodes_heard") == nodes;
     for edge in cluster.edges() {
-        while !edge.look().is_ok_and(hears_all) {
-            let (name, log) = (edge.slot.name(), edge.log());
+        let (name, log) = (edge.slot.name(), edge.log());
+        WAIT.until(&format!("edge {name} to connect to all nodes; see {}", log.display()), || {
             ensure!(
                 edge.state() != State::Gone,
                 "edge {name} exited; {}:\n{}",
                 log.display(),
                 edge.last_words()
             );
-            ensure!(
-                began.elapsed() < PATIENCE,
-                "edge {name} is not connected to all nodes after {PATIENCE:?}: {}",
-                log.display()
-            );
-            pause(GLANCE);
-        }
+            Ok(edge.look().is_ok_and(hears_all).then_some(()))
+        })?;
     }
     Ok(began.elapsed())
 }

@@ -1,19 +1,20 @@
 //! The node under measurement: the release binary as a process of its own, with as many files as it may open.
 
-pub mod http;
-
 use std::ffi::OsStr;
 use std::fmt::Write as _;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command};
+use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context as _, bail};
+use anyhow::Context as _;
+use holdfast_testkit::cluster::key;
+use holdfast_testkit::http;
+use holdfast_testkit::node::{Listeners, Node};
+use holdfast_testkit::wait::now;
 
-use super::machine::{now, pause};
 use super::{folder, holdfast};
-use crate::load::{center, node};
+use crate::load::center;
 
 /// Longest wait for a node to be ready.
 const PATIENCE: Duration = Duration::from_secs(120);
@@ -22,7 +23,8 @@ const FILES: u32 = 65_536;
 
 /// A running node; killed when it is dropped.
 pub struct Server {
-    process: Child,
+    node: Node,
+    pid: u32,
     /// Customers.
     pub public: SocketAddr,
     /// Staff.
@@ -45,9 +47,7 @@ impl Center {
     /// Writes one with so many agents, each for so many conversations at once.
     pub fn write(name: &str, agents: u32, capacity: u32) -> anyhow::Result<Self> {
         let hash = center::hash(&holdfast())?;
-        let made = Command::new(holdfast()).arg("hash-key").output().context("holdfast hash-key")?;
-        let made = String::from_utf8(made.stdout)?;
-        let (key, key_hash) = made.trim().split_once('\n').context("a key and its hash")?;
+        let (key, key_hash) = key::generate(&holdfast())?;
         let mut text = String::from(
             "[unit.load]\ntitle = \"Load\"\n\n[queue.load]\nunit = \"load\"\noffer_timeout = \"60s\"\nlimit = 100000\n\n\
              [service.default]\nunit = \"load\"\nqueue = \"load\"\n\n[service.default.limits]\n\
@@ -69,8 +69,8 @@ impl Center {
         }
         let file = folder().join(format!("{name}.toml"));
         std::fs::write(&file, text).with_context(|| format!("cannot write {}", file.display()))?;
-        std::fs::write(file.with_extension("key"), key.trim())?;
-        Ok(Self { file, key: key.trim().to_owned() })
+        std::fs::write(file.with_extension("key"), &key)?;
+        Ok(Self { file, key })
     }
 
     /// The one that was written by a run before, whose store has it.
@@ -126,38 +126,24 @@ impl Server {
         arguments: &[&OsStr],
         settings: &[(&str, &str)],
         patience: Duration,
-        mut waiting: impl FnMut(),
+        waiting: impl FnMut(),
     ) -> anyhow::Result<Self> {
-        let [public, staff, ops, peer] = node::free()?;
-        let log = std::fs::File::create(data.with_extension("log")).context("cannot write the node's log")?;
         let mut command = Command::new("sh");
         // A shell is the only way to more files without unsafe code.
         command.args(["-c", &format!("ulimit -n {FILES} 2>/dev/null; exec \"$0\" \"$@\"")]).arg(binary);
-        command.args(["serve", "--log-level", "warn", "--public", &public.to_string()]);
-        command.args(["--staff", &staff.to_string(), "--ops", &ops.to_string(), "--peer", &peer.to_string()]);
-        command.arg("--data").arg(data).args(arguments);
+        command.args(["serve", "--log-level", "warn", "--data"]).arg(data).args(arguments);
         // Where files are few, the listeners share them by these numbers.
         command.env("HOLDFAST_LISTEN__STAFF__CONNECTIONS", "500");
         command.env("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "40000").envs(settings.iter().copied());
         let began = now();
-        let process =
-            command.stdout(log.try_clone()?).stderr(log).spawn().context("the node cannot be started")?;
-        let mut server = Self { process, public, staff, ops, started_in: Duration::ZERO };
-        while !node::is_ready(ops) {
-            if let Some(status) = server.process.try_wait()? {
-                bail!("the node exited ({status}); see {}", data.with_extension("log").display());
-            }
-            anyhow::ensure!(began.elapsed() < patience, "the node is not ready after {patience:?}");
-            waiting();
-            pause(Duration::from_millis(5));
-        }
-        server.started_in = began.elapsed();
-        Ok(server)
+        let node = Node::start(command, data.with_extension("log"), patience, waiting)?;
+        let (Listeners { public, staff, ops, .. }, pid) = (node.listeners, node.pid().context("no process")?);
+        Ok(Self { node, pid, public, staff, ops, started_in: began.elapsed() })
     }
 
     /// Its process.
     pub fn pid(&self) -> u32 {
-        self.process.id()
+        self.pid
     }
 
     /// Where customers come in.
@@ -167,9 +153,7 @@ impl Server {
 
     /// SIGKILL, in the middle of whatever it does.
     pub fn kill(mut self) -> anyhow::Result<()> {
-        self.process.kill()?;
-        self.process.wait()?;
-        Ok(())
+        self.node.kill()
     }
 
     /// A counter or gauge without labels.
@@ -187,13 +171,5 @@ impl Server {
         load.args(["--agents-count", &agents.to_string(), "--history"]).arg(folder().join("history.jsonl"));
         load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
         load
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        // It may have ended already, and then there is nothing to do.
-        let _ = self.process.kill();
-        let _ = self.process.wait();
     }
 }

@@ -1,25 +1,17 @@
 //! `cargo xtask cluster`: nodes of Holdfast as separate processes on this machine, on a real Cassandra. Stops only what it
 //! started, and never listens beyond this machine.
 
-pub mod key;
-pub mod look;
-pub mod node;
-pub mod plan;
-pub mod ready;
-pub mod store;
-pub mod tls;
-pub mod whole;
-
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::{key, look, node, ready};
+use holdfast_testkit::process::State;
 
 use crate::binaries::{self, Profile};
-use crate::cassandra::State;
 use crate::{providers, step};
-use plan::Plan;
-use store::Store;
-use whole::Cluster;
 
 /// What its keyspace and its folder are named after.
 const NAME: &str = "cluster";

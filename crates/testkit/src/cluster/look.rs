@@ -1,16 +1,11 @@
 //! One look at a node from outside: whether it is ready, and its metrics. Never waits long: a node that was stopped takes
 //! connections and says nothing.
 
-use std::io::{Read as _, Write as _};
-use std::net::{SocketAddr, TcpStream};
-use std::time::Duration;
+use std::net::SocketAddr;
 
-use anyhow::{Context as _, ensure};
+use anyhow::ensure;
 
-/// Longest wait for a connection and for each part of an answer.
-const PATIENCE: Duration = Duration::from_secs(2);
-/// Longest page, bytes.
-const LONGEST: u64 = 4 << 20;
+use crate::http::{Response, probe};
 
 /// What a node says of itself.
 #[derive(Debug, Clone, PartialEq)]
@@ -23,9 +18,9 @@ pub struct Look {
 impl Look {
     /// Looks.
     pub fn at(ops: SocketAddr) -> anyhow::Result<Self> {
-        let (status, page) = get(ops, "/metrics", None)?;
+        let Response { status, body: page } = probe(ops, "/metrics", None)?;
         ensure!(status == 200, "/metrics: {status}");
-        Ok(Self::of(&page, get(ops, "/readyz", None)?.0 == 200))
+        Ok(Self::of(&page, probe(ops, "/readyz", None)?.status == 200))
     }
 
     /// What somebody else was told by a node: its metrics, and whether it is ready.
@@ -77,19 +72,6 @@ fn read(page: &str) -> Vec<(String, f64)> {
         .filter_map(|line| line.rsplit_once(' '))
         .filter_map(|(name, value)| Some((name.to_owned(), value.parse().ok()?)))
         .collect()
-}
-
-/// One GET in the oldest manner, whose answer ends with the connection.
-pub fn get(address: SocketAddr, path: &str, bearer: Option<&str>) -> anyhow::Result<(u16, String)> {
-    let mut stream = TcpStream::connect_timeout(&address, PATIENCE)?;
-    stream.set_read_timeout(Some(PATIENCE))?;
-    let bearer = bearer.map_or(String::new(), |key| format!("authorization: Bearer {key}\r\n"));
-    stream.write_all(format!("GET {path} HTTP/1.0\r\nhost: {address}\r\n{bearer}\r\n").as_bytes())?;
-    let mut answer = String::new();
-    stream.take(LONGEST).read_to_string(&mut answer)?;
-    let (head, body) = answer.split_once("\r\n\r\n").context("no HTTP")?;
-    let status = head.split(' ').nth(1).context("no status")?.parse()?;
-    Ok((status, body.to_owned()))
 }
 
 #[cfg(test)]

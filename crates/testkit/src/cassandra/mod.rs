@@ -1,0 +1,19 @@
+//! Real Apache Cassandra servers on loopback addresses, with fault injection.
+
+mod artifacts;
+mod cluster;
+pub mod cql;
+mod cut;
+pub mod nft;
+mod ready;
+mod server;
+mod settings;
+pub mod there;
+mod tls;
+
+pub use artifacts::{apt, ensure, is_root, jars, missing};
+pub use cluster::{Cluster, Guard};
+pub use cut::Cut;
+pub use server::packed;
+pub use settings::{ClusterLayout, Compilers, Settings, Version};
+pub use there::{VARIABLE, named};
