@@ -120,7 +120,11 @@ impl Scan {
     }
 }
 
-fn read(answer: &str) -> Result<Verdict, ScannerAway> {
+/// Parses a response of clamd.
+///
+/// # Errors
+/// It is no verdict.
+pub fn read(answer: &str) -> Result<Verdict, ScannerAway> {
     let said = answer.trim_end_matches(['\0', '\n']);
     let verdict = said.strip_prefix("stream: ").unwrap_or(said);
     match verdict.strip_suffix(" FOUND") {

@@ -42,6 +42,7 @@ pub use contact_holds::ContactHolds;
 pub use error::PrivacyError;
 pub use job::{JobEvent, JobPorts, PrivacyJob};
 pub use requests::{Restore, Restored};
+pub use rows::fuzzed as fuzz_row;
 
 /// The storage level that the table `privacy` needs.
 const LEVEL: u32 = 3;

@@ -4,6 +4,7 @@ mod accounts;
 mod bots;
 pub mod channels;
 mod edge;
+mod external;
 mod gms;
 pub mod imports;
 mod peers;
@@ -18,7 +19,7 @@ pub type Reader = fn(&[u8]);
 pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
     let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS).chain(&bots::READERS);
     let ours = ours.chain(&gms::READERS).chain(&templates::READERS).chain(&imports::READERS);
-    let ours = ours.chain(&channels::READERS).chain(&typed::READERS);
+    let ours = ours.chain(&channels::READERS).chain(&typed::READERS).chain(&external::READERS);
     ours.chain(&holdfast_cluster::fuzzed::READERS).copied()
 }
 

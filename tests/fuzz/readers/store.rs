@@ -26,7 +26,8 @@ use holdfast_reports::{IntervalRow, Vector};
 
 use super::{Reader, same, several};
 
-pub const READERS: [(&str, Reader); 11] = [
+pub const READERS: [(&str, Reader); 12] = [
+    ("privacy-rows", holdfast_privacy::fuzz_row),
     ("session-event", |bytes| {
         same(bytes, |bytes| decode_event(Seq(7), bytes), |event| written(|out| encode_event(event, out)));
     }),

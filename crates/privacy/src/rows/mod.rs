@@ -64,6 +64,22 @@ pub fn decode<T: Row<Store>>(value: &[u8]) -> Result<T> {
     decoded.map_err(|error| PrivacyError::Unavailable(format!("a privacy row cannot be decoded: {error}")))
 }
 
+/// The fuzz target for these rows.
+///
+/// # Panics
+/// If a value changes when it is stored and read again.
+pub fn fuzzed(bytes: &[u8]) {
+    fn check<T: Row<Store> + PartialEq>(bytes: &[u8]) {
+        if let Ok(value) = decode::<T>(bytes) {
+            assert!(decode::<T>(&encode(&value)).is_ok_and(|again| again == value));
+        }
+    }
+    check::<State>(bytes);
+    check::<Request>(bytes);
+    check::<SessionList>(bytes);
+    check::<Rule>(bytes);
+}
+
 fn put_ids<T: Copy>(row: &mut Writer<'_, Store>, key: u64, ids: &[T], bytes: impl Fn(T) -> [u8; 16]) {
     row.bytes(key, &ids.iter().flat_map(|id| bytes(*id)).collect::<Vec<u8>>());
 }
