@@ -203,14 +203,17 @@ pub fn open_bucket(bucket: &Bucket) -> Result<Arc<dyn ObjectStore>, FilesError> 
     Ok(Arc::new(builder.build().map_err(files_error)?))
 }
 
-/// Reads a local file in large chunks, because the stream of `object_store` reads only 8 KiB at a time.
+/// The bytes of a local file that one download holds in memory. They count as unread output.
+const READ_CHUNK: usize = 128 * 1024;
+
+/// Reads a local file in chunks, because the stream of `object_store` reads only 8 KiB at a time.
 fn read_chunks(
     store: Arc<dyn ObjectStore>,
     copy: FileCopy,
     range: Range<u64>,
 ) -> BoxStream<'static, Result<Bytes, FilesError>> {
-    let size = limits::FILE_PART as u64;
-    let offsets = (range.start..range.end).step_by(limits::FILE_PART);
+    let size = READ_CHUNK as u64;
+    let offsets = (range.start..range.end).step_by(READ_CHUNK);
     let chunks = stream::iter(offsets.map(move |from| from..(from + size).min(range.end)));
     chunks
         .then(move |chunk| {
