@@ -10,7 +10,7 @@ use holdfast_statistics::aggregate::Breakdown;
 use super::contacts::find_contact;
 use super::through::{related_summary, still_holds};
 use super::{Caller, Permission, Reach, Rights};
-use crate::contact::Contact;
+use crate::contact::{self, Contact, ContactRequest};
 use crate::edge::ApiState;
 use crate::edge::api::stream::{self, Reader};
 use crate::edge::auth::Staff;
@@ -19,18 +19,21 @@ use crate::edge::http::{Params, wants_stream};
 use crate::edge::staff::admin::audit::{EVENTS_READ, Outcome, outcome};
 use crate::edge::staff::admin::privacy::privacy;
 use crate::edge::staff::admin::unavailable;
+use crate::edge::staff::contacts::errors::problem;
 use crate::edge::staff::records::by_contact::TextQuery;
 use crate::edge::staff::records::contact_links::link_head;
 use crate::edge::staff::records::search::excerpts;
 use crate::edge::staff::statistics::record::compute;
 use crate::json::errors::{Code, Problem};
-use crate::limits::PAGE_EVENTS;
+use crate::limits::{PAGE_EVENTS, RECORDS_PAGE};
 use crate::routing::WaitReport;
 use crate::session::event::{Actor, EventKind, MessageRedacted};
 use crate::session::{RecordState, Refusal};
 use crate::shard::api::background::Scan;
 use crate::shard::api::background::erasure::Holds as _;
+use crate::shard::api::contacts::erased;
 use crate::shard::api::messaging::replay::Replayed;
+use crate::shard::api::parking::Paging;
 use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, RequestError, StaffRouter, Summary};
 use crate::shard::unlist_redacted;
@@ -234,8 +237,8 @@ impl Caller {
             |_: &Problem| self.shared.audit_access(&self.event("message_redact").object(session), false);
         let who = self.acting(Permission::Redact).inspect_err(rejected)?;
         crate::edge::staff::admin::require_level(&self.shared.center())?;
-        self.router.summary(who.clone(), session).await?;
-        Ok(Redactable { router: Arc::clone(&self.router), who, session })
+        let thread = self.router.summary(who.clone(), session).await?.head.thread.unwrap_or(session);
+        Ok(Redactable { router: Arc::clone(&self.router), who, session, thread })
     }
 }
 
@@ -307,9 +310,29 @@ pub struct Redactable {
     router: Arc<dyn StaffRouter>,
     who: Principal,
     session: SessionId,
+    thread: SessionId,
 }
 
 impl Redactable {
+    pub const fn session(&self) -> SessionId {
+        self.session
+    }
+
+    /// The other conversations on the first page of its thread. Their owners check the caller's units.
+    pub async fn rest_of_thread(&self) -> Result<Vec<Self>, Problem> {
+        let page = self.router.thread(self.thread, Paging { limit: RECORDS_PAGE, cursor: None }).await?;
+        let others = page.heads.into_iter().filter(|(session, _)| *session != self.session);
+        let permit =
+            |(session, _)| Self { router: Arc::clone(&self.router), who: self.who.clone(), session, ..*self };
+        Ok(others.map(permit).collect())
+    }
+
+    /// Removes from the contact's profile a value that this conversation added.
+    pub async fn redact_profile(&self, value: contact::Conversation) -> Result<(), Problem> {
+        let response = self.router.send(Request::Contact(Box::new(ContactRequest::Redact(value)))).await?;
+        erased(response.into_contact()?).map(drop).map_err(problem)
+    }
+
     /// The identity for reading and redacting the conversation.
     pub const fn who(&self) -> &Principal {
         &self.who

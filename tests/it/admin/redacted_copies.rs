@@ -164,6 +164,69 @@ async fn every_kind_of_typed_text_can_be_redacted() {
     }
 }
 
+const RETURNING: &str = r#"
+[service.later]
+unit = "demo"
+queue = "support"
+async = true
+resume_email = true
+[messaging]
+public_url = "https://chat.example.com"
+[mail]
+smtp = "smtp://127.0.0.1:9"
+from = "chat@example.com"
+"#;
+
+/// The profile of the conversation's contact in lower case, once the conversation is linked.
+async fn profile(node: &Node, session: &str) -> String {
+    let contact = until("the link", || async {
+        let events = admin(node, "GET", &format!("/v1/sessions/{session}/events")).send().await.good();
+        let events = events["events"].as_array().expect("events");
+        events.iter().find_map(|event| event["contact_id"].as_str().map(str::to_owned))
+    })
+    .await;
+    admin(node, "GET", &format!("/v1/contacts/{contact}")).send().await.good().to_string().to_lowercase()
+}
+
+#[tokio::test]
+async fn a_redacted_name_and_address_leave_the_profile_the_thread_and_the_resume_email() {
+    let node = start(RETURNING).await;
+    let contact = json!({"email": "Canary@example.com", "phone": "+4930901820"});
+    let first =
+        Customer::create_with(&node, &json!({"service": "later", "nick": "Canary", "contact": contact}))
+            .await;
+    assert!(profile(&node, &first.session).await.contains("canary@example.com"));
+    archive(&node, &first.session).await;
+    let reopened = first.ask("POST", "/reopen").send().await.good();
+    let second = reopened["session"].as_str().expect("a session");
+    profile(&node, second).await;
+    assert!(everything(&node, second).await.contains(r#""address":"canary@example.com""#));
+
+    let key = Agent::with_token(&node, KEY);
+    redact(&key, second, &json!(1), json!({"field": "contact.email"})).await.good();
+    redact(&key, second, &json!(2), json!({})).await.good();
+    for session in [first.session.as_str(), second] {
+        let all = everything(&node, session).await + &profile(&node, session).await;
+        assert!(!all.contains("canary") && all.contains("+4930901820"), "{all}");
+    }
+    let found = admin(&node, "GET", "/v1/contacts?q=canary").send().await.good();
+    assert_eq!(found["contacts"], json!([]));
+}
+
+#[tokio::test]
+async fn a_redacted_address_stays_in_the_profile_if_another_conversation_supplied_it() {
+    let node = start("").await;
+    let body = json!({"service": "support", "contact": {"email": "cora@example.com"}});
+    let (first, key) = (Customer::create_with(&node, &body).await, Agent::with_token(&node, KEY));
+    profile(&node, &first.session).await;
+    let second = Customer::create_with(&node, &body).await;
+    profile(&node, &second.session).await;
+    for (customer, stays) in [(&first, true), (&second, false)] {
+        redact(&key, &customer.session, &json!(1), json!({"field": "contact.email"})).await.good();
+        assert_eq!(profile(&node, &first.session).await.contains("cora@example.com"), stays);
+    }
+}
+
 #[tokio::test]
 async fn below_level_4_only_messages_are_redacted() {
     let node = Plan::new().at_level_3().start().await;

@@ -76,6 +76,12 @@ impl Supplied {
     pub(super) fn has(&self, value: &Value) -> bool {
         self.values().iter().any(|own| own.is_same(value))
     }
+
+    pub(crate) fn without(mut self, removed: &Self) -> Self {
+        self.identifiers.retain(|own| !removed.has(&Value::Identifier(own.clone())));
+        self.name.take_if(|own| removed.has(&Value::Name(own.clone())));
+        self
+    }
 }
 
 /// A conversation that is linked to a profile.

@@ -286,6 +286,9 @@ pub enum ContactRequest {
     /// Removes from the profile what a conversation added, before it is erased. Requires level 4.
     #[peer(246)]
     Withdraw(#[peer(246)] Conversation),
+    /// Removes only the listed identifiers and name from what a conversation added. Requires level 4.
+    #[peer(165)]
+    Redact(#[peer(246)] Conversation),
 }
 
 /// The directory's response, as it is sent between nodes.

@@ -76,20 +76,9 @@ impl Profile {
     /// Removes what a conversation added. A value that one of the `remaining` conversations also supplied stays,
     /// and gets the first of them as its source.
     pub(crate) fn withdraw(&mut self, departure: &Departure, remaining: &[Visit]) -> Withdrawn {
-        let mut identifiers = Vec::new();
         let mut added = self.values();
         added.retain(|value| self.is_from(value, departure));
-        for value in added {
-            match (remaining.iter().find(|visit| visit.supplied.has(&value)), value) {
-                (Some(heir), value) => self.set_source(value, Some(heir.session)),
-                (None, Value::Name(name)) => self.names.retain(|held| *held != name),
-                (None, Value::Identifier(removed)) => {
-                    self.identifiers.retain(|held| *held != removed);
-                    self.origin.take_if(|origin| origin.is_same(&removed));
-                    identifiers.push(removed);
-                }
-            }
-        }
+        let identifiers = self.release(added, remaining);
         let mut kept = self.identifiers.clone();
         for held in kept.iter_mut().filter(|held| self.is_only_proven(held, &departure.visit)) {
             held.verified = remaining.iter().any(|visit| visit.verified && visit.supplied.proves(held));
@@ -102,6 +91,30 @@ impl Profile {
         let tags = self.take_tags(|source| source.conversation == Some(departure.visit.session));
         self.prune_sources();
         Withdrawn { identifiers, tags, blocks }
+    }
+
+    /// Like [`Self::withdraw`], for only the `redacted` values of a conversation that stays.
+    pub(crate) fn redact(&mut self, redacted: &Supplied, departure: &Departure, remaining: &[Visit]) {
+        let mut added = self.values();
+        added.retain(|value| redacted.has(value) && self.is_from(value, departure));
+        self.release(added, remaining);
+    }
+
+    /// Removes the values that no remaining conversation supplied, and returns the identifiers among them.
+    fn release(&mut self, added: Vec<Value>, remaining: &[Visit]) -> Vec<Identifier> {
+        let mut identifiers = Vec::new();
+        for value in added {
+            match (remaining.iter().find(|visit| visit.supplied.has(&value)), value) {
+                (Some(heir), value) => self.set_source(value, Some(heir.session)),
+                (None, Value::Name(name)) => self.names.retain(|held| *held != name),
+                (None, Value::Identifier(removed)) => {
+                    self.identifiers.retain(|held| *held != removed);
+                    self.origin.take_if(|origin| origin.is_same(&removed));
+                    identifiers.push(removed);
+                }
+            }
+        }
+        identifiers
     }
 
     /// Adds what a conversation brings along when staff link it to this profile.

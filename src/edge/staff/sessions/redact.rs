@@ -27,6 +27,8 @@ use crate::types::{MessageId, Seq, SessionId};
 
 /// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
 const ARCHIVING_PAUSES: [u64; 4] = [10, 50, 250, 1_000];
+/// The first events of a conversation, which hold what it inherited from its thread.
+const OPENING_EVENTS: usize = 8;
 
 pub(super) fn routes() -> Routes {
     handlers![redact]
@@ -49,8 +51,8 @@ struct Redaction {
 ///
 /// For supervisors and admins of the conversation's unit, at any time. Each character becomes `*`, and structured
 /// content is dropped. This cannot be undone, and repeating it changes nothing. An archived conversation gets no
-/// event, so `seq` in the response is then its last one. Copies in userdata and in what flows and bots wrote are
-/// redacted too.
+/// event, so `seq` in the response is then its last one. Copies in userdata, in what flows and bots wrote,
+/// in the contact's profile and in the thread's other conversations are redacted too.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/redact", tag = "work", request_body = Redaction,
     params(("seq" = u64, Path, description = "The seq of the event that has the text.")),
     responses((status = 200, body = Written), (status = 404, description = "no_session or no_message"),
@@ -73,7 +75,9 @@ async fn redact(
         if permit.is_held().await? {
             return Err(Code::OnHold.into());
         }
-        Redactor { shared: &shared, permit: &permit, session }.run(&selection, &id).await
+        let redactor = Redactor { shared: &shared, permit: &permit };
+        redactor.redact_thread(&selection).await?;
+        redactor.run(&selection, &id).await
     };
     let receipt = shared.audit_change(event, work).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
@@ -131,6 +135,11 @@ impl Selection {
         is_message.then_some(Planned { redaction, audience: self.event.audience })
     }
 
+    /// The field and text that other conversations of the thread may have inherited.
+    fn inheritable(&self) -> Option<&(String, String)> {
+        self.fields.iter().find(|(name, _)| name == "nick" || name.starts_with("contact."))
+    }
+
     /// The detail of the audit entry. It omits the field, whose key a customer may have chosen.
     fn describe(&self) -> String {
         let ranges: Vec<_> =
@@ -147,10 +156,35 @@ impl Selection {
 struct Redactor<'a> {
     shared: &'a ApiState,
     permit: &'a Redactable,
-    session: SessionId,
 }
 
 impl Redactor<'_> {
+    /// Redacts the same nickname or attribute in the thread's other conversations.
+    async fn redact_thread(&self, selection: &Selection) -> Result<(), Problem> {
+        let Some(field) = selection.inheritable().filter(|_| self.shared.center().level >= FIELD_LEVEL)
+        else {
+            return Ok(());
+        };
+        for permit in self.permit.rest_of_thread().await? {
+            let page =
+                self.shared.sessions().page(permit.who().clone(), permit.session(), Seq(0), OPENING_EVENTS);
+            let events = match page.await {
+                // It belongs to another unit, or was erased meanwhile.
+                Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased)) => continue,
+                page => page?.events,
+            };
+            for event in events
+                .into_iter()
+                .filter(|event| event.what.text_fields().contains(field))
+                .collect::<Vec<_>>()
+            {
+                let copy = Selection { event, fields: vec![field.clone()], ranges: selection.ranges.clone() };
+                Redactor { shared: self.shared, permit: &permit }.run(&copy, &self.shared.draw_id()).await?;
+            }
+        }
+        Ok(())
+    }
+
     /// The selected text goes last, because a retry needs it to find the remaining copies.
     async fn run(&self, selection: &Selection, id: &MessageId) -> Result<Receipt, Problem> {
         if self.shared.center().level < FIELD_LEVEL {
@@ -170,6 +204,14 @@ impl Redactor<'_> {
             finder.visit(event);
         });
         visits.await.map_err(unavailable)?;
+        for value in finder
+            .contact_values(&self.shared.center())
+            .into_iter()
+            .filter(|_| !is_id_used)
+            .collect::<Vec<_>>()
+        {
+            self.permit.redact_profile(value).await?;
+        }
         let (mut steps, mut is_complete) = finder.finish();
         steps.extend(originals);
         let last = steps.pop().ok_or(Code::Internal)?;
@@ -201,7 +243,12 @@ impl Redactor<'_> {
             act: Act::Redact { redaction, audience },
         };
         for pause in ARCHIVING_PAUSES {
-            match self.shared.sessions().ask(self.permit.who().clone(), self.session, request.clone()).await {
+            match self
+                .shared
+                .sessions()
+                .ask(self.permit.who().clone(), self.permit.session(), request.clone())
+                .await
+            {
                 Err(RequestError::Refused(Refusal::Stopped)) => {
                     self.shared.runtime.sleep(Duration::from_millis(pause)).await;
                 }

@@ -1,9 +1,10 @@
 //! A session's request to the contact directory, and the result as an event.
 
 use crate::center::Center;
-use crate::contact::{ContactTags, Identification, Identify, NAME_ATTRIBUTE, Policy, signed};
+use crate::contact::{ContactTags, Conversation, Identification, Identify, NAME_ATTRIBUTE, Policy, signed};
 use crate::session::Session;
 use crate::session::event::{Actor, Identified};
+use crate::session::state::center::contact::IDENTIFYING;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
 use crate::types::Seq;
 
@@ -40,6 +41,20 @@ impl Session {
                 remove: tags.remove.clone(),
             }),
         }
+    }
+
+    /// The name or identifier that one of an event's `text_fields` supplies to a profile, if any.
+    pub(crate) fn supplied_by(&self, center: &Center, field: &str, text: &str) -> Option<Conversation> {
+        let attribute = match field.split_once('.') {
+            Some(("contact", attribute)) => attribute,
+            Some(("data", key)) => IDENTIFYING.iter().find(|(_, known)| *known == key)?.0,
+            None if field == "nick" => NAME_ATTRIBUTE,
+            Some(_) | None => return None,
+        };
+        let attributes = [(attribute.to_owned(), text.to_owned())].into();
+        let policy = Policy::new(center, Some(self.service()));
+        let supplied = policy.conversation((self.id, self.unit(), self.born_at), &attributes, None);
+        (supplied.name.is_some() || !supplied.identifiers.is_empty()).then_some(supplied)
     }
 }
 

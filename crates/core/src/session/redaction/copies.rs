@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 
 use super::{CONTENT, FIELD_REDACTIONS_MAX, RANGES_MAX, may_hide};
+use crate::center::Center;
+use crate::contact::Conversation;
 use crate::masking::decoded_characters;
 use crate::session::Session;
 use crate::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
@@ -55,14 +57,17 @@ pub struct CopyFinder<'a> {
     /// Whether no person has written since the redacted message.
     is_same_turn: bool,
     copies: Vec<Planned>,
+    /// The name and whole text of each field that is to be redacted.
+    fields: BTreeSet<(String, String)>,
 }
 
 impl<'a> CopyFinder<'a> {
     /// `state` is the conversation's latest.
     #[must_use]
     pub fn new(state: &'a Session, originals: &'a [Planned]) -> Self {
-        let (programs, secrets) = (BTreeSet::new(), BTreeSet::new());
-        Self { state, originals, programs, secrets, answer: None, is_same_turn: false, copies: Vec::new() }
+        let (programs, secrets, fields) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        let copies = Vec::new();
+        Self { state, originals, programs, secrets, answer: None, is_same_turn: false, copies, fields }
     }
 
     /// Takes the next event.
@@ -82,12 +87,25 @@ impl<'a> CopyFinder<'a> {
         match &event.what {
             EventKind::Data { .. } => self.search_userdata(event),
             EventKind::Step { .. } => self.search(event),
+            EventKind::DeliveryTargetAdded(added) => {
+                if self.is_extracted(&added.target.address) {
+                    self.learn(&added.target.address);
+                }
+                self.search(event);
+            }
             EventKind::Message { .. } | EventKind::Notice(_) | EventKind::Note { .. } if is_program => {
                 self.search(event)
             }
             EventKind::Message { .. } => self.is_same_turn = false,
             _ => {}
         }
+    }
+
+    /// The names and identifiers that the contact directory may have read from the redacted texts.
+    #[must_use]
+    pub fn contact_values(&self, center: &Center) -> Vec<Conversation> {
+        let values = self.fields.iter().filter_map(|(name, text)| self.state.supplied_by(center, name, text));
+        values.collect()
     }
 
     /// The copies, newest first, so that a retry after an interruption still finds the text that led to the
@@ -103,7 +121,10 @@ impl<'a> CopyFinder<'a> {
         let (originals, mut others) = (self.originals, Vec::new());
         for (name, text) in event.what.text_fields() {
             match originals.iter().find(|original| original.redaction.field_name() == name) {
-                Some(original) => self.learn_ranges(&text, &original.redaction.ranges),
+                Some(original) => {
+                    self.learn_ranges(&text, &original.redaction.ranges);
+                    self.fields.insert((name, text));
+                }
                 None => others.push((name, text)),
             }
         }
@@ -182,6 +203,7 @@ impl<'a> CopyFinder<'a> {
     fn add(&mut self, event: &Event, field: (&str, &str), ranges: Vec<CharRange>) {
         if self.copies.len() <= FIELD_REDACTIONS_MAX {
             self.copies.push(Planned::of_field(self.state, event, field, ranges));
+            self.fields.insert((field.0.to_owned(), field.1.to_owned()));
         }
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::TEXT;
 use crate::session::Session;
-use crate::session::event::{EventKind, Notice, StepState};
+use crate::session::event::{DeliveryTarget, EventKind, Notice, StepState, TargetKind};
 
 type Fields<'a> = Vec<(String, &'a mut String)>;
 
@@ -14,6 +14,11 @@ fn one<'a>(name: &str, text: &'a mut String) -> (String, &'a mut String) {
 
 fn values<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a> {
     map.iter_mut().map(|(key, value)| (format!("{prefix}.{key}"), value)).collect()
+}
+
+/// Only an email address is typed. Providers supply the addresses of channels and devices.
+fn address(target: &mut DeliveryTarget) -> Option<(String, &mut String)> {
+    (target.kind == TargetKind::Email).then(|| one("address", &mut target.address))
 }
 
 fn owned(fields: Fields<'_>) -> Vec<(String, String)> {
@@ -47,6 +52,7 @@ impl EventKind {
             Self::ConsultRequested(consult) => {
                 consult.note.iter_mut().map(|note| one("note", note)).collect()
             }
+            Self::DeliveryTargetAdded(added) => address(&mut added.target).into_iter().collect(),
             Self::Disposition { code } => vec![one("code", code)],
             Self::Step { state: StepState::Entered(entered), .. } => values("request", &mut entered.request),
             Self::Notice(Notice::Read(_))
@@ -74,7 +80,6 @@ impl EventKind {
             | Self::Unparked(_)
             | Self::TagsChanged(_)
             | Self::ReplyDeadlineMissed(_)
-            | Self::DeliveryTargetAdded(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)
             | Self::DeliveryStatus(_)
@@ -113,6 +118,9 @@ impl Session {
         }
         fields.extend(self.park.current.iter_mut().map(|parking| one("nick.parked", &mut parking.nick)));
         fields.extend(self.tally.disposition.iter_mut().map(|code| one("code", code)));
+        fields.extend(
+            self.messaging.delivery.targets.iter_mut().filter_map(|state| address(&mut state.target)),
+        );
         fields
     }
 }

@@ -141,6 +141,28 @@ impl Directory {
         Ok(())
     }
 
+    /// Removes the values that `redacted` lists from the conversation's profile, and then from its link.
+    pub(super) async fn redact(&self, redacted: &Conversation) -> Attempt<()> {
+        let (reader, session, values) = (self.services.contacts(), redacted.session, Supplied::by(redacted));
+        let _subjects = self.lock_subjects(&[session.0], &redacted.identifiers).await;
+        let (Some(head), Some(link)) = reader.head_and_link(session).await? else { return Ok(()) };
+        let (_guard, found) = self.lock_candidates(&[link.contact]).await?;
+        if let Some(before) = found.iter().find_map(|contact| contact.profile(link.contact)) {
+            let remaining = reader.visits(&Contact::single(before.clone()), &[session]).await?;
+            let mut after = before.clone();
+            after.redact(&values, &reader.departure(redacted, &link), &remaining);
+            if after != *before {
+                after.remember(self.own_request("withdraw", session, 0));
+                self.store_profile(Some(before), after).await?;
+            }
+        }
+        let supplied = link.supplied.clone().map(|supplied| supplied.without(&values));
+        if supplied != link.supplied {
+            self.store_link(&reader.conversation(&head), Link { supplied, ..link }).await?;
+        }
+        Ok(())
+    }
+
     /// Removes a conversation's values from its profile. Returns the contact's lock, if it is stored.
     pub(super) async fn leave_profile(
         &self,

@@ -185,6 +185,9 @@ impl Directory {
             ContactRequest::Withdraw(conversation) => {
                 self.withdraw(conversation).await.map(|()| Outcome::Erased(ContactErased::default()))
             }
+            ContactRequest::Redact(redacted) => {
+                self.redact(redacted).await.map(|()| Outcome::Erased(ContactErased::default()))
+            }
             ContactRequest::Erase(erasure) => self.erase_contact(erasure).await.map(Outcome::Erased),
         }
     }

@@ -51,3 +51,24 @@ pub async fn contains(
         .map_err(|_| ReadError("the row of an erased message id is damaged".into()))?;
     Ok(now < Time(u64::from_be_bytes(at)).plus(REDELIVERED_WITHIN))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::codec::tests::assert_golden;
+
+    #[test]
+    fn the_row_matches_its_golden_lines() {
+        let row = put(SessionId([7; 16]), &(MessageId("c-1".into()), Time(42)), Time(43));
+        let Some(Mutation::Put { partition, clustering, value, .. }) = row else { panic!("a row") };
+        let samples = [("partition", partition), ("clustering", clustering), ("value", value)];
+        let decode = |bytes: &[u8]| Ok(Bytes::copy_from_slice(bytes));
+        assert_golden(
+            "tests/golden/erased_message_ids_v1.hex",
+            &samples,
+            |bytes| bytes.to_vec(),
+            decode,
+            |line| line,
+        );
+    }
+}

@@ -99,6 +99,7 @@ pub(super) fn requests() -> Vec<(&'static str, Request)> {
         ("contact-identify", ContactRequest::Identify(identify)),
         ("contact-unlink", ContactRequest::Unlink(SESSION)),
         ("contact-withdraw", ContactRequest::Withdraw(conversation())),
+        ("contact-redact", ContactRequest::Redact(conversation())),
         ("contact-erase", ContactRequest::Erase(erasure)),
     ]);
     all.map(|(name, request)| (name, Request::Contact(Box::new(request)))).collect()

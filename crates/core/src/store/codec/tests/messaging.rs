@@ -236,3 +236,21 @@ fn the_debug_output_of_acts_contains_no_addresses_ids_or_keys() {
         assert!(!printed.contains(secret), "`{secret}` is printed");
     }
 }
+
+#[test]
+fn the_redaction_of_a_field_matches_its_golden_line() {
+    let (field, state) = (Some("nick".into()), vec!["nick.1".into()]);
+    let event = sample(EventKind::MessageRedacted(MessageRedacted { field, state, ..redaction() }));
+    assert_eq!(event.what.level(), 4);
+    let encode = |event: &Event| {
+        let mut bytes = Vec::new();
+        crate::store::codec::encode_event(event, &mut bytes);
+        bytes
+    };
+    let seq = event.seq;
+    let decode = |bytes: &[u8]| crate::store::codec::decode_event(seq, bytes);
+    let samples = [("redacted-field", event)];
+    crate::codec::tests::assert_golden("tests/golden/redaction_v1.hex", &samples, encode, decode, |line| {
+        line
+    });
+}
