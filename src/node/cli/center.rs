@@ -1,12 +1,13 @@
 //! `apply`, `diff` and `export`: files of the contact center's configuration and a running node. Never changes a node
 //! whose configuration is not the one that was compared.
 
+use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
 use anyhow::{Context as _, bail};
 
 use super::super::exit::Exit;
-use super::admin::consequences::{warn_of_overwritten, warn_of_retention};
+use super::admin::consequences::{confirm_overwrite, warn_of_overwritten, warn_of_retention};
 use super::remote::{CONFIG, Node, block_on};
 use super::{Apply, Diff, Export, Wrong};
 use crate::center::{self, Center, Origin, Parsed, Problem, Source};
@@ -104,6 +105,11 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
             }
         };
         warn_of_retention(&node, &center, &text).await;
+        let is_interactive = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
+        // With another base the node rejects the change, also if it changes while the question is open.
+        if is_interactive && !options.yes && base == current {
+            confirm_overwrite(&node, current, &text).await?;
+        }
         let version = node.apply(CONFIG, base, text).await?;
         println!("version {version} is active");
         if options.base.is_none() {

@@ -249,8 +249,9 @@ The schema does not cover references between tables, or templates. `holdfast con
 /// Options of `apply`.
 #[derive(Debug, Args)]
 #[command(after_help = "\
-The files are validated locally, then replace the whole configuration. Without --base, they also replace
-changes that were made in the console; a warning lists those.
+The files are validated locally, then replace the whole configuration. If that would discard changes that
+were made in the console, the command lists them and asks first. Without a terminal it does not ask: it applies
+the files and, unless --base is given, lists those changes in a warning.
 
 Examples:
   holdfast apply center.toml flows.toml
@@ -265,6 +266,9 @@ pub struct Apply {
     /// Fail unless this version is active [default: the currently active version]
     #[arg(long, value_name = "N")]
     pub base: Option<u64>,
+    /// Do not ask before discarding changes that were made in the console
+    #[arg(long, short)]
+    pub yes: bool,
     /// The node to ask.
     #[command(flatten)]
     pub node: Remote,

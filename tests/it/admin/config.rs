@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::support::{PASSWORD_HASH, admin, audit_entries, start};
 use crate::support::http::{Answer, Ask, ask};
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{KEY, Plan, center, run};
 use crate::support::{Agent, Node};
 
 const CHANGES: &str = "/v1/admin/config/changes";
@@ -250,6 +250,48 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
     assert!(text.contains("Annie") && text.contains(keep));
     std::fs::write(node.scratch().join("git.toml"), text + "# Exported.\n").expect("written");
     assert!(!warnings("apply").await.contains("overwrote"), "an export has the console's changes");
+}
+
+/// Runs `holdfast apply` on a pseudo-terminal, at which `typed` is entered. Returns its success and output.
+async fn apply_at_terminal(node: &Node, arguments: &str, typed: &str) -> (bool, String) {
+    let mut command = std::process::Command::new("sh");
+    let apply = format!("\"$BINARY\" apply {arguments}");
+    command.args(["-c", r#"printf %s "$0" | script -qec "$1" /dev/null"#, typed, &apply]);
+    command
+        .env("BINARY", crate::support::binary())
+        .env("HOLDFAST_OPS_URL", node.ops())
+        .env("HOLDFAST_KEY", KEY);
+    command.current_dir(node.scratch());
+    let output = run(command).await;
+    (output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+#[tokio::test]
+async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
+    const QUESTION: &str = "Discard them and apply? [y/N]";
+    let node = start("").await;
+    std::fs::write(node.scratch().join("git.toml"), stored_text(&node).await).expect("written");
+    let nick = set("agent", "ann", json!({ "nick": "Annie" }));
+    post(&node, "/changes", (1, "k"), &nick).await.good();
+    for (arguments, typed) in [("git.toml", "n\n"), ("git.toml --base 2", "\n"), ("--version 1", "\x04")] {
+        let (is_applied, output) = apply_at_terminal(&node, arguments, typed).await;
+        for expected in ["2 by key:tests", "Change nick of agent ann", QUESTION, "nothing was applied"] {
+            assert!(!is_applied && output.contains(expected), "{output}");
+        }
+    }
+    assert_eq!(get(&node, "").await["version"], 2);
+    let (is_applied, output) = apply_at_terminal(&node, "git.toml", "y\n").await;
+    assert!(is_applied && !stored_text(&node).await.contains("Annie"), "{output}");
+
+    post(&node, "/changes", (3, "l"), &nick).await.good();
+    std::fs::write(node.scratch().join("export.toml"), stored_text(&node).await + "[tag.new]\n")
+        .expect("written");
+    let (is_applied, output) = apply_at_terminal(&node, "export.toml", "").await;
+    assert!(is_applied && !output.contains(QUESTION), "{output}");
+
+    post(&node, "/changes", (5, "m"), &set("agent", "ann", json!({ "nick": "Anne" }))).await.good();
+    let (is_applied, output) = apply_at_terminal(&node, "git.toml --yes", "").await;
+    assert!(is_applied && !output.contains(QUESTION) && output.contains("overwrote"), "{output}");
 }
 
 #[tokio::test]

@@ -1,13 +1,21 @@
-//! Warnings of `apply` and `diff` that only a node can give. A node of an earlier release gives none.
+//! Warnings and questions of `apply` and `diff` that only a node can give. An earlier release gives none.
 
+use std::sync::Arc;
+
+use anyhow::{anyhow, bail};
+use holdfast_editor::{Overwrite, Snapshot};
+use reqwest::StatusCode;
 use serde::Deserialize;
 
 use crate::center::Center;
+use crate::center::version::VersionSource;
 use crate::edge::staff::admin::config::RetentionEstimates;
-use crate::node::cli::remote::Node;
+use crate::node::cli::remote::{CONFIG, ErrorResponse, Node};
 
 /// Overwritten changes that are printed.
 const CHANGES_SHOWN: usize = 20;
+/// Console versions that are named.
+const VERSIONS_SHOWN: usize = 10;
 
 #[derive(Deserialize)]
 struct VersionDetail {
@@ -26,6 +34,13 @@ struct Version {
     version: u64,
     #[serde(default)]
     author: String,
+    source: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct VersionPage {
+    versions: Vec<Version>,
+    cursor: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -54,17 +69,85 @@ pub async fn warn_of_overwritten(node: &Node, version: u64) {
     else {
         return;
     };
-    let versions: Vec<_> =
-        versions.iter().rev().map(|made| format!("{} by {}", made.version, made.author)).collect();
     eprintln!(
         "warning: this overwrote changes that were made in the console (version {}):",
-        versions.join(", ")
+        describe(&versions)
     );
-    changes.iter().take(CHANGES_SHOWN).for_each(|change| eprintln!("  {}", change.text));
-    if change_count > CHANGES_SHOWN {
-        eprintln!("  and {} more", change_count - CHANGES_SHOWN);
-    }
+    print_changes(changes.iter().map(|change| &change.text), change_count);
     eprintln!(
         "To restore them, open version {version} in the console and reapply them. To prevent this, pass --base."
     );
+}
+
+/// Asks at the terminal if `text` lacks changes that were made in the console up to version `active`. Fails
+/// unless the answer is yes.
+pub async fn confirm_overwrite(node: &Node, active: u64, text: &str) -> anyhow::Result<()> {
+    let versions = console_versions(node, active).await?;
+    let Some(first) = versions.last() else { return Ok(()) };
+    let start = match first.version {
+        1 => String::new(),
+        version => node.fetch(CONFIG, Some(version - 1)).await?.1,
+    };
+    let console = node.fetch(CONFIG, Some(active)).await?.1;
+    let parse = |text: &str| {
+        let unreadable =
+            |_| anyhow!("cannot compare with the node's configuration; pass --yes to replace it");
+        Snapshot::parse(text).map(Arc::new).map_err(unreadable)
+    };
+    let lost = Overwrite { start: parse(&start)?, console: parse(&console)?, file: parse(text)? }.lost();
+    if lost.change_count == 0 {
+        return Ok(());
+    }
+    let shown = &versions[..versions.len().min(VERSIONS_SHOWN)];
+    let earlier = if shown.len() < versions.len() { "…, " } else { "" };
+    eprintln!("This discards changes that were made in the console (version {earlier}{}):", describe(shown));
+    print_changes(lost.changes.iter().map(|change| &change.text), lost.change_count);
+    eprint!("Discard them and apply? [y/N] ");
+    let mut answer = String::new();
+    std::io::stdin().read_line(&mut answer)?;
+    if !matches!(answer.trim().to_lowercase().as_str(), "y" | "yes") {
+        bail!("nothing was applied; to keep these changes, start from the output of `holdfast export`");
+    }
+    Ok(())
+}
+
+/// The versions up to `active` that the console has stored since the last file, newest first.
+async fn console_versions(node: &Node, active: u64) -> anyhow::Result<Vec<Version>> {
+    let is_file = |name: &str| [VersionSource::Seed, VersionSource::Apply].iter().any(|it| it.name() == name);
+    let (mut found, mut cursor) = (Vec::new(), Some((active + 1).to_string()));
+    while let Some(below) = cursor {
+        let page: VersionPage = match node.get("/v1/admin/config/versions", &[("cursor", &below)]).await {
+            Ok(page) => page,
+            // A release without a console.
+            Err(error)
+                if error
+                    .downcast_ref()
+                    .is_some_and(|it: &ErrorResponse| it.status == StatusCode::NOT_FOUND) =>
+            {
+                break;
+            }
+            Err(error) => return Err(error.context("cannot check for changes that were made in the console")),
+        };
+        for version in page.versions {
+            if version.source.as_deref().is_none_or(is_file) {
+                return Ok(found);
+            }
+            found.push(version);
+        }
+        cursor = page.cursor;
+    }
+    Ok(found)
+}
+
+/// The numbers and authors of versions that are given newest first.
+fn describe(versions: &[Version]) -> String {
+    let names = versions.iter().rev().map(|made| format!("{} by {}", made.version, made.author));
+    names.collect::<Vec<_>>().join(", ")
+}
+
+fn print_changes<'a>(texts: impl Iterator<Item = &'a String>, count: usize) {
+    texts.take(CHANGES_SHOWN).for_each(|text| eprintln!("  {text}"));
+    if count > CHANGES_SHOWN {
+        eprintln!("  and {} more", count - CHANGES_SHOWN);
+    }
 }
