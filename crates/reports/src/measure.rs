@@ -180,6 +180,10 @@ measures! {
     84 MissedFirstReply "missed_first_reply" Sum,
     85 MissedNextReply "missed_next_reply" Sum,
     86 MissedIdle "missed_idle" Sum,
+
+    /// The part of `Closed` in which no survey was offered or answered. Rows of definition version 1 lack it,
+    /// so they keep their response rate per closed conversation.
+    135 ClosedWithoutSurvey "closed_without_survey" Sum,
 }
 
 /// The histogram of answered waits: each class with its inclusive upper bound in seconds. A wait counts only

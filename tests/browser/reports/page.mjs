@@ -56,6 +56,9 @@ export function assertShows(text, value, what) {
   assert.ok(Math.abs(shown - scaled) <= 0.500001 / 10 ** digits, message);
 }
 
+/** The API has a longest wait of 0 where nobody waited, and the page has no value. */
+const shownValue = (row, metric) => (metric === "longest_wait" && row?.metrics.average_wait === null ? null : row?.metrics[metric]);
+
 /** Runs in the page: each element's metric, row and figure, without the text for screen readers. */
 const readFigures = (elements) =>
   elements.map((element) => ({
@@ -103,13 +106,13 @@ export class ReportsPage extends Agent {
     const table = await api.report({ ...query, of });
     const { total } = tilesFromTable ? table : await api.report(query);
     const tiles = await this.page.locator(".report-tiles [data-metric]").evaluateAll(readFigures);
-    for (const { metric, text } of tiles) assertShows(text, total.metrics[metric], `${tab}, tile ${metric}`);
+    for (const { metric, text } of tiles) assertShows(text, shownValue(total, metric), `${tab}, tile ${metric}`);
 
     const all = await this.page.locator(".report-card > .scroller td[data-metric]").evaluateAll(readFigures);
     const cells = all.filter(({ metric }) => !["target", "share"].includes(metric));
     for (const { metric, id, text } of cells) {
       const row = id === undefined ? table.total : table.rows.find((one) => one.id === id);
-      const value = metric in total.metrics ? row?.metrics[metric] : total.breakdowns[metric][id];
+      const value = metric in total.metrics ? shownValue(row, metric) : total.breakdowns[metric][id];
       assertShows(text, value, `${tab}, ${id ?? "total"}, ${metric}`);
     }
     const first = cells.find(({ metric }) => metric in total.metrics)?.metric;

@@ -5,6 +5,7 @@ import { callStaff } from "../staff/index.ts";
 import type { Metric } from "./i18n.ts";
 import { type Bounds, previousPeriod } from "./logic/ranges.ts";
 import { baseQuery, type Selection } from "./logic/selection.ts";
+import { withoutEmptyWaits, withWitness } from "./logic/waits.ts";
 import { TABS } from "./tabs.ts";
 
 /** A report may wait five seconds for its turn, and a long one takes several more. */
@@ -30,8 +31,8 @@ export async function load(selection: Selection, now: number): Promise<Loaded> {
   const { tiles, activity, volume, trends, tables, breakdowns, heatMap, tilesFromTable } = TABS[selection.tab];
   const previous = previousPeriod(range, now, zone);
   const report = (metrics: Metric[], more: Partial<Bounds & Record<"of" | "step" | "service" | "channel", string>>) => {
-    const query = { ...baseQuery(selection), ...more, metrics: [...new Set(metrics)].join() };
-    return callStaff("GET /v1/statistics", { query, timeoutMs: TIMEOUT_MS });
+    const query = { ...baseQuery(selection), ...more, metrics: [...new Set(withWitness(metrics))].join() };
+    return callStaff("GET /v1/statistics", { query, timeoutMs: TIMEOUT_MS }).then(withoutEmptyWaits);
   };
   const totals = [...tiles, ...activity, ...breakdowns];
   const charted = [...trends, ...(volume?.bars ?? []), ...(volume?.more ?? [])];

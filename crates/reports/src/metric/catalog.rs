@@ -11,6 +11,7 @@ const fn sum(measures: &'static [Measure]) -> Sum {
 const ENDED: Sum = sum(&[Answered, Abandoned, TimedOut, FlowOut]);
 const LONG_ABANDONS: Sum = Sum(&[Abandoned], &[ShortAbandoned]);
 const SERVICE_LEVEL_BASE: Sum = Sum(&[Answered, Abandoned, TimedOut], &[ShortAbandoned]);
+const SURVEYED: Sum = Sum(&[Closed], &[ClosedWithoutSurvey]);
 
 type Text = &'static str;
 
@@ -169,8 +170,8 @@ pub static METRICS: &[Metric] = &[
         "Satisfied answers as a share of survey answers."),
     quotient("mean_score", "Mean score", Number, sum(&[SurveyPoints]), sum(&[SurveyAnswers]),
         "Average survey score. Scores that are not numbers count by position, with 1 as the worst."),
-    quotient("survey_response_rate", "Survey response rate", Ratio, sum(&[SurveyAnswers]), sum(&[Closed]),
-        "Survey answers as a share of closed conversations."),
+    quotient("survey_response_rate", "Survey response rate", Ratio, sum(&[SurveyAnswers]), SURVEYED,
+        "Survey answers as a share of the closed conversations in which a survey was offered."),
     total("messages", "Messages", Count, &[CustomerMessages, AgentMessages, BotMessages, SystemMessages],
         "Messages from all senders."),
     total("customer_messages", "Customer messages", Count, &[CustomerMessages],

@@ -32,6 +32,8 @@ export function Breakdown({ view, metric, half }: { view: View; metric: Breakdow
     { key: metric, title: t(view.kind(metric) === "duration" ? "table.duration" : "table.count") },
     { key: "share", title: t("table.share") },
   ];
+  const keys = parts.map(([key]) => key).filter((key) => key !== "none");
+  const lacksCodes = metric === "dispositions" && keys.join() === "other";
   return (
     <Card title={title} definition={definition} half={half}>
       {rows.length ? (
@@ -39,6 +41,7 @@ export function Breakdown({ view, metric, half }: { view: View; metric: Breakdow
       ) : (
         <p>{t("table.empty")}</p>
       )}
+      {lacksCodes && <p class="soft small-text">{t("table.noDispositions")}</p>}
     </Card>
   );
 }

@@ -109,6 +109,8 @@ const de: ReportTexts = {
   "table.count": "Anzahl",
   "table.duration": "Zeit",
   "table.share": "Anteil",
+  "table.noDispositions":
+    "Ein Ergebnis zählt als „Sonstige“, wenn sein Dienst es nicht aufführt. Ein Admin kann die Codes in der Konsole ergänzen, in der Einstellung „Ergebnisse“ (dispositions) des Dienstes.",
   "table.empty": "In diesem Zeitraum wurde nichts erfasst.",
   "table.queues": "Leistung der Warteschlangen",
   "table.agents": "Leistung der Agenten",

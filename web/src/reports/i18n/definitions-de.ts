@@ -50,7 +50,7 @@ const de: Record<Metric, string> = {
   mean_score: "Der Mittelwert aller gültigen Bewertungen.",
   survey_answers: "Gültige Antworten von Kunden auf die Zufriedenheitsumfrage.",
   survey_satisfied: "Bewertungen, die die konfigurierte Schwelle für Zufriedenheit erreichen.",
-  survey_response_rate: "Gültige Bewertungen ÷ beendete Gespräche.",
+  survey_response_rate: "Gültige Bewertungen ÷ beendete Gespräche, in denen eine Umfrage angeboten wurde.",
   wait_histogram: "Angenommene Wartevorgänge nach ihrer Dauer. Jeder zählt in der ersten Klasse, in die er passt.",
   dispositions: "Beendete Gespräche nach ihrem letzten Ergebnis. Nicht konfigurierte Ergebnisse zählen als „Sonstige“.",
   survey_scores: "Gültige Bewertungen nach ihrem Wert.",

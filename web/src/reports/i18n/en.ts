@@ -108,6 +108,8 @@ const en = {
   "table.count": "Count",
   "table.duration": "Time",
   "table.share": "Share",
+  "table.noDispositions":
+    "A disposition counts as Other unless its service lists it. An admin can add the codes in the console, in the service’s Dispositions setting (dispositions).",
   "table.empty": "Nothing was recorded in this period.",
   "table.queues": "Queue performance",
   "table.agents": "Agent performance",

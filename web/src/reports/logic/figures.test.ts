@@ -1,9 +1,11 @@
 import { afterEach, expect, test } from "vitest";
+import type { Report } from "../../api/index.ts";
 import { language } from "../../i18n/translate.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
 import { change, formatHours, formatInterval, formatShort, formatValue } from "./format.ts";
 import { labelStride, linePath, shade, ticks } from "./scales.ts";
 import { nextOrder, sortRows } from "./table.ts";
+import { withoutEmptyWaits, withWitness } from "./waits.ts";
 
 afterEach(() => {
   language.value = "en";
@@ -74,4 +76,11 @@ test("tables sort missing values last in both directions", () => {
   expect(names("asa")).toEqual(["Team 2", "Sales", "Team 10"]);
   expect(names("-name")).toEqual(["Team 10", "Team 2", "Sales"]);
   expect([nextOrder("name", "asa"), nextOrder("-asa", "asa"), nextOrder("asa", "name")]).toEqual(["-asa", "asa", "name"]);
+});
+
+test("the longest wait has no value without waits, but an immediate answer is a wait", () => {
+  const figures = (average_wait: number | null) => ({ metrics: { longest_wait: 0, average_wait }, breakdowns: {} });
+  const { total, rows } = withoutEmptyWaits({ total: figures(null), rows: [figures(null), figures(0)] } as unknown as Report);
+  expect([total, ...rows].map(({ metrics }) => metrics.longest_wait)).toEqual([null, null, 0]);
+  expect(withWitness(["longest_wait"])).toContain("average_wait");
 });

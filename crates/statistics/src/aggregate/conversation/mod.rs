@@ -201,7 +201,9 @@ impl<'a> Tracker<'a> {
                 self.count_bot_result(None);
                 self.step = Some((entered.flow.as_str(), step));
                 self.parties.next_bot = entered.bot.as_deref();
-                self.outcomes.was_asked |= is_question && self.closed.is_none();
+                if is_question {
+                    self.on_question_asked();
+                }
             }
             StepState::Done(result) if is_question => self.on_question_ended(result),
             StepState::Done(result) => {

@@ -25,6 +25,8 @@ pub(super) struct Outcomes<'a> {
     pub full_queue: Option<&'a str>,
     /// Whether work was queued after the close.
     pub has_follow_up: bool,
+    /// Whether the customer was asked for a rating.
+    was_surveyed: bool,
     /// The last value under the survey's key that staff did not write.
     answer: Option<String>,
     missed_deadlines: BTreeSet<&'static str>,
@@ -41,6 +43,13 @@ impl<'a> Tracker<'a> {
         if (value.is_some() || removed.contains(key)) && !self.sender(by).is_human_staff() {
             self.outcomes.answer = value.cloned();
         }
+    }
+
+    pub(super) fn on_question_asked(&mut self) {
+        self.outcomes.was_asked |= self.closed.is_none();
+        let ask = self.step.and_then(|step| self.settings.question_of_step(step));
+        let saved = ask.and_then(|ask| ask.save.as_ref());
+        self.outcomes.was_surveyed |= saved == Some(&self.settings.survey().key);
     }
 
     /// An answer that equals the saved value causes no `Data` event, so it is read from the state.
@@ -139,6 +148,8 @@ impl<'a> Tracker<'a> {
             vector.add(if self.is_contained() { Measure::BotContained } else { Measure::BotHandovers }, 1);
         }
         vector.add_labeled(Measure::Dispositions, disposition.unwrap_or(NONE), 1);
+        // A client may ask for the rating itself, and then only its answer shows that it did.
+        vector.add(Measure::ClosedWithoutSurvey, u64::from(!self.outcomes.was_surveyed && score.is_none()));
         if let Some(position) = score {
             add_score(&mut vector, self.settings.survey(), position);
         }

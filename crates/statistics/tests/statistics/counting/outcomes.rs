@@ -2,7 +2,7 @@
 
 use holdfast_core::session::event::{EventKind, Reopened, TagScope};
 use holdfast_reports::Dimension::{Agent, MissedDeadline, Queue, Tag};
-use holdfast_reports::Quarter;
+use holdfast_reports::{Metric, Options, Quarter, Vector};
 
 use super::script::{Chat, ID, START, center, play, time};
 
@@ -54,6 +54,22 @@ fn the_final_disposition_counts_and_free_text_does_not() {
     unconfigured.expect("dispositions=1 dispositions.other=1");
     assert_eq!(unconfigured.summary().disposition.as_deref(), Some("other"));
     play("", &format!("{ANSWERED}; 20 eve concludes")).expect("dispositions.none=1");
+}
+
+#[test]
+fn the_response_rate_counts_only_the_conversations_in_which_a_survey_was_offered() {
+    let mut total = Vector::default();
+    for (service, script) in [
+        (SURVEY, "30 eve concludes; 40 customer says 4"),
+        (SURVEY, "30 eve concludes; 4000"),
+        ("", "30 eve concludes"),
+        ("", "20 customer rates 5; 30 eve concludes"),
+    ] {
+        total.merge(&play(service, &format!("{ANSWERED}; {script}")).total());
+    }
+    total.merge(&play(SURVEY, "0 customer starts; 5 customer leaves; 4000").total());
+    let rate = Metric::named("survey_response_rate").unwrap().evaluate(&total, Options::default());
+    assert_eq!((rate.numerator, rate.denominator), (2, Some(3)));
 }
 
 #[test]
