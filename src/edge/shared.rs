@@ -16,6 +16,7 @@ use super::files::relay::FileRelay;
 use super::gms::Clients;
 use super::http::address::Proxies;
 use super::live::drain::StaggeredClose;
+use super::policy::OrphanCache;
 use super::responses::Latest;
 use super::staff::admin::config::Console;
 use super::staff::search::Indexes;
@@ -88,6 +89,8 @@ pub struct ApiState {
     pub indexes: Indexes,
     /// The mode of the admin console, and its cache of parsed versions.
     pub console: Console,
+    /// The removed workbins that still hold conversations.
+    pub orphans: OrphanCache,
     /// On a node, its client for external systems.
     pub outbound: OnceLock<Arc<Outbound>>,
     /// On a node, the stored audit log.
@@ -130,6 +133,7 @@ impl ApiState {
             reporting: Reporting::default(),
             indexes: Indexes::default(),
             console: Console::default(),
+            orphans: OrphanCache::default(),
             outbound: OnceLock::new(),
             audit_log: OnceLock::new(),
             audit,

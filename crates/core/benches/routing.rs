@@ -36,7 +36,8 @@ fn pick(seed: u64, salt: u64, bound: u64) -> u64 {
 }
 
 fn center() -> Outcome<Center> {
-    let mut text = "[unit.shop]\ntitle = \"Shop\"\n[routing]\npriority_aging = \"1m\"\n".to_owned();
+    let mut text =
+        "[unit.shop]\ntitle = \"Shop\"\n[routing]\npriority_aging = \"1m\"\nbalance_load = true\n".to_owned();
     (0..SKILLS).try_for_each(|skill| writeln!(text, "[skill.k{skill}]"))?;
     for n in 0..QUEUES {
         writeln!(text, "[service.q{n}]\nunit = \"shop\"\nqueue = \"q{n}\"\n[queue.q{n}]\nunit = \"shop\"")?;
@@ -102,8 +103,15 @@ impl Simulation {
         let Some(free) = self.free.get_mut(agent) else { return };
         *free = change(*free);
         let queues = self.center.agents[agent].queues.clone();
-        let availability =
-            Availability { queues, ready: true, free: *free, free_consults: 4, idle_since: self.now };
+        let availability = Availability {
+            queues,
+            ready: true,
+            free: *free,
+            free_consults: 4,
+            idle_since: self.now,
+            load: CAPACITY - *free,
+            capacity: CAPACITY,
+        };
         self.matchmaker.announce(agent, availability);
     }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
 
-use super::{Caller, Conversation, Permission};
+use super::{Caller, Conversation, Permission, orphans};
 use crate::center::{Agent, StaffRole};
 use crate::edge::live::agent_side::AgentSide;
 use crate::edge::live::connection::{AtWork, Peer};
@@ -62,6 +62,13 @@ impl Caller {
         agent.roles.contains(&StaffRole::Agent) && agent.units.iter().any(is_covered)
     }
 
+    /// The removed workbins that hold conversations of the caller's units. They belong to everyone in the unit.
+    pub async fn orphaned_workbins(&self) -> Result<Vec<WorkbinId>, Problem> {
+        let orphans = orphans::find(&self.shared, &*self.router).await?;
+        let open = orphans.iter().filter(|(_, units)| units.iter().any(|unit| self.may_open_group(unit)));
+        Ok(open.map(|(workbin, _)| workbin.clone()).collect())
+    }
+
     /// A page of a workbin that the caller may open.
     pub async fn workbin(&self, workbin: WorkbinId, paging: Paging) -> Result<RecordPage, Problem> {
         let center = self.shared.center();
@@ -73,13 +80,18 @@ impl Caller {
                 center.workbins.get(name).is_some_and(|it| self.may_open_group(&it.unit))
             }
         };
+        let mut units = self.who.units.clone();
         if !is_open {
+            // An agent who has moved to another unit keeps their workbin there to themselves.
+            units.retain(|unit| self.may_open_group(unit) && !center.has_workbin(&workbin, unit));
+        }
+        if !is_open && !self.orphaned_workbins().await?.contains(&workbin) {
             let detail =
                 "There is no such workbin, or it is not open to you. `GET /v1/workbins` lists yours.";
             return Err(Problem::field(Code::NoTarget, "workbin", detail));
         }
         self.audit_list(format!("workbin:{workbin}"));
-        Ok(self.router.workbin(workbin, self.who.units.clone(), paging).await?)
+        Ok(self.router.workbin(workbin, units, paging).await?)
     }
 }
 

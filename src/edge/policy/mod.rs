@@ -12,6 +12,7 @@ mod caller;
 pub(crate) mod contacts;
 mod conversation;
 mod lists;
+mod orphans;
 mod records;
 mod reports;
 mod roster;
@@ -21,6 +22,7 @@ pub mod through;
 
 pub(crate) use caller::{AdminAccess, Backend, Caller, permits};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
+pub use orphans::OrphanCache;
 pub(crate) use records::{ListUse, Records, ScopedSearch};
 pub(crate) use reports::Contributor;
 pub(crate) use roster::Roster;

@@ -1,5 +1,6 @@
 //! Workbins, which list parked conversations. A personal workbin is open to its agent and to supervisors of
-//! the agent's units, and a group workbin to the agents and supervisors of its unit.
+//! the agent's units, and a group workbin to the agents and supervisors of its unit. A removed workbin is
+//! listed like a group's while it holds conversations.
 
 use axum::Json;
 use axum::extract::Path;
@@ -68,7 +69,8 @@ struct WorkbinItem<'a> {
 /// List the caller's workbins
 ///
 /// The caller's personal workbin comes first, then the group workbins of their units. Supervisors also get
-/// the personal workbins of the agents in those units.
+/// the personal workbins of the agents in those units. The workbin of a removed agent or group is listed as a
+/// group workbin while it holds conversations.
 #[utoipa::path(get, path = "/v1/workbins", tag = "workbins",
     responses((status = 200, body = WorkbinList), (status = 409, description = "level_too_low")))]
 async fn list_workbins(shared: SharedState, caller: Caller) -> Result<Response, Problem> {
@@ -89,6 +91,17 @@ async fn list_workbins(shared: SharedState, caller: Caller) -> Result<Response, 
         own: caller.rights().account() == Some(id),
     });
     let mut workbins: Vec<_> = groups.chain(personal).collect();
+    let orphans = caller.orphaned_workbins().await?;
+    for orphan in &orphans {
+        let title = match orphan {
+            WorkbinId::Agent(id) => center.agents.get(id).map_or(&id.0, |agent| &agent.nick),
+            WorkbinId::Group(name) => name,
+        };
+        let workbin = orphan.to_string();
+        if workbins.iter().all(|listed| listed.workbin != workbin) {
+            workbins.push(WorkbinSummary { workbin, title, personal: false, own: false });
+        }
+    }
     workbins.sort_by_key(|workbin| !workbin.own);
     Ok(Json(WorkbinList { workbins }).into_response())
 }

@@ -82,7 +82,7 @@ struct RoutingDecision<'a> {
     /// The second-best eligible agent.
     #[schema(required)]
     runner_up: Option<&'a str>,
-    /// Up to 8 agents who had been idle for longer.
+    /// Up to 8 agents whose turn came earlier: those without a chat first, then by idle time.
     skipped: Vec<SkippedAgent<'a>>,
     outcome: DecisionOutcome,
 }
@@ -119,6 +119,7 @@ enum SkipCause {
     NotPreferred,
     Declined,
     LowerLevels,
+    HigherLoad,
 }
 
 impl From<Cause> for SkipCause {
@@ -133,6 +134,7 @@ impl From<Cause> for SkipCause {
             Cause::NotPreferred => Self::NotPreferred,
             Cause::Declined => Self::Declined,
             Cause::LowerLevels => Self::LowerLevels,
+            Cause::HigherLoad => Self::HigherLoad,
         }
     }
 }

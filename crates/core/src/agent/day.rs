@@ -44,7 +44,7 @@ pub struct SavedAgentDay {
     /// The agent's queues, as of the latest sign-in.
     #[store(10)]
     pub queues: Vec<String>,
-    /// The agent who has been idle longest gets the next offer.
+    /// When the agent last became ready, or was assigned or finished work. It decides whose turn it is.
     #[store(11)]
     pub idle_since: Time,
     /// Reservations that use capacity.
@@ -359,6 +359,9 @@ impl SavedAgentDay {
         self.advance(id, Stage::Engaged);
         let Some(found) = self.held.get_mut(&id) else { return };
         found.held.terms.reasons = None;
+        if found.held.terms.weight > 0 {
+            self.idle_since = self.last_at;
+        }
         if found.held.terms.purpose == Purpose::Offer {
             self.missed = 0;
         }

@@ -46,7 +46,8 @@ pub enum AgentEffect {
 }
 
 impl AgentDay {
-    /// All that is wanted at `now`: the sessions first, then one `Announce` or `Gone`, or `SealDay` alone.
+    /// All that is wanted at `now`: the sessions first, then one `Announce` or `Gone`. A day that has ended wants
+    /// `SealDay`, after `Gone` if it ended with a sign-out.
     #[must_use]
     pub fn effects(&self, now: Time) -> Vec<PendingAgentEffect> {
         if self.seq() == Seq(0) {
@@ -54,7 +55,9 @@ impl AgentDay {
         }
         let after = self.seq();
         if self.ended().is_some() {
-            return vec![PendingAgentEffect { after, want: AgentEffect::SealDay }];
+            let gone = self.signed_in().is_empty().then_some(AgentEffect::Gone);
+            let wants = gone.into_iter().chain([AgentEffect::SealDay]);
+            return wants.map(|want| PendingAgentEffect { after, want }).collect();
         }
         let now = now.max(self.last_at());
         let displaced = self.displaced();
@@ -72,12 +75,17 @@ impl AgentDay {
         }
         let (ready, load) = (self.all.ready, self.load());
         let takes_offers = ready && !self.is_cooling_down(now);
+        // An open offer sends the agent to the back, but costs them their turn only if they accept it.
+        let is_open = |known: &Reservation| known.held.stage != Stage::Engaged && known.held.terms.weight > 0;
+        let has_offer = self.held().values().any(is_open);
         AgentEffect::Announce(Availability {
             queues: self.all.queues.clone(),
             ready,
             free: if takes_offers { self.all.capacity.saturating_sub(load.total()) } else { 0 },
             free_consults: if ready { load.free_consults() } else { 0 },
-            idle_since: self.all.idle_since,
+            idle_since: if has_offer { self.last_at() } else { self.all.idle_since },
+            load: load.total(),
+            capacity: self.all.capacity,
         })
     }
 

@@ -48,11 +48,9 @@ impl AgentDay {
         if self.past(id).is_some() {
             return Err(AgentRefusal::Over);
         }
-        if center.level < TERMS_LEVEL {
-            new.terms.reasons = None;
-            if new.terms != Terms::default() {
-                return Err(AgentRefusal::LevelTooLow { required: TERMS_LEVEL });
-            }
+        new.terms.reasons.take_if(|reasons| !reasons.fit_level(center.level));
+        if center.level < TERMS_LEVEL && new.terms != Terms::default() {
+            return Err(AgentRefusal::LevelTooLow { required: TERMS_LEVEL });
         }
         self.check_reservation(&new, source, now)?;
         let Held { session, queue, deadline, terms, .. } = new;

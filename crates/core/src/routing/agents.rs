@@ -1,5 +1,6 @@
-//! The signed-in agents of each queue, longest idle first. Holds no requests.
+//! The signed-in agents of each queue, in the order of their turns. Holds no requests.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -32,6 +33,16 @@ impl Profile {
     }
 }
 
+/// An agent's place in the rotation. The smallest is next.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Turn {
+    /// Whether anything takes the agent's capacity.
+    pub(super) is_busy: bool,
+    pub(super) idle_since: Time,
+    /// Spreads the requests of one instant, whose proposals have the same time.
+    pub(super) load: u32,
+}
+
 /// An agent who is signed in, or who still has proposals in flight.
 #[derive(Clone, Debug)]
 pub(super) struct Member {
@@ -45,6 +56,8 @@ pub(super) struct Member {
     proposed: u32,
     /// The number of such proposals with weight 0.
     proposed_consults: u32,
+    /// The time of the last proposal with a weight.
+    proposed_at: Time,
 }
 
 impl Member {
@@ -57,6 +70,7 @@ impl Member {
             is_signed_in: false,
             proposed: 0,
             proposed_consults: 0,
+            proposed_at: Time(0),
         }
     }
 
@@ -67,24 +81,41 @@ impl Member {
     pub(super) const fn has_capacity(&self, weight: u32) -> bool {
         match weight {
             0 => self.announced.free_consults > self.proposed_consults,
-            _ => self.announced.free.saturating_sub(self.proposed) >= weight,
+            _ => self.free() >= weight,
         }
     }
 
-    /// The smallest has been idle longest.
-    pub(super) fn idle_order(&self) -> (Time, &AgentId) {
-        (self.announced.idle_since, &self.id)
+    const fn free(&self) -> u32 {
+        self.announced.free.saturating_sub(self.proposed)
+    }
+
+    /// A proposal in flight counts like the offer that it will become.
+    pub(super) fn turn(&self) -> Turn {
+        let (load, since) = (self.announced.load.saturating_add(self.proposed), self.announced.idle_since);
+        let idle_since = if self.proposed > 0 { since.max(self.proposed_at) } else { since };
+        Turn { is_busy: load > 0, idle_since, load }
+    }
+
+    /// The share of the capacity that is in use, as a fixed-point number.
+    pub(super) fn share(&self) -> u64 {
+        (u64::from(self.turn().load) << u32::BITS) / u64::from(self.announced.capacity.max(1))
+    }
+
+    /// Orders agents by turn, and then by name.
+    pub(super) fn order(&self) -> Order {
+        (self.turn(), self.id.clone())
     }
 }
 
-type ByIdleTime = BTreeMap<(Time, Arc<AgentId>), Arc<Member>>;
+type Order = (Turn, Arc<AgentId>);
 
 /// The agents of one queue.
 #[derive(Clone, Debug, Default)]
 struct Team {
-    all: ByIdleTime,
-    /// Those who have free capacity and are not paused.
-    free: ByIdleTime,
+    all: BTreeMap<Order, Arc<Member>>,
+    /// Those who have free capacity and are not paused, the most capacity first. A search for a heavy request
+    /// thus stops before the many agents who only have room for a light one.
+    free: BTreeMap<(Reverse<u32>, Order), Arc<Member>>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -148,8 +179,11 @@ impl Roster {
     }
 
     /// Counts a proposal against the agent's capacity.
-    pub(super) fn reserve(&mut self, agent: &AgentId, weight: u32) {
+    pub(super) fn reserve(&mut self, agent: &AgentId, weight: u32, now: Time) {
         self.update(agent, |member| {
+            if weight > 0 {
+                member.proposed_at = now;
+            }
             member.proposed += weight;
             member.proposed_consults += u32::from(weight == 0);
         });
@@ -181,10 +215,10 @@ impl Roster {
 
     fn index(&mut self, member: &Arc<Member>) {
         self.pauses.extend(member.paused_until.map(|until| (until, member.id.clone())));
-        let key = (member.announced.idle_since, member.id.clone());
+        let key = (Reverse(member.free()), member.order());
         for queue in &member.announced.queues {
             let team = self.teams.entry(queue.clone()).or_default();
-            team.all.insert(key.clone(), member.clone());
+            team.all.insert(key.1.clone(), member.clone());
             if member.has_capacity(1) && member.paused_until.is_none() {
                 team.free.insert(key.clone(), member.clone());
             }
@@ -195,10 +229,10 @@ impl Roster {
         if let Some(until) = member.paused_until {
             self.pauses.remove(&(until, member.id.clone()));
         }
-        let key = (member.announced.idle_since, member.id.clone());
+        let key = (Reverse(member.free()), member.order());
         for queue in &member.announced.queues {
             let Some(team) = self.teams.get_mut(queue) else { continue };
-            team.all.remove(&key);
+            team.all.remove(&key.1);
             team.free.remove(&key);
             if team.all.is_empty() {
                 self.teams.remove(queue);
@@ -220,8 +254,11 @@ impl Roster {
 
     /// The agents of a queue who may have the capacity for this weight.
     pub(super) fn candidates(&self, queue: &str, weight: u32) -> impl Iterator<Item = &Member> + use<'_> {
-        let agents = self.teams.get(queue).map(|team| if weight == 0 { &team.all } else { &team.free });
-        agents.into_iter().flat_map(BTreeMap::values).map(Arc::as_ref)
+        let team = self.teams.get(queue);
+        let all = team.filter(|_| weight == 0).into_iter().flat_map(|team| team.all.values());
+        let free = team.filter(|_| weight > 0).into_iter().flat_map(|team| &team.free);
+        let free = free.take_while(move |((Reverse(free), _), _)| *free >= weight).map(|(_, member)| member);
+        all.chain(free).map(Arc::as_ref)
     }
 
     pub(super) fn free_count(&self, queue: &str) -> usize {

@@ -1,6 +1,7 @@
 //! Whether an agent may be offered a request, and if not, why.
 
-use std::hash::{Hash as _, Hasher as _};
+use std::cmp::Ordering;
+use std::hash::Hash as _;
 
 use xxhash_rust::xxh3::Xxh3;
 
@@ -12,10 +13,11 @@ use crate::types::routing::{Cause, RoutingRequest, Skills};
 
 /// What a tier requires. The requests of one class have the same eligible agents, apart from those whom a
 /// single request excludes.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug)]
 pub(super) struct Class {
-    /// A hash of the other fields. It comes first, so that different classes compare without their strings.
-    hash: u64,
+    /// A hash of the other fields, which identifies the class. Matching looks classes up too often to compare
+    /// their strings.
+    hash: u128,
     /// `skills`, with each skill's position in the configuration instead of its name.
     pub(super) levels: Vec<(usize, u8)>,
     /// The position of `unit` in the configuration.
@@ -25,6 +27,26 @@ pub(super) struct Class {
     pub(super) weight: u32,
     pub(super) unit: Option<String>,
 }
+
+impl Ord for Class {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.hash.cmp(&other.hash)
+    }
+}
+
+impl PartialOrd for Class {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl PartialEq for Class {
+    fn eq(&self, other: &Self) -> bool {
+        self.hash == other.hash
+    }
+}
+
+impl Eq for Class {}
 
 impl Class {
     /// Skills that are no longer configured are not required.
@@ -38,7 +60,15 @@ impl Class {
         let unit_position = center.units.keys().position(|name| Some(name) == unit.as_ref());
         let mut hasher = Xxh3::new();
         (queue, &levels, weight, &unit).hash(&mut hasher);
-        Self { hash: hasher.finish(), levels, unit_position, queue: queue.to_owned(), skills, weight, unit }
+        Self {
+            hash: hasher.digest128(),
+            levels,
+            unit_position,
+            queue: queue.to_owned(),
+            skills,
+            weight,
+            unit,
+        }
     }
 
     /// Whether an agent of the class's queue is eligible.

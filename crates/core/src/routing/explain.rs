@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::agents::Member;
 use super::matching::Choice;
+use super::ranking::balances_load;
 use super::request::{ActiveTier, Waiting};
 use super::{Matchmaker, count};
 use crate::codec::Row;
@@ -45,27 +46,29 @@ impl Matchmaker {
             tier: choice.tier.map_or(0, |tier| tier.number),
             ahead: count(self.queues.ahead_of(waiting)),
             eligible: choice.eligible,
-            idle: now.since(choice.agent.announced.idle_since),
+            idle: now.since(choice.agent.turn().idle_since),
             levels: levels.filter(|(_, level)| *level > 0).collect(),
             runner_up: choice.runner_up.cloned(),
             skipped: self.skipped(waiting, choice.agent),
         }
     }
 
-    /// The agents who have been idle longer than the chosen one, longest first.
+    /// The agents whose turn comes before the chosen one's, in that order.
     fn skipped(&self, waiting: &Waiting, chosen: &Member) -> Vec<Skipped> {
-        let longer_idle = |queue| {
+        let limit = chosen.order();
+        let earlier = |queue| {
             let members = self.roster.signed_in(queue).take(limits::SKIPPED_MAX);
-            members.take_while(|member| member.idle_order() < chosen.idle_order())
+            members.take_while(|member| member.order() < limit)
         };
-        let mut members: Vec<&Member> = waiting.open_queues().flat_map(longer_idle).collect();
-        members.sort_by(|one, other| one.idle_order().cmp(&other.idle_order()));
+        let mut members: Vec<&Member> = waiting.open_queues().flat_map(earlier).collect();
+        members.sort_by(|one, other| (one.turn(), &one.id).cmp(&(other.turn(), &other.id)));
         members.dedup_by(|one, other| one.id == other.id);
         let exclusive = waiting.exclusive_agent(&self.roster);
         let skipped = members.into_iter().take(limits::SKIPPED_MAX).map(|member| {
             let cause = match waiting.check(member, exclusive) {
                 Err(cause) => cause,
                 Ok(_) if waiting.avoids(member) => Cause::Declined,
+                Ok(_) if balances_load(&self.center) && member.share() > chosen.share() => Cause::HigherLoad,
                 Ok(_) => Cause::LowerLevels,
             };
             Skipped { agent: AgentId::clone(&member.id), cause }

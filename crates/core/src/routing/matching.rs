@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::agents::Member;
+use super::ranking::Ranking;
 use super::request::{ActiveTier, Waiting};
 use super::wait_queue::Source;
 use super::{Matchmaker, Proposal};
@@ -20,10 +21,6 @@ pub(super) struct Choice<'a> {
     pub(super) runner_up: Option<&'a AgentId>,
     pub(super) eligible: u32,
 }
-
-/// The order of eligible agents, best first: whether they declined, their idle time adjusted by
-/// `skill_weight`, and their name.
-type Score<'a> = (bool, i64, &'a AgentId);
 
 impl Matchmaker {
     /// Makes all possible matches, up to [`limits::PROPOSALS_MAX`]; [`Self::next_wake`] then asks for another
@@ -43,7 +40,7 @@ impl Matchmaker {
                 continue;
             }
             if let Some(proposal) = self.decide(rank.2, now, generate) {
-                self.roster.reserve(&proposal.agent, proposal.weight);
+                self.roster.reserve(&proposal.agent, proposal.weight, now);
                 self.queues.set_proposal(rank.2, Some(proposal.reservation), &self.roster);
                 self.proposals.insert(proposal.clone(), now);
                 proposals.push(proposal);
@@ -73,7 +70,7 @@ impl Matchmaker {
     ) -> Option<Proposal> {
         // A request with several open tiers may have been matched through another class.
         let waiting = self.queues.get(id).filter(|waiting| waiting.proposal.is_none())?;
-        let choice = self.choose(waiting)?;
+        let choice = self.choose(waiting, now)?;
         let queue = choice.tier.map_or(&waiting.request.queue, |tier| &tier.class.queue);
         Some(Proposal {
             reservation: generate(),
@@ -87,27 +84,21 @@ impl Matchmaker {
         })
     }
 
-    fn choose<'a>(&'a self, waiting: &'a Waiting) -> Option<Choice<'a>> {
+    fn choose<'a>(&'a self, waiting: &'a Waiting, now: Time) -> Option<Choice<'a>> {
         if let Some(exclusive) = waiting.exclusive_agent(&self.roster) {
             let agent = self.roster.get(exclusive)?;
             let tier = waiting.check(agent, Some(exclusive)).ok()?;
             return Some(Choice { agent, tier, runner_up: None, eligible: 1 });
         }
-        let queue = self.center.queues.get(&waiting.request.queue);
-        let skill_weight = queue.map_or(0, |queue| queue.skill_weight.cast_signed());
-        let mut best: Option<(Score<'_>, &Member, &ActiveTier)> = None;
-        let (mut second, mut eligible) = (None::<Score<'_>>, 0);
-        for (member, tier) in self.eligible_agents(waiting) {
+        let mut ranking = Ranking::new(waiting, &self.center, now);
+        let mut eligible = 0;
+        self.eligible_agents(waiting).for_each(|(member, tier)| {
             eligible += 1;
-            let score = score(waiting, member, skill_weight);
-            let beaten = match best {
-                Some((leading, ..)) if leading < score => Some(score),
-                _ => best.replace((score, member, tier)).map(|(former, ..)| former),
-            };
-            second = second.into_iter().chain(beaten).min();
-        }
-        let (_, agent, tier) = best?;
-        Some(Choice { agent, tier: Some(tier), runner_up: second.map(|(.., agent)| agent), eligible })
+            ranking.add(member, tier);
+        });
+        let (agent, tier) = ranking.pop()?;
+        let runner_up = ranking.pop().map(|(member, _)| &*member.id);
+        Some(Choice { agent, tier: Some(tier), runner_up, eligible })
     }
 
     /// Each eligible agent once, with the first tier that they meet.
@@ -125,11 +116,4 @@ impl Matchmaker {
             })
         })
     }
-}
-
-fn score<'a>(waiting: &Waiting, member: &'a Member, skill_weight: i64) -> Score<'a> {
-    let required = waiting.tiers.first().map_or(&[][..], |tier| &tier.class.levels);
-    let bonus: i64 =
-        required.iter().map(|(position, _)| i64::from(member.level_at(*position)) * skill_weight).sum();
-    (waiting.avoids(member), member.announced.idle_since.0.cast_signed().saturating_sub(bonus), &member.id)
 }

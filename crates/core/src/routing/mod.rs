@@ -8,6 +8,7 @@ mod estimates;
 mod explain;
 mod matching;
 mod proposals;
+mod ranking;
 mod request;
 #[cfg(test)]
 mod tests;

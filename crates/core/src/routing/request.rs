@@ -139,14 +139,12 @@ impl Waiting {
         self.id().consult.map(|_| self.renewed.plus(CONSULT_EXPIRY))
     }
 
-    /// The only agent who may be offered the request now. A `prefer_for` preference does not apply while its
-    /// agent is signed out, does not serve the queue, or is not in the unit.
+    /// The only agent who may be offered the request now. A preference does not apply while its agent is signed
+    /// out, does not serve the queue, or is not in the unit.
     pub(super) fn exclusive_agent(&self, roster: &Roster) -> Option<&AgentId> {
         let (agent, request) = (&self.preferred.as_ref()?.agent, &self.request);
-        let applies = request.requirements.prefer.is_none()
-            || (roster.get(agent))
-                .is_some_and(|member| member.serves(&request.queue) && member.is_in(request.unit.as_ref()));
-        applies.then_some(agent)
+        let member = roster.get(agent)?;
+        (member.serves(&request.queue) && member.is_in(request.unit.as_ref())).then_some(agent)
     }
 
     pub(super) const fn id(&self) -> RequestId {

@@ -1,6 +1,7 @@
 //! Who may see what (promise P7). A reader is made once from the state; after that the answer depends on the event
 //! alone, so live delivery, resume, history and export cannot differ. Never looks at an event's content.
 
+use crate::center::Center;
 use crate::session::event::{Actor, Event, EventKind, LeaveReason};
 use crate::session::state::messaging::moderation::Retraction;
 use crate::session::{Ephemeral, Phase, Refusal, Session};
@@ -148,6 +149,20 @@ impl Session {
         };
         let until = until.and_then(|gone| gone.until);
         Ok(Reader { who: who.clone(), parties, level, until, withheld: self.withheld_from(level) })
+    }
+
+    /// As [`Self::reader`], and also admits any agent to a conversation that [is orphaned](Self::is_orphaned).
+    ///
+    /// # Errors
+    /// As for [`Self::reader`].
+    pub fn reader_in(&self, center: &Center, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
+        self.reader(who, supervisor).or_else(|refusal| {
+            let (parties, level, withheld) = (Vec::new(), Level::Staff, Vec::new());
+            let is_admitted = matches!(who, Actor::Staff(_)) && self.is_orphaned(center);
+            is_admitted
+                .then(|| Reader { who: who.clone(), parties, level, until: None, withheld })
+                .ok_or(refusal)
+        })
     }
 
     /// The reader of an event webhook, which gets no retracted message in the customer's view.

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::{AgentId, Seq, SessionId, Time};
-use crate::codec::{Row, not_redacted};
+use crate::codec::{Row, Store, not_redacted};
 
 /// Levels from 1 to 5, by skill name.
 pub type Skills = BTreeMap<String, u8>;
@@ -76,7 +76,8 @@ pub struct RoutingRequest {
     /// When the customer started waiting. Earlier is served first.
     #[peer(3)]
     pub since: Time,
-    /// Gets the first offer, and is waited for as long as an offer lasts. [`Requirements::prefer`] overrides it.
+    /// Gets the first offer while signed in, and is waited for as long as an offer lasts.
+    /// [`Requirements::prefer`] overrides it.
     #[peer(4)]
     pub prefer: Option<AgentId>,
     /// Agents who just declined or missed an offer. They are asked last but not excluded, or a lone agent
@@ -119,7 +120,11 @@ pub struct Availability {
     pub free: u32,
     /// How many more consults of weight 0 the agent may take.
     pub free_consults: u32,
+    /// When the agent last became ready, or was assigned or finished work.
     pub idle_since: Time,
+    /// The capacity that conversations, open offers and external work take.
+    pub load: u32,
+    pub capacity: u32,
 }
 
 /// Why the matchmaker chose an agent.
@@ -134,7 +139,7 @@ pub struct Reasons {
     /// The number of eligible agents, including the chosen one.
     #[row(3)]
     pub eligible: u32,
-    /// How long the agent had been idle.
+    /// How long ago the agent last became ready, or was assigned or finished work.
     #[row(4)]
     pub idle: u64,
     /// The agent's levels in the required skills.
@@ -143,9 +148,17 @@ pub struct Reasons {
     /// Who would have been chosen otherwise.
     #[row(6)]
     pub runner_up: Option<AgentId>,
-    /// Up to 8 agents who had been idle for longer.
+    /// Up to 8 agents whose turn came earlier: those without work first, then by idle time.
     #[row(7)]
     pub skipped: Vec<Skipped>,
+}
+
+impl Reasons {
+    /// Whether they may be stored at this storage level. The matchmaker's node may know a higher one.
+    #[must_use]
+    pub fn fit_level(&self, level: u32) -> bool {
+        level >= Row::<Store>::level(self).max(3)
+    }
 }
 
 /// An agent who was not chosen.
@@ -186,6 +199,9 @@ pub enum Cause {
     /// The agent is eligible, but `skill_weight` favored higher levels.
     #[row(8)]
     LowerLevels,
+    /// The agent is eligible, but `balance_load` favored a lower share of capacity in use.
+    #[row(9, level = 4)]
+    HigherLoad,
 }
 
 /// A conversation's queue position and estimated wait.

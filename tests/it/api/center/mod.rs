@@ -7,6 +7,7 @@ mod collaboration;
 mod contacts;
 mod edge_rights;
 mod embedding;
+mod fairness;
 mod replay;
 mod routing;
 mod scenes;

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use futures_util::future::join_all;
 use serde_json::json;
 
 use super::capacity::{PHONE_KEY, center};
@@ -95,6 +96,55 @@ async fn the_results_agree_with_a_first_come_first_served_queue() {
         let count = day.lines().count() - 1;
         let (_, output, _) = replay(day, None, "--agents 8").await;
         assert!(output.contains(&format!("\n{count} of {count} customers have the same")), "{output}");
+    }
+}
+
+/// Eight hours of random arrivals and handle times that use this share of the capacity of ten agents.
+fn random_day(seed: u64, percent: u32, capacity: u32) -> String {
+    const HANDLE_MS: f64 = 180_000.0;
+    let mut state = seed;
+    let mut exponential = |mean: f64| {
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        -mean * (((state >> 11) + 1) as f64 / (1_u64 << 53) as f64).ln()
+    };
+    let gap = HANDLE_MS / (f64::from(10 * capacity * percent) / 100.0);
+    let (mut day, mut at) = ("arrives_ms,handle_ms\n".to_owned(), 0.0);
+    while at < 8.0 * 3_600_000.0 {
+        at += exponential(gap);
+        // A sum of four, because few chats are very short.
+        let handle: f64 = (0..4).map(|_| exponential(HANDLE_MS / 4.0)).sum();
+        day += &format!("{at:.0},{handle:.0}\n");
+    }
+    day
+}
+
+#[tokio::test]
+async fn equal_agents_get_equal_shares_of_a_day() {
+    let demo = crate::support::node::center();
+    let hash = demo.lines().find(|line| line.starts_with("password_hash")).expect("a password");
+    let day = async |(balance_load, capacity, percent): (bool, u32, u32)| {
+        let mut center = format!(
+            "[unit.u]\ntitle = 'U'\n[queue.q]\nunit = 'u'\n[service.s]\nunit = 'u'\nqueue = 'q'\n\
+             [routing]\nbalance_load = {balance_load}\n"
+        );
+        for number in 0..10 {
+            center += &format!(
+                "[agent.a{number}]\nnick = 'A'\nunits = ['u']\nroles = ['agent']\nqueues = ['q']\n\
+                 capacity = {capacity}\n{hash}\n"
+            );
+        }
+        let (_, output, customers) = replay(random_day(1, percent, capacity), Some(&center), "").await;
+        let results = results(&customers);
+        let chats = |number| results.iter().filter(|row| row.ends_with(&format!(" a{number}"))).count();
+        let (chats, total): (Vec<usize>, _) = ((0..10).map(chats).collect(), results.len());
+        let case = format!("balance_load {balance_load}, capacity {capacity}, {percent}% load: {chats:?}");
+        assert!(total > 250 && chats.iter().sum::<usize>() == total, "{case}\n{output}");
+        assert!(chats.iter().all(|own| (own * 10).abs_diff(total) * 100 <= total * 15), "{case}");
+    };
+    for balance_load in [false, true] {
+        for capacity in [1, 3] {
+            join_all([20, 60, 90].map(|percent| day((balance_load, capacity, percent)))).await;
+        }
     }
 }
 

@@ -205,6 +205,8 @@ export default {
   "contacts.phone_region": "Das Land nationaler Telefonnummern, etwa `DE`. Ohne Angabe zählen nur Nummern mit `+`.",
   "contacts.ignore": "Platzhalter, die nie jemanden identifizieren, etwa `none@example.com`.",
   "routing.priority_aging": "Die Wartezeit, die einem Prioritätspunkt entspricht. Standardmäßig gilt die Priorität strikt.",
+  "routing.balance_load":
+    "Angebote gehen an den Agenten mit dem geringsten Anteil belegter Kapazität. Bei gleichem Anteil entscheiden Leerlauf und Skill-Stufen.",
   "workbin.unit": "Die Einheit, deren Agenten hier Gespräche parken und fortsetzen dürfen.",
   "tag.units": "Die Einheiten, die das Tag vergeben dürfen. Standardmäßig alle.",
   "crm_link.units": "Die Einheiten, deren Gespräche den Link zeigen. Standardmäßig alle.",

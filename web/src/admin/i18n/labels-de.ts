@@ -141,6 +141,7 @@ export default {
   previous_secret: "Bisheriges Geheimnis",
   priority: "Priorität",
   priority_aging: "Prioritätszuwachs",
+  balance_load: "Auslastung ausgleichen",
   private_key: "Privater Schlüssel",
   private_key_id: "ID des privaten Schlüssels",
   prompt: "Systemprompt",

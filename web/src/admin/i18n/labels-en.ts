@@ -141,6 +141,7 @@ export default {
   previous_secret: "Previous secret",
   priority: "Priority",
   priority_aging: "Priority aging",
+  balance_load: "Balance load",
   private_key: "Private key",
   private_key_id: "Private key ID",
   prompt: "System prompt",

@@ -190,6 +190,7 @@ const de: WatchTexts = {
   "cause.not_preferred": "Nicht der bevorzugte Agent",
   "cause.declined": "Abgelehnt oder verpasst",
   "cause.lower_levels": "Niedrigere Skill-Stufen",
+  "cause.higher_load": "Höhere Auslastung",
   "outcome.open": "Angeboten",
   "outcome.accepted": "Angenommen",
   "outcome.declined": "Abgelehnt",

@@ -187,6 +187,7 @@ const en = {
   "cause.not_preferred": "Not the preferred agent",
   "cause.declined": "Declined or missed it",
   "cause.lower_levels": "Lower skill levels",
+  "cause.higher_load": "Higher load",
   "outcome.open": "Offered",
   "outcome.accepted": "Accepted",
   "outcome.declined": "Declined",

@@ -17,6 +17,21 @@ fn a_reservation_goes_from_reserved_to_free() {
 }
 
 #[test]
+fn the_idle_time_restarts_at_an_assignment_and_while_an_offer_is_open() {
+    let mut play = Play::ready(2);
+    play.at(5);
+    play.reserve(1, 1);
+    play.told(1, ReservationReply::Held);
+    assert_eq!(play.wants(), "announce free 1 idle since 5");
+    play.errand(1, ReservationCommand::Release);
+    assert_eq!(play.wants(), "announce free 2 idle since 0");
+    play.reserve(2, 2);
+    play.at(8);
+    play.errand(2, ReservationCommand::Engage);
+    assert_eq!(play.wants(), "announce free 1 idle since 8");
+}
+
+#[test]
 fn capacity_is_never_promised_twice() {
     let mut play = Play::ready(2);
     play.reserve(1, 1);

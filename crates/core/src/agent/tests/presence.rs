@@ -46,7 +46,7 @@ fn a_device_without_a_sign_of_life_is_signed_out_and_one_with_a_stream_is_not() 
     play.presence.gone("phone", play.now);
     play.at(660);
     assert_eq!(play.clock(), "SignedOut(phone, absent) Ended(held 0)");
-    assert_eq!(play.wants(), "seal");
+    assert_eq!(play.wants(), "gone, seal");
 }
 
 #[test]

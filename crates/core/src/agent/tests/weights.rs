@@ -132,9 +132,9 @@ fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
     }
     play.errand(3, ReservationCommand::Engage);
     assert_eq!(play.busy("call", Some(1), 10), "BusySet(call, 1)");
-    assert_eq!(play.wants(), "tell gave up 2, announce free 0 idle since 0");
+    assert_eq!(play.wants(), "tell gave up 2, announce free 0 idle since 3");
     assert_eq!(play.busy("call", None, 20), "BusySet(call, 3)");
-    assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, announce free 0 idle since 0");
+    assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, announce free 0 idle since 3");
     assert_eq!(play.next_wake_second(), Some(23));
     play.at(23);
     assert_eq!(play.clock(), "BusyEnded(call, expired)");

@@ -1,6 +1,7 @@
 //! Tests of the matchmaker. Most are scripts with one command per line. A line begins with the time in
 //! seconds, and may end with `=>` and the expected output. An offer lasts 30 seconds.
 
+mod fairness;
 mod limits;
 mod model;
 mod rules;
@@ -11,7 +12,7 @@ use std::fmt::Write as _;
 use std::sync::{Arc, LazyLock};
 
 use super::{Matchmaker, Proposal};
-use crate::center::{Agent, Center, Routing, Source, parse};
+use crate::center::{Agent, Center, Source, parse};
 use crate::types::routing::{Availability, Estimate, Preference, RequestId, RoutingRequest, Skills, Tier};
 use crate::types::{AgentId, ReservationId, Seq, SessionId, Time};
 
@@ -82,6 +83,11 @@ impl Run {
                 let free_consults = u32::from(ready);
                 matchmaker.announce(&agent(who), Availability { ready, free_consults, ..announced });
             }
+            [who, "uses", load, "of", capacity, "idle", idle] => {
+                let (load, capacity): (u32, u32) = (load.parse().unwrap(), capacity.parse().unwrap());
+                let announced = availability("q", capacity - load, at(idle));
+                matchmaker.announce(&agent(who), Availability { load, capacity, ..announced });
+            }
             [who, "gone"] => matchmaker.gone(&agent(who)),
             [who, "stored"] => matchmaker.reserved(self.last[who].reservation),
             [who, "rejected"] => matchmaker.denied(self.last[who].reservation, now),
@@ -122,7 +128,8 @@ impl Run {
     fn set(&mut self, setting: &[&str], now: Time) {
         let center = &mut self.center;
         match *setting {
-            ["aging", seconds] => center.routing = Some(Routing { priority_aging: Some(at(seconds).0) }),
+            ["aging", seconds] => center.routing.get_or_insert_default().priority_aging = Some(at(seconds).0),
+            ["balance_load"] => center.routing.get_or_insert_default().balance_load = true,
             ["skill_weight", seconds] => center.queues.get_mut("q").unwrap().skill_weight = at(seconds).0,
             ["without", name] => {
                 center.skills.remove(name);
@@ -205,7 +212,7 @@ fn skills(text: &str) -> Skills {
 
 fn availability(queues: &str, free: u32, idle_since: Time) -> Availability {
     let queues = queues.split(',').map(str::to_owned).collect();
-    Availability { queues, ready: true, free, free_consults: 1, idle_since }
+    Availability { queues, ready: true, free, free_consults: 1, idle_since, load: 0, capacity: free }
 }
 
 /// A tier is written `AFTER:QUEUE:SKILLS`, and a `prefer_for` preference `last AGENT:SECONDS`.

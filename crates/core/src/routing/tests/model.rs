@@ -27,7 +27,7 @@ enum Call {
     Reserved(usize),
     Denied(usize),
     Profile(AgentId, Skills, &'static str),
-    Tuning(Option<u64>, u64),
+    Tuning(Option<u64>, u64, bool),
     Wait(u64),
     Match,
 }
@@ -72,13 +72,17 @@ fn any_request() -> impl Strategy<Value = Box<RoutingRequest>> {
 
 fn any_call() -> impl Strategy<Value = Call> {
     let availability = (vec(any_queue(), 0..4), prop::bool::weighted(0.85), 0..4_u32, 0..2_u32, 0..9_000_u64);
-    let availability = availability.prop_map(|(queues, ready, free, free_consults, idle)| Availability {
-        queues,
-        ready,
-        free: if ready { free } else { 0 },
-        free_consults,
-        idle_since: Time(idle),
-    });
+    let availability = (availability, select(vec![0, 0, 1, 2]));
+    let availability =
+        availability.prop_map(|((queues, ready, free, free_consults, idle), load)| Availability {
+            queues,
+            ready,
+            free: if ready { free } else { 0 },
+            free_consults,
+            idle_since: Time(idle),
+            load,
+            capacity: load + free,
+        });
     let unit = select(vec!["shop", "shop", "shop", "bank"]);
     prop_oneof![
         5 => (0..8_u32, any_request()).prop_map(|(number, request)| Call::Register(number, request)),
@@ -89,7 +93,8 @@ fn any_call() -> impl Strategy<Value = Call> {
         2 => (0..8_usize).prop_map(Call::Reserved),
         1 => (0..8_usize).prop_map(Call::Denied),
         2 => (any_agent(), any_skills(), unit).prop_map(|(agent, skills, unit)| Call::Profile(agent, skills, unit)),
-        1 => (option::of(Just(2_000)), select(vec![0, 1_500])).prop_map(|(aging, weight)| Call::Tuning(aging, weight)),
+        1 => (option::of(Just(2_000)), select(vec![0, 1_500]), any::<bool>())
+            .prop_map(|(aging, weight, balance)| Call::Tuning(aging, weight, balance)),
         3 => select(vec![500, 1_000, 2_000, 5_000, 15_000]).prop_map(Call::Wait),
         6 => Just(Call::Match),
     ]
@@ -119,6 +124,8 @@ struct Model {
     /// The signed-in agents, and until when they are paused.
     agents: BTreeMap<AgentId, (Availability, Time)>,
     in_flight: Vec<InFlight>,
+    /// When each agent was last proposed a request with a weight.
+    proposed_at: BTreeMap<AgentId, Time>,
 }
 
 impl Model {
@@ -135,6 +142,7 @@ impl Model {
             requests: BTreeMap::new(),
             agents: BTreeMap::new(),
             in_flight: Vec::new(),
+            proposed_at: BTreeMap::new(),
         }
     }
 
@@ -172,8 +180,8 @@ impl Model {
                 (profile.skills, profile.units) = (skills, vec![unit.to_owned()]);
                 self.matchmaker.configure(Arc::new(self.center.clone()), now);
             }
-            Call::Tuning(priority_aging, skill_weight) => {
-                self.center.routing = Some(Routing { priority_aging });
+            Call::Tuning(priority_aging, skill_weight, balance_load) => {
+                self.center.routing = Some(Routing { priority_aging, balance_load });
                 self.center.queues.get_mut("q").unwrap().skill_weight = skill_weight;
                 self.matchmaker.configure(Arc::new(self.center.clone()), now);
             }
@@ -207,6 +215,7 @@ impl Model {
             assert_eq!(reasons.eligible as usize, ranking.len());
             assert_eq!(reasons.runner_up.as_ref(), ranking.get(1).map(|(agent, _)| agent));
             self.requests.get_mut(&id).unwrap().proposal = Some(proposal.reservation);
+            self.proposed_at.extend((proposal.weight > 0).then(|| (proposal.agent.clone(), now)));
             self.in_flight.push(InFlight { proposal, at: now, is_confirmed: false, is_counted: true });
         }
         assert_eq!(self.next_match(), None, "an eligible agent is idle while a request waits");
@@ -253,26 +262,47 @@ impl Model {
             Some(exclusive) => (exclusive == agent).then_some(0),
             None => self.first_tier(request, agent),
         };
-        let mut ranking: Vec<_> = agents.filter_map(|agent| Some((agent.clone(), tier(agent)?))).collect();
-        ranking.sort_by_key(|(agent, _)| {
-            let required = request.requirements.tiers[0].skills.keys();
-            let levels: u64 = required.map(|skill| u64::from(self.level(agent, skill))).sum();
-            let bonus = levels * self.center.queues[&request.queue].skill_weight;
-            (request.avoid.contains(agent), self.agents[agent].0.idle_since.ahead_of(Time(bonus)))
-        });
-        ranking
+        let eligible = agents.filter_map(|agent| Some((agent.clone(), tier(agent)?)));
+        let (mut busy, mut idle): (Vec<_>, Vec<_>) = eligible.partition(|(agent, _)| self.load(agent).0 > 0);
+        let score = |agent: &AgentId, since: Option<Time>| self.score(request, agent, since);
+        busy.sort_by_key(|(agent, _)| score(agent, None));
+        idle.sort_by_key(|(agent, _)| score(agent, None));
+        let mut ranking = Vec::new();
+        while let (Some(one), Some(other)) = (busy.first(), idle.first()) {
+            let busy_wins = score(&one.0, Some(self.now)) < score(&other.0, None);
+            ranking.push(if busy_wins { busy.remove(0) } else { idle.remove(0) });
+        }
+        [ranking, busy, idle].concat()
+    }
+
+    /// The agent's load and the start of their idle time, with the proposals in flight.
+    fn load(&self, agent: &AgentId) -> (u32, Time) {
+        let counted = self.in_flight.iter().filter(|it| it.is_counted && it.proposal.agent == *agent);
+        let (proposed, announced) =
+            (counted.map(|it| it.proposal.weight).sum::<u32>(), &self.agents[agent].0);
+        (announced.load + proposed, if proposed > 0 { self.proposed_at[agent] } else { announced.idle_since })
+    }
+
+    fn score(&self, request: &RoutingRequest, agent: &AgentId, since: Option<Time>) -> (bool, u32, i64, u32) {
+        let required = request.requirements.tiers[0].skills.keys();
+        let levels: u64 = required.map(|skill| u64::from(self.level(agent, skill))).sum();
+        let bonus = levels * self.center.queues[&request.queue].skill_weight;
+        let (load, idle_since) = self.load(agent);
+        let balances = self.center.routing.as_ref().is_some_and(|routing| routing.balance_load);
+        let share = if balances { load * 60 / self.agents[agent].0.capacity.max(1) } else { 0 };
+        (request.avoid.contains(agent), share, since.unwrap_or(idle_since).ahead_of(Time(bonus)), load)
     }
 
     fn exclusive<'a>(&self, Registered { request, first, .. }: &'a Registered) -> Option<&'a AgentId> {
         let agent = match &request.requirements.prefer {
-            Some(Preference { agent, duration }) => Some(agent).filter(|agent| {
-                self.now < request.since.plus(*duration)
-                    && self.serves(agent, &request.queue)
-                    && self.is_in_unit(agent)
-            }),
+            Some(Preference { agent, duration }) => {
+                Some(agent).filter(|_| self.now < request.since.plus(*duration))
+            }
             None => request.prefer.as_ref().filter(|_| self.now < first.plus(30_000)),
         };
-        agent.filter(|agent| !request.avoid.contains(agent))
+        agent.filter(|agent| {
+            !request.avoid.contains(agent) && self.serves(agent, &request.queue) && self.is_in_unit(agent)
+        })
     }
 
     fn first_tier(&self, request: &RoutingRequest, agent: &AgentId) -> Option<u32> {

@@ -87,7 +87,7 @@ fn a_request_that_returns_after_an_offer_does_not_wait_for_the_old_proposal() {
          1 s1 leaves
          2 s1 seeks q since 0 avoid ann
          2 match => s1 bob
-         2 chose bob => tier 1 in q, 0 ahead, 1 eligible, idle 1, ann AtCapacity",
+         2 chose bob => tier 1 in q, 0 ahead, 1 eligible, idle 1",
     );
 }
 
@@ -129,8 +129,9 @@ fn a_preferred_agent_is_waited_for_as_long_as_an_offer_lasts() {
     check(
         "0 s1 seeks q prefer bob
          0 ann has q free 1 idle 0
+         0 bob has q free 0 idle 0
          0 match => nothing
-         0 why s1 => bob for 30, 1 NotPreferred
+         0 why s1 => bob for 30, 1 AtCapacity, 1 NotPreferred
          0 wake  => 30
          29 match => nothing
          30 match => s1 ann",
@@ -139,10 +140,11 @@ fn a_preferred_agent_is_waited_for_as_long_as_an_offer_lasts() {
         "0 s1 seeks q prefer bob
          0 s2 seeks q
          0 ann has q free 1 idle 0
+         0 bob has q free 0 idle 0
          1 match => s2 ann
-         2 bob has r free 1 idle 2
+         2 bob has q free 1 idle 2
          2 match => s1 bob
-         2 chose bob => tier 0 in q, 0 ahead, 1 eligible, idle 0, ann AtCapacity",
+         2 chose bob => tier 0 in q, 0 ahead, 1 eligible, idle 0",
     );
 }
 

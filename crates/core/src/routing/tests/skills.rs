@@ -44,7 +44,7 @@ fn tiers_open_from_the_start_of_the_wait_and_stay_open() {
          340 queue r => 0 waiting, staffed true
          342 bob has q free 1 idle 342
          342 match => s2 bob
-         342 chose bob => tier 1 in q, 1 ahead, 1 eligible, idle 0, law=3, ann AtCapacity, cat AtCapacity",
+         342 chose bob => tier 1 in q, 1 ahead, 1 eligible, idle 0, law=3, ann AtCapacity",
     );
 }
 

@@ -1,6 +1,8 @@
 //! What staff read about asynchronous conversations: workbins and threads. Any node serves both from the
 //! store, so they may lag by a moment.
 
+use std::collections::BTreeSet;
+
 use super::{RecordPage, RequestError, Wait};
 use crate::types::{SessionId, WorkbinId};
 
@@ -21,6 +23,9 @@ pub trait ParkingLists {
         units: Vec<String>,
         paging: Paging,
     ) -> Wait<Result<RecordPage, RequestError>>;
+
+    /// The workbins that a unit had in an earlier configuration and may no longer have.
+    fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>>;
 
     /// The conversations of the thread that begins with `first`, oldest first.
     fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;

@@ -17,7 +17,7 @@ use crate::masking::Masks;
 use crate::runtime::watch;
 use crate::session::event::TargetKind;
 use crate::shard::api::Document;
-use crate::types::{AgentId, Time};
+use crate::types::{AgentId, Time, WorkbinId};
 
 /// The configuration as this node knows it.
 #[derive(Debug)]
@@ -340,6 +340,16 @@ impl Centers {
     pub fn known_agents(&self) -> BTreeSet<AgentId> {
         let known = self.known.load();
         known.people.keys().chain(known.declared.agents.keys()).chain(&known.former.agents).cloned().collect()
+    }
+
+    /// The workbins that a unit has lost, as far as the earlier versions were read. Those of single sign-on
+    /// users count once they have no unit.
+    #[must_use]
+    pub fn former_workbins(&self) -> BTreeSet<WorkbinId> {
+        let known = self.known.load();
+        let people = known.people.keys().cloned().map(WorkbinId::Agent);
+        let people = people.filter(|workbin| known.current.workbin_units(workbin).is_empty());
+        people.chain(known.former.workbins.iter().cloned()).collect()
     }
 
     /// A service as those see it who are in it: in the version in force. One that is gone is seen as the latest version had it: an open

@@ -1,12 +1,12 @@
-//! What a node keeps of earlier configuration versions: the names of removed agents and the rules of removed
-//! services. A node starts with the newest version only and reads earlier ones on demand.
+//! What a node keeps of earlier configuration versions: the names of removed agents and workbins, and the rules
+//! of removed services. A node starts with the newest version only and reads earlier ones on demand.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::centers::ServiceMasks;
 use crate::center::{Center, Service};
-use crate::types::AgentId;
+use crate::types::{AgentId, WorkbinId};
 
 /// Something that the active version lacks and an earlier one may have.
 #[derive(Clone, Debug)]
@@ -15,7 +15,7 @@ pub enum Wanted {
     Service(String, u64),
     /// An agent who is signed in.
     Agent(AgentId),
-    /// The agents of all versions.
+    /// The agents and workbins of all versions.
     AllAgents,
 }
 
@@ -23,6 +23,8 @@ pub enum Wanted {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Former {
     pub(super) agents: BTreeSet<AgentId>,
+    /// The workbins that were removed, or that a unit lost.
+    pub(super) workbins: BTreeSet<WorkbinId>,
     pub(super) services: BTreeMap<String, RemovedService>,
     /// The versions from 1 to below this one are not read yet.
     pub(super) unread_below: u64,
@@ -40,6 +42,11 @@ impl Former {
     /// Keeps what `old` has and `active` lacks.
     pub(super) fn absorb(&mut self, old: &Center, active: &Center) {
         self.agents.extend(old.agents.keys().filter(|id| !active.agents.contains_key(*id)).cloned());
+        let personal = old.agents.keys().cloned().map(WorkbinId::Agent);
+        let workbins = personal.chain(old.workbins.keys().cloned().map(WorkbinId::Group));
+        self.workbins.extend(workbins.filter(|workbin| {
+            old.workbin_units(workbin).iter().any(|unit| !active.has_workbin(workbin, unit))
+        }));
         for (name, service) in old.services.iter().filter(|(name, _)| !active.services.contains_key(*name)) {
             if self.services.get(name).is_none_or(|known| known.center.version < old.version) {
                 self.services.insert(name.clone(), RemovedService::of(old, name, service));

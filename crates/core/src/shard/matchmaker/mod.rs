@@ -17,7 +17,7 @@ use crate::shard::api::queues::{QueueStats, QueueStatus};
 use crate::shard::config::centers::Centers;
 use crate::shard::services::local::LocalShards;
 use crate::types::routing::RoutingRequest;
-use crate::types::{ReservationId, SessionId, Time};
+use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 /// Milliseconds between two rounds of estimates.
 const ESTIMATE_EVERY: u64 = 5_000;
@@ -25,6 +25,11 @@ const ESTIMATE_EVERY: u64 = 5_000;
 const ESTIMATE_ALL_EVERY: u64 = 60_000;
 /// Estimates in one message.
 const ESTIMATE_BATCH: usize = 1_000;
+/// Milliseconds for which a matchmaker that has taken over makes no proposals, so that it hears of all agents
+/// first. Otherwise the first to announce would get every waiting conversation, even one meant for another.
+const SETTLE_FOR: u64 = 1_000;
+/// An agent who misses this many repeats of their announcement has signed out, and that message was lost.
+const SILENT_ROUNDS_MAX: u8 = 4;
 
 /// The matchmaker's task.
 pub struct MatchmakerTask {
@@ -38,6 +43,36 @@ pub struct MatchmakerTask {
     matchmaker: Matchmaker,
     next_estimates: Time,
     next_full_estimates: Time,
+    /// When it started, by the wall clock.
+    started: Time,
+    /// The end of [`SETTLE_FOR`].
+    settled: Time,
+    /// Whether a request is older than this matchmaker.
+    has_taken_over: bool,
+    silence: Silence,
+}
+
+/// For how many rounds each signed-in agent has not announced. Rounds are counted instead of time, so that a
+/// pause of this process signs nobody out.
+#[derive(Default)]
+struct Silence {
+    rounds: BTreeMap<AgentId, u8>,
+    next_round: Time,
+}
+
+impl Silence {
+    /// Counts a round if one is due, and returns the agents who have been silent for too long.
+    fn take_silent(&mut self, now: Time) -> Vec<AgentId> {
+        if now < self.next_round {
+            return Vec::new();
+        }
+        self.next_round = now.plus(limits::ANNOUNCE_AFTER);
+        let silent = self.rounds.extract_if(.., |_, rounds| {
+            *rounds += 1;
+            *rounds > SILENT_ROUNDS_MAX
+        });
+        silent.map(|(agent, _)| agent).collect()
+    }
 }
 
 impl MatchmakerTask {
@@ -49,8 +84,13 @@ impl MatchmakerTask {
         (centers, queue_stats): (Arc<Centers>, Arc<QueueStats>),
         inbox: mpsc::Receiver<ToMatchmaker>,
     ) -> Self {
+        let steady = Steady::new(runtime.clone());
         Self {
-            steady: Steady::new(runtime.clone()),
+            started: runtime.now(),
+            settled: steady.now().plus(SETTLE_FOR),
+            has_taken_over: false,
+            silence: Silence::default(),
+            steady,
             matchmaker: Matchmaker::new(centers.current()),
             runtime,
             local_shards,
@@ -66,8 +106,9 @@ impl MatchmakerTask {
     pub async fn run(mut self) {
         loop {
             let mut messages = Vec::new();
-            let wait =
-                self.matchmaker.next_wake().map_or(1_000, |at| at.since(self.steady.now()).clamp(1, 1_000));
+            let now = self.steady.now();
+            let wake = if self.is_settling(now) { Some(self.settled) } else { self.matchmaker.next_wake() };
+            let wait = wake.map_or(1_000, |at| at.since(now).clamp(1, 1_000));
             let sleep = self.runtime.sleep(Duration::from_millis(wait));
             let receive = Box::pin(self.inbox.recv_many(&mut messages, limits::SHARD_TURN));
             match select(receive, sleep).await {
@@ -77,19 +118,32 @@ impl MatchmakerTask {
             let now = self.steady.now();
             self.matchmaker.configure(self.centers.current(), now);
             messages.into_iter().for_each(|message| self.handle(message, now));
-            self.propose(now);
+            self.silence.take_silent(now).iter().for_each(|agent| self.matchmaker.gone(agent));
+            if !self.is_settling(now) {
+                self.propose(now);
+            }
             self.publish_statistics(now);
             self.send_estimates(now);
             self.matchmaker.take_ignored().iter().for_each(log_ignored);
         }
     }
 
+    fn is_settling(&self, now: Time) -> bool {
+        self.has_taken_over && now < self.settled
+    }
+
     fn handle(&mut self, message: ToMatchmaker, now: Time) {
         match message {
             ToMatchmaker::Seek(session, request) => self.register(session, *request, now),
             ToMatchmaker::Unseek(id) => self.matchmaker.withdraw(id, now),
-            ToMatchmaker::Announce(agent, availability) => self.matchmaker.announce(&agent, availability),
-            ToMatchmaker::Gone(agent) => self.matchmaker.gone(&agent),
+            ToMatchmaker::Announce(agent, availability) => {
+                self.matchmaker.announce(&agent, availability);
+                self.silence.rounds.insert(agent, 0);
+            }
+            ToMatchmaker::Gone(agent) => {
+                self.matchmaker.gone(&agent);
+                self.silence.rounds.remove(&agent);
+            }
             ToMatchmaker::Answered(reservation, Ok(())) => self.matchmaker.reserved(reservation),
             ToMatchmaker::Answered(reservation, Err(_)) => self.matchmaker.denied(reservation, now),
             ToMatchmaker::OwnersChanged => self.resend(now),
@@ -102,6 +156,7 @@ impl MatchmakerTask {
     }
 
     fn register(&mut self, session: SessionId, mut request: RoutingRequest, now: Time) {
+        self.has_taken_over |= request.since < self.started;
         // Whole seconds, so that a repeated request is equal to the first.
         let offset = self.steady.now().ahead_of(self.runtime.now()) / 1_000 * 1_000;
         request.queued_at = request.queued_at.map(|at| at.moved(offset));
@@ -193,5 +248,21 @@ fn log_ignored(ignored: &Ignored) {
         Ignored::Queue(queue) => {
             tracing::warn!(%queue, "ignoring an overflow queue that is no longer configured");
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_agent_who_stops_announcing_is_signed_out_but_not_by_a_pause_of_the_matchmaker() {
+        let (mut silence, ann) = (Silence::default(), AgentId("ann".into()));
+        silence.rounds.insert(ann.clone(), 0);
+        let hour = 3_600_000;
+        for now in [0, hour, hour + 1, hour + 5_000, hour + 10_000] {
+            assert!(silence.take_silent(Time(now)).is_empty(), "at {now}");
+        }
+        assert_eq!(silence.take_silent(Time(hour + 15_000)), [ann]);
     }
 }

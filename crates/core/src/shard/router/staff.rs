@@ -1,6 +1,6 @@
 //! What a node's router answers by itself, from what the node has whatever it owns: the same for one node and for many. Never finds an owner.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::OwnerSearch;
@@ -19,6 +19,7 @@ use crate::shard::api::{
     ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
     StaffRouter, Wait,
 };
+use crate::shard::config::former::Wanted;
 use crate::shard::config::versions;
 use crate::shard::history::{agent_days, threads, workbins};
 use crate::shard::services::NodeServices;
@@ -171,6 +172,15 @@ impl<R: NodeRouter> ParkingLists for R {
         let (rows, now) = (self.services().rows.clone(), self.services().runtime.now());
         let reader = self.services().contacts();
         Box::pin(async move { workbins::list((&*rows, &reader), (&workbin, &units), &paging, now).await })
+    }
+
+    fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>> {
+        let (loading, centers) =
+            (self.services().load_former(Wanted::AllAgents), self.services().centers.clone());
+        Box::pin(async move {
+            loading.await.map_err(|_| RequestError::Unknown)?;
+            Ok(centers.former_workbins())
+        })
     }
 
     fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>> {

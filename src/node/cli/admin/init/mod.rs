@@ -135,6 +135,10 @@ key_sha256 = "{key_hash}"
 roles = ["admin"]
 units = ["main"]
 
+# Offers go to the agent with the lowest share of capacity in use.
+[routing]
+balance_load = true
+
 # Retention periods go here and into each service. Nothing is deleted without one.
 [privacy]
 "#,

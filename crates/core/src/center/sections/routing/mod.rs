@@ -7,7 +7,7 @@ pub mod skill;
 pub mod workbin;
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Duration, HOUR, SECOND};
+use crate::center::reader::formats::{Duration, Flag, HOUR, SECOND};
 
 /// `[routing]`: rules for all queues. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -16,4 +16,8 @@ pub struct Routing {
     /// default priority is strict.
     #[key(Duration(SECOND..=24 * HOUR))]
     pub priority_aging: Option<u64>,
+    /// Whether offers go to the agent with the lowest share of capacity in use. Idle time and `skill_weight`
+    /// then decide between equal shares.
+    #[key(Flag)]
+    pub balance_load: bool,
 }

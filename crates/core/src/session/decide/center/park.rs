@@ -1,6 +1,6 @@
 //! Parking a conversation, and who may resume it. `wake` brings it back.
 
-use crate::center::{PARK_FOR_MAX, StaffRole};
+use crate::center::PARK_FOR_MAX;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{Actor, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Park, Parked};
 use crate::session::{DecisionContext, Present, Refusal, Session};
@@ -16,7 +16,7 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Option<Result<u32, Refusal>> {
         let parking = self.paused()?;
-        if !parking.is_open_to(agent) && !is_supervisor {
+        if !parking.is_open_to(agent) && !is_supervisor && !self.is_orphaned(rules.center) {
             return Some(Err(Refusal::NotAllowed));
         }
         let own = rules.center.agents.get(agent).filter(|_| parking.agent() == Some(agent));
@@ -45,7 +45,10 @@ impl DecisionBuilder<'_> {
         after: Option<Seq>,
     ) -> Result<(), Refusal> {
         self.require_collaboration_level()?;
-        let has_access = |agent| self.state.paused().is_some_and(|parking| parking.is_open_to(agent));
+        let has_access = |agent| {
+            self.state.paused().is_some_and(|parking| parking.is_open_to(agent))
+                || self.state.is_orphaned(self.rules.center)
+        };
         if !caller.agent.is_some_and(has_access) {
             self.assignment_for(caller)?;
         }
@@ -107,13 +110,7 @@ impl DecisionBuilder<'_> {
 
     /// Whether the workbin exists in the conversation's unit.
     fn is_usable(&self, workbin: &WorkbinId) -> bool {
-        let (center, unit) = (self.rules.center, self.state.unit());
-        match workbin {
-            WorkbinId::Group(name) => center.workbins.get(name).is_some_and(|workbin| workbin.unit == unit),
-            WorkbinId::Agent(agent) => center.agents.get(agent).is_some_and(|agent| {
-                agent.roles.contains(&StaffRole::Agent) && agent.units.iter().any(|own| own == unit)
-            }),
-        }
+        self.rules.center.has_workbin(workbin, self.state.unit())
     }
 
     fn due_of(&self, park: &Park) -> Result<Time, Refusal> {

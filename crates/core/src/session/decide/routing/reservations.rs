@@ -92,7 +92,7 @@ impl DecisionBuilder<'_> {
             agent: agent.clone(),
             queue: queue.to_owned(),
             deadline,
-            reasons: terms.reasons.clone().filter(|_| self.rules.has_level(3)),
+            reasons: terms.reasons.clone().filter(|reasons| reasons.fit_level(self.rules.center.level)),
         };
         self.system(Audience::Staff, what);
         ReservationReply::Held

@@ -1,5 +1,6 @@
 //! The state of a conversation from being parked until an agent has it again.
 
+use crate::center::Center;
 use crate::codec::{Redacted, Row};
 use crate::session::event::OnDue;
 use crate::session::{Phase, Session};
@@ -89,6 +90,14 @@ impl Session {
     #[must_use]
     pub fn is_parked(&self) -> bool {
         self.park.current.as_ref().is_some_and(|parking| parking.stage == ParkStage::Parked)
+    }
+
+    /// Whether it is parked in a workbin that its unit no longer has, such as that of a removed agent. It is
+    /// then open to all agents of the unit, as in a group workbin.
+    #[must_use]
+    pub fn is_orphaned(&self, center: &Center) -> bool {
+        let workbin = self.paused().and_then(|parking| parking.workbin.as_ref());
+        workbin.is_some_and(|workbin| !center.has_workbin(workbin, self.unit()))
     }
 
     /// The parking of a conversation that is parked, or whose agent is being alerted.

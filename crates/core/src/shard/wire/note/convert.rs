@@ -61,10 +61,19 @@ impl PeerNote {
             ToMatchmaker::Unseek(id) => MatchmakerNote::Unseek(id.session, id.consult),
             ToMatchmaker::Announce(
                 agent,
-                Availability { queues, ready, free, free_consults, idle_since },
+                Availability { queues, ready, free, free_consults, idle_since, load, capacity },
             ) => {
                 let is_full = ready && free == 0;
-                MatchmakerNote::Announce { agent, queues, free, idle_since, is_full, free_consults }
+                MatchmakerNote::Announce {
+                    agent,
+                    queues,
+                    free,
+                    idle_since,
+                    is_full,
+                    free_consults,
+                    load,
+                    capacity,
+                }
             }
             ToMatchmaker::Gone(agent) => MatchmakerNote::Gone(agent),
             ToMatchmaker::Answered(reservation, result) => MatchmakerNote::Answered(reservation, result),
@@ -99,9 +108,21 @@ impl From<MatchmakerNote> for ToMatchmaker {
         match note {
             MatchmakerNote::Seek(session, seek) => Self::Seek(session, seek),
             MatchmakerNote::Unseek(session, consult) => Self::Unseek(RequestId { session, consult }),
-            MatchmakerNote::Announce { agent, queues, free, idle_since, is_full, free_consults } => {
+            MatchmakerNote::Announce {
+                agent,
+                queues,
+                free,
+                idle_since,
+                is_full,
+                free_consults,
+                load,
+                capacity,
+            } => {
                 let ready = is_full || free > 0;
-                Self::Announce(agent, Availability { queues, ready, free, free_consults, idle_since })
+                Self::Announce(
+                    agent,
+                    Availability { queues, ready, free, free_consults, idle_since, load, capacity },
+                )
             }
             MatchmakerNote::Gone(agent) => Self::Gone(agent),
             MatchmakerNote::Answered(reservation, result) => Self::Answered(reservation, result),

@@ -84,6 +84,8 @@ pub enum MatchmakerNote {
         /// The agent is ready although `free` is 0.
         #[peer(184)] is_full: bool,
         #[peer(185, default)] free_consults: u32,
+        #[peer(135, default)] load: u32,
+        #[peer(136, default)] capacity: u32,
     },
     /// An agent is no longer signed in.
     #[peer(8)]

@@ -117,6 +117,8 @@ fn desk_note() -> impl Strategy<Value = MatchmakerNote> {
                 idle_since,
                 is_full: free == 0,
                 free_consults: free % 5,
+                load: free % 7,
+                capacity: free % 11,
             }
         }),
         agent().prop_map(MatchmakerNote::Gone),
@@ -212,6 +214,8 @@ fn for_the_desk() -> [MatchmakerNote; 8] {
         idle_since: Time(77),
         is_full,
         free_consults,
+        load: 0,
+        capacity: 0,
     };
     let refusal = AgentRefusal::Malformed { field: known()[1], wants: known()[3] };
     [

@@ -32,7 +32,8 @@ use crate::types::{JournalId, Seq};
 
 impl Worker {
     pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
-        if !has_nothing_new_for(journal, &who, &query) {
+        let center = self.shared.centers.current();
+        if !has_nothing_new_for(journal, &who, &query, &center) {
             if journal.window.published() == Seq(0) {
                 return self.query_unpublished(journal, who, query);
             }
@@ -40,7 +41,7 @@ impl Worker {
                 return Self::hold_query(journal, who, query);
             }
         }
-        let reader = match reader(journal, &who) {
+        let reader = match reader(journal, &who, &center) {
             Ok(reader) => reader,
             Err(refusal) => return query.refuse(refusal.into()),
         };
@@ -314,7 +315,7 @@ impl Worker {
         let (rows, id) = (self.shared.rows.clone(), JournalId::Session(session.id()));
         match input {
             ToSession::Query(who, query) => {
-                let reader = in_unit_reader(&session, &who);
+                let reader = in_unit_reader(&session, &who, &self.shared.centers.current());
                 match (query, reader) {
                     (query, Err(refusal)) => query.refuse(refusal.into()),
                     (Query::Attach { reply, .. }, Ok(_)) => drop(reply.send(Err(Refusal::Stopped.into()))),
@@ -374,29 +375,34 @@ pub(super) fn in_units(session: &Session, who: &Principal) -> bool {
     }
 }
 
-fn in_unit_reader(session: &Session, who: &Principal) -> Result<Reader, Refusal> {
+fn in_unit_reader(session: &Session, who: &Principal, center: &Center) -> Result<Reader, Refusal> {
     if !in_units(session, who) {
         return Err(Refusal::NoSession);
     }
-    session.reader(&who.by, is_supervisor(who))
+    session.reader_in(center, &who.by, is_supervisor(who))
 }
 
-fn reader(journal: &OpenJournal, who: &Principal) -> Result<Reader, Refusal> {
+fn reader(journal: &OpenJournal, who: &Principal, center: &Center) -> Result<Reader, Refusal> {
     let session = journal.session().ok_or(Refusal::NoSession)?;
-    Ok(in_unit_reader(session, who)?.as_of(journal.readable()))
+    Ok(in_unit_reader(session, who, center)?.as_of(journal.readable()))
 }
 
 /// Whether a new follower would get none of the adopted, unpublished events. Attaching it then discloses
 /// nothing and needs no claim. After a node fails, most clients that reconnect are up to date and send
 /// nothing.
-pub(super) fn has_nothing_new_for(journal: &OpenJournal, who: &Principal, query: &Query) -> bool {
+pub(super) fn has_nothing_new_for(
+    journal: &OpenJournal,
+    who: &Principal,
+    query: &Query,
+    center: &Center,
+) -> bool {
     let Query::Attach { from, .. } = query else { return false };
     let (shown, last) = (journal.readable(), journal.window.last());
     let is_open = journal.session().is_some_and(|session| session.phase() != Phase::Stopped);
     if shown == last || *from > last || !is_open || journal.gauge.is_quarantined() {
         return false;
     }
-    let Ok(reader) = reader(journal, who) else { return false };
+    let Ok(reader) = reader(journal, who, center) else { return false };
     let mut news = journal.recent.iter().rev().take_while(|recent| recent.seq > shown.max(*from));
     let is_news = |item: &Item| matches!(item, Item::Session(event) if reader.may_see(event));
     journal.recent_covers(*from) && !reader.is_over(last) && !news.any(|recent| is_news(&recent.item))

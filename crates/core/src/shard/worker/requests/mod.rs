@@ -93,7 +93,7 @@ impl Worker {
         if !Self::is_claimed(journal) {
             return match input {
                 PendingInput::Session(ToSession::Query(who, query)) => {
-                    !super::read::has_nothing_new_for(journal, who, query)
+                    !super::read::has_nothing_new_for(journal, who, query, &self.shared.centers.current())
                 }
                 // New events may be pipelined behind the claim (rule 7), and every response waits for it. A
                 // sender that is ahead of the adopted events must wait.

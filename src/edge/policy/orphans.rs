@@ -1,0 +1,60 @@
+//! Finds the workbins that were removed from a unit, such as those of former agents, and that still hold some of
+//! its conversations. Desks poll the list of workbins, so the result is cached.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+
+use crate::center::Center;
+use crate::edge::ApiState;
+use crate::shard::api::parking::Paging;
+use crate::shard::api::{RequestError, StaffRouter};
+use crate::types::WorkbinId;
+
+/// Nanoseconds for which a scan is used if the configuration does not change. Nothing can be parked in these
+/// workbins, so the result only lists too much.
+const SCAN_EVERY: u64 = 600 * 1_000_000_000;
+const CONCURRENT_READS: usize = 8;
+/// The entries of a workbin from which its units are taken.
+const ENTRIES_READ: usize = 100;
+
+/// Each orphaned workbin, with the units whose conversations are left in it.
+pub(crate) type Orphans = BTreeMap<WorkbinId, BTreeSet<String>>;
+
+/// The result of the last scan.
+#[derive(Default)]
+pub struct OrphanCache(tokio::sync::Mutex<Option<Scan>>);
+
+struct Scan {
+    version: u64,
+    at: u64,
+    orphans: Arc<Orphans>,
+}
+
+/// The orphaned workbins of all units.
+pub(super) async fn find(shared: &ApiState, router: &dyn StaffRouter) -> Result<Arc<Orphans>, RequestError> {
+    let mut last = shared.orphans.0.lock().await;
+    let (center, now) = (shared.center(), shared.runtime.monotonic());
+    let is_fresh = |scan: &&Scan| scan.version == center.version && now.saturating_sub(scan.at) < SCAN_EVERY;
+    if let Some(scan) = last.as_ref().filter(is_fresh) {
+        return Ok(scan.orphans.clone());
+    }
+    let former = router.former_workbins().await?;
+    let reads: Vec<_> = former.into_iter().map(|workbin| left_in(workbin, &center, router)).collect();
+    let mut orphans: Orphans = stream::iter(reads).buffered(CONCURRENT_READS).try_collect().await?;
+    orphans.retain(|_, units| !units.is_empty());
+    let orphans = Arc::new(orphans);
+    *last = Some(Scan { version: center.version, at: now, orphans: orphans.clone() });
+    Ok(orphans)
+}
+
+async fn left_in(
+    workbin: WorkbinId,
+    center: &Center,
+    router: &dyn StaffRouter,
+) -> Result<(WorkbinId, BTreeSet<String>), RequestError> {
+    let units = center.units.keys().filter(|unit| !center.has_workbin(&workbin, unit)).cloned().collect();
+    let page = router.workbin(workbin.clone(), units, Paging { limit: ENTRIES_READ, cursor: None }).await?;
+    Ok((workbin, page.heads.into_iter().map(|(_, head)| head.unit).collect()))
+}
