@@ -88,7 +88,8 @@ impl Simulator {
         if !matches!(status, Some(200..300)) {
             return Err(status);
         }
-        if self.world().faults.occurs(webhook.kind, Fault::DuplicateWebhook) {
+        // An SMS center never repeats a delivery whose response it has received.
+        if webhook.kind != Kind::Smpp && self.world().faults.occurs(webhook.kind, Fault::DuplicateWebhook) {
             let (simulator, webhook) = (self.clone(), webhook.clone());
             tokio::spawn(async move { simulator.post(&webhook).await });
         }

@@ -1,7 +1,9 @@
 //! Reads a `deliver_sm` or `data_sm`. The text stays bytes, because a character can span two parts.
+//!
+//! SMS centers often violate SMPP's lengths and terminators, and a rejection loses the message. So only the
+//! position of the mandatory fields is required, and TLVs that cannot be read are skipped.
 
-use rusmpp::Pdu;
-use rusmpp::tlvs::{Tlv, TlvValue};
+use rusmpp::CommandId;
 
 use crate::{RawReceipt, address};
 
@@ -9,6 +11,14 @@ use crate::{RawReceipt, address};
 const MESSAGE_TYPE: u8 = 0x3C;
 const RECEIPT: u8 = 0x04;
 pub(crate) const HAS_HEADER: u8 = 0x40;
+
+/// The tags of TLVs.
+const RECEIPTED_ID: u16 = 0x001E;
+const SAR_REFERENCE: u16 = 0x020C;
+const SAR_TOTAL: u16 = 0x020E;
+const SAR_NUMBER: u16 = 0x020F;
+const MESSAGE_PAYLOAD: u16 = 0x0424;
+const MESSAGE_STATE: u16 = 0x0427;
 
 /// What the SMS center delivered.
 #[derive(Clone, PartialEq, Eq)]
@@ -65,16 +75,19 @@ struct Options<'a> {
 }
 
 impl<'a> Options<'a> {
-    fn read(tlvs: &'a [Tlv]) -> Self {
-        let mut options = Self::default();
-        for value in tlvs.iter().filter_map(Tlv::value) {
-            match value {
-                TlvValue::MessagePayload(payload) => options.payload = Some(&payload.value[..]),
-                TlvValue::SarMsgRefNum(reference) => options.reference = Some(*reference),
-                TlvValue::SarTotalSegments(total) => options.total = *total,
-                TlvValue::SarSegmentSeqnum(number) => options.number = *number,
-                TlvValue::ReceiptedMessageId(id) => options.message_id = Some(id.as_str().to_owned()),
-                TlvValue::MessageState(state) => options.state = Some(u8::from(*state)),
+    fn read(bytes: &'a [u8]) -> Self {
+        // Some SMS centers terminate `short_message` with a NUL, which is also the first byte of many tags.
+        let after_nul = bytes.strip_prefix(b"\0").filter(|rest| !is_aligned(bytes) && is_aligned(rest));
+        let (mut fields, mut options) = (Fields(after_nul.unwrap_or(bytes)), Self::default());
+        while let Some((tag, length)) = fields.tlv_header() {
+            let value = fields.up_to(length);
+            match tag {
+                MESSAGE_PAYLOAD if !value.is_empty() => options.payload = Some(value),
+                SAR_REFERENCE => options.reference = number(value),
+                SAR_TOTAL => options.total = number(value).unwrap_or(0),
+                SAR_NUMBER => options.number = number(value).unwrap_or(0),
+                RECEIPTED_ID => options.message_id = Some(latin1(value)).filter(|id| !id.is_empty()),
+                MESSAGE_STATE => options.state = number(value),
                 _ => {}
             }
         }
@@ -82,27 +95,83 @@ impl<'a> Options<'a> {
     }
 }
 
+/// The unread rest of a PDU's body.
+struct Fields<'a>(&'a [u8]);
+
+impl<'a> Fields<'a> {
+    fn bytes<const N: usize>(&mut self) -> Option<[u8; N]> {
+        let (first, rest) = self.0.split_first_chunk()?;
+        self.0 = rest;
+        Some(*first)
+    }
+
+    /// The next `length` bytes, or as many as are left.
+    fn up_to(&mut self, length: usize) -> &'a [u8] {
+        let (first, rest) = self.0.split_at(length.min(self.0.len()));
+        self.0 = rest;
+        first
+    }
+
+    /// A string of any length with its terminator.
+    fn string(&mut self) -> Option<&'a [u8]> {
+        let end = self.0.iter().position(|byte| *byte == 0)?;
+        Some(self.up_to(end + 1))
+    }
+
+    fn address(&mut self) -> Option<String> {
+        let [ton, _npi] = self.bytes()?;
+        Some(address::read(ton.into(), &latin1(self.string()?)))
+    }
+
+    fn tlv_header(&mut self) -> Option<(u16, usize)> {
+        let (tag, length) = (self.bytes()?, self.bytes()?);
+        Some((u16::from_be_bytes(tag), u16::from_be_bytes(length).into()))
+    }
+}
+
+/// Whether the bytes are whole TLVs, followed at most by a NUL.
+fn is_aligned(bytes: &[u8]) -> bool {
+    let mut fields = Fields(bytes);
+    while !matches!(fields.0, [] | [0]) {
+        if fields.tlv_header().is_none_or(|(_, length)| fields.up_to(length).len() < length) {
+            return false;
+        }
+    }
+    true
+}
+
+/// A big-endian number of any width.
+fn number<T: TryFrom<u32>>(bytes: &[u8]) -> Option<T> {
+    let add = |sum: u32, byte: &u8| Some(sum.checked_mul(256)? | u32::from(*byte));
+    bytes.iter().try_fold(0, add)?.try_into().ok()
+}
+
+/// The characters before the first NUL.
+fn latin1(bytes: &[u8]) -> String {
+    bytes.iter().take_while(|byte| **byte != 0).copied().map(char::from).collect()
+}
+
 impl Incoming {
-    /// `None` for any other PDU.
-    pub(crate) fn read(pdu: &Pdu) -> Option<Self> {
-        let (source, destination, content) = match pdu {
-            Pdu::DeliverSm(sm) => (
-                address::read(sm.source_addr_ton, sm.source_addr.as_str()),
-                address::read(sm.dest_addr_ton, sm.destination_addr.as_str()),
-                content(sm.esm_class.into(), sm.data_coding.into(), sm.short_message(), sm.tlvs()),
-            ),
-            Pdu::DataSm(sm) => (
-                address::read(sm.source_addr_ton, sm.source_addr.as_str()),
-                address::read(sm.dest_addr_ton, sm.destination_addr.as_str()),
-                content(sm.esm_class.into(), sm.data_coding.into(), &[], sm.tlvs()),
-            ),
-            _ => return None,
+    /// Reads the body of a `deliver_sm` or `data_sm`; `None` if it ends within the mandatory fields.
+    pub(crate) fn read(command: CommandId, body: &[u8]) -> Option<Self> {
+        let mut fields = Fields(body);
+        let _service_type = fields.string()?;
+        let (source, destination) = (fields.address()?, fields.address()?);
+        let content = if command == CommandId::DataSm {
+            let [esm_class, _registered_delivery, data_coding] = fields.bytes()?;
+            content(esm_class, data_coding, &[], fields.0)
+        } else {
+            let [esm_class, _protocol, _priority] = fields.bytes()?;
+            let (_schedule, _validity) = (fields.string()?, fields.string()?);
+            let [_registered_delivery, _replace, data_coding, _default_message, length] = fields.bytes()?;
+            let short_message = fields.up_to(length.into());
+            content(esm_class, data_coding, short_message, fields.0)
         };
         Some(Self { source, destination, content })
     }
 }
 
-fn content(esm_class: u8, data_coding: u8, short_message: &[u8], tlvs: &[Tlv]) -> Content {
+fn content(esm_class: u8, data_coding: u8, short_message: &[u8], tlvs: &[u8]) -> Content {
     let options = Options::read(tlvs);
     let data = options.payload.unwrap_or(short_message);
     let (header, bytes) = if esm_class & HAS_HEADER == 0 { (&[][..], data) } else { split_header(data) };

@@ -45,7 +45,7 @@ async fn long_messages_travel_in_parts_and_an_emoji_may_span_two() {
     let parts = phone.webhooks(Action::text(&text));
     assert_eq!(parts.len(), 2);
     let short = phone.webhook(Action::text("Thanks"));
-    for delivery in [&parts[1], &parts[1], &parts[0], &parts[0], &short, &short] {
+    for delivery in [&parts[1], &parts[1], &parts[0], &parts[0], &short] {
         assert_eq!(harness.simulator.post(delivery).await, Some(200));
     }
     assert_eq!(inbound(&harness, &phone).await, [text.as_str(), "Thanks"]);
@@ -162,4 +162,23 @@ async fn the_bind_follows_the_configuration_and_its_failure_is_reported() {
     let (channel, code, output, is_alerting) = report("\"simulate\"", "ok").await;
     assert_eq!((channel.get("webhook_url"), code, is_alerting), (None, Some(0), false), "{output}");
     binds(&harness, (1, 1)).await;
+}
+
+#[tokio::test]
+async fn the_same_answer_counts_twice_once_the_first_was_acknowledged() {
+    let (harness, phone) = start().await;
+    for _ in 0..3 {
+        phone.text("1").await;
+    }
+    assert_eq!(inbound(&harness, &phone).await, ["1"; 3]);
+}
+
+#[tokio::test]
+async fn a_long_password_is_accepted_with_a_warning() {
+    let (harness, _) = start().await;
+    let good = std::fs::read_to_string(harness.node.scratch().join("center.toml")).unwrap();
+    let long = good.replace("\"simulate\"", "\"twelve-chars\"");
+    std::fs::write(harness.node.scratch().join("next.toml"), long).unwrap();
+    let applied = harness.node.command_line(&["apply", "next.toml"]).await;
+    assert!(applied.status.success() && format!("{applied:?}").contains("8 characters"), "{applied:?}");
 }

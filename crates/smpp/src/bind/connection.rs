@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use holdfast_channels::Reason;
 use rusmpp::{CommandId, Pdu};
 use tokio::sync::mpsc::UnboundedReceiver;
-use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
+use tokio::time::{Instant, MissedTickBehavior, interval_at, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::frames::{self, FIRST_SEQUENCE, Frame, Frames};
@@ -57,17 +57,22 @@ impl Connection {
         lanes: &mut Lanes<'_, L>,
         stop: &CancellationToken,
     ) -> Result<(), Reason> {
-        let mut ticks = interval(self.timing.response / TICKS);
+        let period = self.timing.response / TICKS;
+        let mut ticks = interval_at(Instant::now() + period, period);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             tokio::select! {
                 frame = self.frames.read() => {
-                    let rejection = self.handle(frame?).await?.and_then(|delivery| lanes.push(delivery));
+                    let frame = frame?;
+                    if let Some((sent, _)) = self.pending.get(&frame.sequence).filter(|_| frame.is_response()) {
+                        lanes.confirm(*sent);
+                    }
+                    let rejection = self.handle(frame).await?.and_then(|delivery| lanes.push(delivery));
                     self.write(rejection.as_slice()).await?;
                 }
                 Some(responses) = lanes.next() => self.write(&responses).await?,
                 Some(submission) = self.submissions.recv() => self.submit(submission).await?,
-                _ = ticks.tick() => self.check_timers().await?,
+                _ = ticks.tick() => self.check_timers(lanes.awaits_confirmation()).await?,
                 () = stop.cancelled() => return Ok(()),
             }
         }
@@ -120,7 +125,8 @@ impl Connection {
         if waiter.response.is_closed() { Ok(()) } else { self.request(frame, Some(waiter)).await }
     }
 
-    async fn check_timers(&mut self) -> Result<(), Reason> {
+    /// The response to an `enquire_link` also confirms that our earlier responses have arrived.
+    async fn check_timers(&mut self, awaits_confirmation: bool) -> Result<(), Reason> {
         let limit = self.timing.response;
         if self.pending.values().any(|(sent, waiter)| waiter.is_none() && sent.elapsed() >= limit) {
             return Err(frames::silent());
@@ -128,7 +134,9 @@ impl Connection {
         let before = self.pending.len();
         self.pending.retain(|_, (sent, waiter)| waiter.is_none() || sent.elapsed() < limit);
         // An unanswered submission suggests a dead connection, which would make every retry unknown too.
-        if self.pending.len() < before || self.enquired_at.elapsed() >= self.timing.enquire {
+        let is_suspect = self.pending.len() < before;
+        let needs_probe = awaits_confirmation && self.pending.values().all(|(_, waiter)| waiter.is_some());
+        if is_suspect || needs_probe || self.enquired_at.elapsed() >= self.timing.enquire {
             self.enquired_at = Instant::now();
             self.request(Frame::request(&Pdu::EnquireLink), None).await?;
         }

@@ -7,10 +7,8 @@ use std::str::FromStr;
 use futures_util::{SinkExt as _, StreamExt as _};
 use holdfast_channels::{ErrorClass, Reason};
 use rusmpp::encode::{Length as _, owned::Encode as _};
-use rusmpp::pdus::{BindTransceiver, SubmitSm};
-use rusmpp::tokio_codec::CommandCodec;
+use rusmpp::pdus::SubmitSm;
 use rusmpp::types::OctetString;
-use rusmpp::values::InterfaceVersion;
 use rusmpp::{CommandId, Pdu};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
@@ -18,7 +16,7 @@ use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
 use tokio_rustls::rustls::pki_types::ServerName;
 use tokio_util::bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
-use tokio_util::codec::{Decoder as _, Framed, LengthDelimitedCodec};
+use tokio_util::codec::{Framed, LengthDelimitedCodec};
 use tokio_util::either::Either;
 
 use super::Settings;
@@ -32,6 +30,7 @@ const HEADER_BYTES: usize = 12;
 const RESPONSE_BIT: u32 = 0x8000_0000;
 /// The value of `registered_delivery` that requests a receipt for success and for failure.
 const FINAL_RECEIPT: u8 = 1;
+const VERSION_3_4: u8 = 0x34;
 /// The longest `message_id`.
 const ID_BYTES: usize = 64;
 /// The sequence number of the bind.
@@ -70,13 +69,17 @@ impl Frame {
         Ok(Self::request(&submit.build().into()))
     }
 
-    fn bind(settings: &Settings) -> Result<Self, Reason> {
-        let bind = BindTransceiver::builder()
-            .system_id(field(&settings.system_id, ErrorClass::AuthExpired, "`system_id`")?)
-            .password(field(settings.password.expose(), ErrorClass::AuthExpired, "`password`")?)
-            .system_type(field(&settings.system_type, ErrorClass::AuthExpired, "`system_type`")?)
-            .interface_version(InterfaceVersion::Smpp3_4);
-        Ok(Self { sequence: FIRST_SEQUENCE, ..Self::request(&bind.build().into()) })
+    /// Encoded here, because carriers issue longer passwords than SMPP and its library allow.
+    fn bind(settings: &Settings) -> Self {
+        let mut body = BytesMut::new();
+        for text in [&settings.system_id, settings.password.expose(), &settings.system_type] {
+            body.put_slice(text.as_bytes());
+            body.put_u8(0);
+        }
+        // The interface version, and an empty address range with its TON and NPI.
+        body.put_slice(&[VERSION_3_4, 0, 0, 0]);
+        let id = CommandId::BindTransceiver.into();
+        Self { id, status: status::OK, sequence: FIRST_SEQUENCE, body: body.freeze() }
     }
 
     /// The response to this request. That to a delivery has an empty `message_id`.
@@ -111,12 +114,7 @@ impl Frame {
 
     /// The content of a delivery; `None` if it is invalid.
     pub(super) fn incoming(&self) -> Option<Incoming> {
-        let rest = self.encode();
-        let mut whole = BytesMut::new();
-        whole.put_u32(u32::try_from(rest.len() + 4).ok()?);
-        whole.put_slice(&rest);
-        let command = CommandCodec::new().without_max_length().decode(&mut whole).ok()??;
-        Incoming::read(command.pdu()?)
+        Incoming::read(self.command(), &self.body)
     }
 
     fn encode(&self) -> Bytes {
@@ -154,7 +152,7 @@ impl Frames {
 
 /// Connects and binds.
 pub(super) async fn open(settings: &Settings) -> Result<Frames, Reason> {
-    let bind = Frame::bind(settings)?;
+    let bind = Frame::bind(settings);
     let opening = async {
         let connected = connect(settings).await;
         let mut frames = connected.map_err(|error| unreachable(&format!("Cannot connect: {error}.")))?;

@@ -1,39 +1,66 @@
 //! The deliveries of one connection that are not yet answered: in order per sender, and concurrent across
-//! senders.
+//! senders. Also tracks which responses the SMS center has received, because it redelivers only the others.
 
 use std::collections::{HashMap, VecDeque};
+use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
+use tokio::time::Instant;
 
 use super::Listener;
 use super::frames::Frame;
-use crate::{Content, Incoming, Unavailable, status};
+use crate::{Content, Incoming, Piece, Unavailable, status};
 
 /// Unanswered deliveries. The connection must keep reading responses, so further ones get a temporary error.
 const DELIVERIES_MAX: usize = 1_000;
+/// Responses that await confirmation. Further ones count as possibly lost.
+const UNCONFIRMED_MAX: usize = 10_000;
+/// The SMS center may have stopped waiting for a slower response.
+const PROMPT_RESPONSE: Duration = Duration::from_secs(5);
 
 /// The two addresses, and whether it holds messages. A receipt can wait for a send, and must not delay them.
 type Lane = (String, String, bool);
 
-/// A delivery that the listener has handled.
-type Handled = (Lane, Frame, Result<(), Unavailable>);
+struct Delivery {
+    request: Frame,
+    incoming: Incoming,
+    arrived: Instant,
+}
+
+/// A finished step of a lane. It has no delivery if it only confirmed a response.
+type Handled = (Lane, Option<(Delivery, Result<(), Unavailable>)>);
 
 pub(super) struct Lanes<'a, L> {
     listener: &'a L,
     running: FuturesUnordered<BoxFuture<'a, Handled>>,
-    /// Has an entry for each lane with a running delivery.
-    waiting: HashMap<Lane, VecDeque<(Frame, Incoming)>>,
+    /// Has an entry for each running lane.
+    waiting: HashMap<Lane, VecDeque<Delivery>>,
+    /// The latest message of an idle lane, with the time of its prompt response.
+    unconfirmed: HashMap<Lane, (Instant, Incoming)>,
     count: usize,
 }
 
 impl<'a, L: Listener> Lanes<'a, L> {
     pub(super) fn new(listener: &'a L) -> Self {
-        Self { listener, running: FuturesUnordered::new(), waiting: HashMap::new(), count: 0 }
+        let (waiting, unconfirmed) = (HashMap::new(), HashMap::new());
+        Self { listener, running: FuturesUnordered::new(), waiting, unconfirmed, count: 0 }
     }
 
-    pub(super) const fn is_empty(&self) -> bool {
-        self.count == 0
+    pub(super) fn is_empty(&self) -> bool {
+        self.running.is_empty()
+    }
+
+    pub(super) fn awaits_confirmation(&self) -> bool {
+        !self.unconfirmed.is_empty()
+    }
+
+    /// The SMS center has answered a request of this time, so it has read all earlier responses.
+    pub(super) fn confirm(&mut self, sent: Instant) {
+        let confirmed = self.unconfirmed.iter().filter(|(_, (responded, _))| *responded < sent);
+        for lane in confirmed.map(|(lane, _)| lane.clone()).collect::<Vec<_>>() {
+            self.start(lane, None, VecDeque::new());
+        }
     }
 
     /// Accepts a delivery, or returns its rejection.
@@ -48,12 +75,10 @@ impl<'a, L: Listener> Lanes<'a, L> {
         self.count += 1;
         let is_message = matches!(incoming.content, Content::Message(_));
         let lane = (incoming.source.clone(), incoming.destination.clone(), is_message);
+        let delivery = Delivery { request, incoming, arrived: Instant::now() };
         match self.waiting.get_mut(&lane) {
-            Some(queue) => queue.push_back((request, incoming)),
-            None => {
-                self.waiting.insert(lane.clone(), VecDeque::new());
-                self.start(lane, request, incoming);
-            }
+            Some(queue) => queue.push_back(delivery),
+            None => self.start(lane, Some(delivery), VecDeque::new()),
         }
         None
     }
@@ -61,22 +86,45 @@ impl<'a, L: Listener> Lanes<'a, L> {
     /// The next responses; `None` if nothing is running. Safe to cancel. A failure also rejects the deliveries
     /// behind it, which would otherwise overtake it.
     pub(super) async fn next(&mut self) -> Option<Vec<Frame>> {
-        let (lane, request, result) = self.running.next().await?;
+        let (lane, handled) = self.running.next().await?;
         let mut queue = self.waiting.remove(&lane).unwrap_or_default();
-        let status = if result.is_ok() { status::OK } else { status::TEMPORARY_ERROR };
-        let mut responses = vec![request.response(status)];
-        if result.is_err() {
-            responses.extend(queue.into_iter().map(|(request, _)| request.response(status)));
-        } else if let Some((request, incoming)) = queue.pop_front() {
-            self.waiting.insert(lane.clone(), queue);
-            self.start(lane, request, incoming);
+        let mut responses = Vec::new();
+        match handled {
+            Some((Delivery { request, incoming, arrived }, Ok(()))) => {
+                responses.push(request.response(status::OK));
+                // The reference of a long message already tells a new one from a redelivery.
+                let is_whole =
+                    matches!(incoming.content, Content::Message(Piece { concatenation: None, .. }));
+                if is_whole && arrived.elapsed() < PROMPT_RESPONSE && self.unconfirmed.len() < UNCONFIRMED_MAX
+                {
+                    self.unconfirmed.insert(lane.clone(), (Instant::now(), incoming));
+                }
+            }
+            Some((failed, Err(Unavailable))) => {
+                let rejected = std::iter::once(failed).chain(queue.drain(..));
+                responses.extend(rejected.map(|delivery| delivery.request.response(status::TEMPORARY_ERROR)));
+            }
+            None => {}
+        }
+        if let Some(delivery) = queue.pop_front() {
+            self.start(lane, Some(delivery), queue);
         }
         self.count -= responses.len();
         Some(responses)
     }
 
-    fn start(&mut self, lane: Lane, request: Frame, incoming: Incoming) {
-        let listener = self.listener;
-        self.running.push(Box::pin(async move { (lane, request, listener.receive(incoming).await) }));
+    /// A further delivery on the same connection also confirms the lane's last response: only a broken
+    /// connection loses a prompt one.
+    fn start(&mut self, lane: Lane, delivery: Option<Delivery>, queue: VecDeque<Delivery>) {
+        let (listener, confirmed) = (self.listener, self.unconfirmed.remove(&lane));
+        self.waiting.insert(lane.clone(), queue);
+        self.running.push(Box::pin(async move {
+            if let Some((_, earlier)) = confirmed {
+                listener.acknowledged(&earlier).await;
+            }
+            let Some(delivery) = delivery else { return (lane, None) };
+            let result = listener.receive(delivery.incoming.clone()).await;
+            (lane, Some((delivery, result)))
+        }));
     }
 }

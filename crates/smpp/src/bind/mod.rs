@@ -70,7 +70,13 @@ pub trait Listener: Send + Sync {
     /// messages of one sender are passed one at a time.
     fn receive(&self, incoming: Incoming) -> impl Future<Output = Result<(), Unavailable>> + Send;
 
-    /// A delivery violated SMPP, and was rejected permanently.
+    /// The SMS center has received the response to this message, so an identical one is no redelivery. Called
+    /// before the sender's next message is passed, and within a bounded time.
+    fn acknowledged(&self, _: &Incoming) -> impl Future<Output = ()> + Send {
+        std::future::ready(())
+    }
+
+    /// A delivery was too short to be read, and was rejected permanently.
     fn unreadable(&self);
 
     /// The bind was established, or else was lost or could not be established.

@@ -20,7 +20,7 @@ use self::rows::{HOUR, Key, MARKER, PART, Part, Prefix};
 use self::sets::Set;
 use crate::{Account, Concatenation, Content, Incoming, Piece, Unavailable};
 
-/// For this many milliseconds, an identical delivery is a duplicate.
+/// For this many milliseconds, an identical delivery is a duplicate, unless the first was acknowledged.
 const DUPLICATE_WITHIN: u64 = 60_000;
 /// An incomplete message is submitted when its first part is this old. It accepts parts for a minute less, so
 /// that no part joins it while it is being submitted.
@@ -105,6 +105,18 @@ impl<H: Host> Inbox<H> {
                 self.host.submit(self.account.receipt(customer, receipt)).await
             }
             Content::Notice => self.host.submit(InboundEvent::ignored("", Ignored::Notice)).await,
+        }
+    }
+
+    /// Forgets a message whose response the SMS center has received, so that the same text counts again.
+    ///
+    /// # Errors
+    /// An identical message may still be taken for a redelivery.
+    pub async fn acknowledged(&self, incoming: &Incoming) -> Result<(), Unavailable> {
+        let Content::Message(piece) = &incoming.content else { return Ok(()) };
+        match self.recent_marker(self.marker_prefix(&incoming.source, piece)).await? {
+            Some(marker) => self.host.write(vec![marker.delete()]).await,
+            None => Ok(()),
         }
     }
 

@@ -24,13 +24,17 @@ const ENQUIRE: u32 = 0x15;
 type Delivery = (Incoming, oneshot::Sender<Result<(), Unavailable>>);
 
 /// Lets the test decide the result of each delivery. One that the test drops counts as stored.
-struct Recorder(mpsc::UnboundedSender<Delivery>);
+struct Recorder(mpsc::UnboundedSender<Delivery>, mpsc::UnboundedSender<Incoming>);
 
 impl Listener for Recorder {
     async fn receive(&self, incoming: Incoming) -> Result<(), Unavailable> {
         let (sender, result) = oneshot::channel();
         let _ = self.0.send((incoming, sender));
         result.await.unwrap_or(Ok(()))
+    }
+
+    async fn acknowledged(&self, incoming: &Incoming) {
+        let _ = self.1.send(incoming.clone());
     }
 
     fn unreadable(&self) {}
@@ -42,6 +46,7 @@ struct Center {
     socket: TcpListener,
     bind: Arc<Bind>,
     deliveries: mpsc::UnboundedReceiver<Delivery>,
+    acknowledged: mpsc::UnboundedReceiver<Incoming>,
 }
 
 /// The SMS center's end of a connection.
@@ -60,7 +65,7 @@ async fn soon<T>(future: impl Future<Output = T>) -> T {
 }
 
 fn patient() -> Timing {
-    let long = Duration::from_secs(60);
+    let long = Duration::from_secs(600);
     let first_backoff = Duration::from_millis(1);
     Timing {
         response: long,
@@ -79,14 +84,15 @@ impl Center {
             address: socket.local_addr().expect("an address").to_string(),
             tls: None,
             system_id: "esme1".to_owned(),
-            password: "secret".into(),
+            password: "a-long-secret".into(),
             system_type: String::new(),
             window: 2,
             timing,
         }));
         let ((sender, deliveries), running) = (mpsc::unbounded_channel(), bind.clone());
-        tokio::spawn(async move { running.run(&Recorder(sender)).await });
-        Self { socket, bind, deliveries }
+        let (confirmations, acknowledged) = mpsc::unbounded_channel();
+        tokio::spawn(async move { running.run(&Recorder(sender, confirmations)).await });
+        Self { socket, bind, deliveries, acknowledged }
     }
 
     async fn accept(&self, status: u32) -> Peer {
@@ -94,7 +100,7 @@ impl Center {
         stream.set_nodelay(true).expect("a socket");
         let mut peer = Peer(LengthDelimitedCodec::builder().length_adjustment(-4).new_framed(stream));
         let bind = peer.expect(BIND).await;
-        assert_eq!(bind.body, b"esme1\0secret\0\0\x34\0\0\0");
+        assert_eq!(bind.body, b"esme1\0a-long-secret\0\0\x34\0\0\0");
         peer.respond(&bind, status, if status == 0 { b"smsc\0" } else { b"" }).await;
         peer
     }
@@ -331,4 +337,54 @@ async fn a_stop_finishes_the_requests_in_progress_and_unbinds() {
     soon(stopped).await.unwrap();
     assert_eq!(soon(submission).await.unwrap().unwrap(), "id");
     assert_eq!(class(center.submit(CUSTOMER)).await, ErrorClass::Transient);
+}
+
+#[tokio::test]
+async fn irregular_fields_do_not_cost_the_delivery() {
+    let mut center = Center::start(patient()).await;
+    let mut peer = center.accept(0).await;
+    let mut content = async |body: Vec<u8>| {
+        peer.send([DELIVER, 0, 1], &body).await;
+        center.delivery().await.0.content
+    };
+    let regular = deliver_sm(CUSTOMER, 0, b"Hi", b"");
+    for body in [
+        deliver_sm(CUSTOMER, 0, b"Hi", b"\0"),
+        deliver_sm(CUSTOMER, 0, b"Hi", b"\x02\x04\0\x09x"),
+        deliver_sm(CUSTOMER, 0, b"Hi", b"\x04\x24\0\0"),
+        deliver_sm(CUSTOMER, 0, b"", b"\0\x04\x24\0\x02Hi"),
+        deliver_sm("Bäckerei with a name of over 21 bytes", 0, b"Hi", b""),
+        [b"LONGSERVICE", &regular[..]].concat(),
+        [&regular[..regular.len() - 3], b"\x09Hi"].concat(),
+    ] {
+        assert!(
+            matches!(content(body.clone()).await, Content::Message(piece) if piece.bytes == b"Hi"),
+            "{body:?}"
+        );
+    }
+    let tlvs = b"\x04\x23\0\x04\x03\0\0\x01\0\x1e\0\x03abc\x04\x27\0\x04\0\0\0\x05";
+    for tlvs in [tlvs.to_vec(), [b"\0", &tlvs[..]].concat()] {
+        let Content::Receipt(receipt) = content(deliver_sm(CUSTOMER, 4, b"", &tlvs)).await else { panic!() };
+        assert_eq!((receipt.message_id.as_deref(), receipt.state), (Some("abc"), Some(5)));
+    }
+}
+
+#[tokio::test]
+async fn a_response_counts_as_received_only_once_the_connection_proves_alive() {
+    let mut center = Center::start(Timing { response: Duration::from_secs(3), ..patient() }).await;
+    let mut peer = center.accept(0).await;
+    for is_lost in [true, false] {
+        peer.send([DELIVER, 0, 1], &deliver_sm(CUSTOMER, 0, b"1", b"")).await;
+        drop(center.delivery().await);
+        assert_eq!(peer.acknowledgement().await, (1, 0));
+        let probe = peer.expect(ENQUIRE).await;
+        assert!(center.acknowledged.is_empty());
+        if is_lost {
+            drop(peer);
+            peer = center.accept(0).await;
+        } else {
+            peer.respond(&probe, 0, b"").await;
+        }
+    }
+    assert_eq!(soon(center.acknowledged.recv()).await.unwrap().source, CUSTOMER);
 }

@@ -15,6 +15,8 @@ use crate::outbound::channels::Channels;
 /// How long a delivery is retried, for example during a failover, before it gets a temporary error. An SMS
 /// center waits about 30 seconds, and may then postpone the message for minutes.
 const STORE_TIMEOUT: Duration = Duration::from_secs(20);
+/// How long the acknowledgement of a message may delay the sender's next one.
+const FORGET_TIMEOUT: Duration = Duration::from_secs(3);
 const FIRST_BACKOFF: Duration = Duration::from_millis(50);
 const LONGEST_BACKOFF: Duration = Duration::from_secs(2);
 const SCAN_INTERVAL: Duration = Duration::from_secs(60);
@@ -26,10 +28,32 @@ pub(super) struct Receiver {
 }
 
 impl Receiver {
-    async fn store(&self, incoming: &Incoming) -> Result<(), Unavailable> {
+    fn inbox(&self, incoming: &Incoming) -> Result<Inbox<ChannelRows<'_>>, Unavailable> {
         let center = self.channels.router.center();
-        let name = self.channel_of(&center, incoming).ok_or(Unavailable)?;
-        self.channels.inbox(&center, name)?.receive(incoming).await
+        self.channels.inbox(&center, self.channel_of(&center, incoming).ok_or(Unavailable)?)
+    }
+
+    async fn store(&self, incoming: &Incoming) -> Result<(), Unavailable> {
+        self.inbox(incoming)?.receive(incoming).await
+    }
+
+    async fn forget(&self, incoming: &Incoming) -> Result<(), Unavailable> {
+        self.inbox(incoming)?.acknowledged(incoming).await
+    }
+
+    /// Retries with backoff. Returns whether it succeeded within `limit`.
+    async fn retry<F>(&self, limit: Duration, attempt: impl Fn() -> F) -> bool
+    where
+        F: Future<Output = Result<(), Unavailable>>,
+    {
+        let retrying = async move {
+            let mut backoff = FIRST_BACKOFF;
+            while attempt().await.is_err() {
+                self.channels.runtime.sleep(backoff).await;
+                backoff = LONGEST_BACKOFF.min(backoff * 2);
+            }
+        };
+        self.channels.timeout(limit, retrying).await.is_some()
     }
 
     /// Channels with one login receive each other's deliveries, which are assigned by the business's number.
@@ -51,21 +75,21 @@ impl Receiver {
 
 impl Listener for Receiver {
     async fn receive(&self, incoming: Incoming) -> Result<(), Unavailable> {
-        let retrying = async {
-            let mut backoff = FIRST_BACKOFF;
-            while self.store(&incoming).await.is_err() {
-                self.channels.runtime.sleep(backoff).await;
-                backoff = LONGEST_BACKOFF.min(backoff * 2);
-            }
-        };
-        let stored = self.channels.timeout(STORE_TIMEOUT, retrying).await;
-        if stored.is_none() {
-            metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "failed"]).inc();
+        if self.retry(STORE_TIMEOUT, || self.store(&incoming)).await {
+            return Ok(());
         }
-        stored.ok_or(Unavailable)
+        metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "failed"]).inc();
+        Err(Unavailable)
+    }
+
+    async fn acknowledged(&self, incoming: &Incoming) {
+        if !self.retry(FORGET_TIMEOUT, || self.forget(incoming)).await {
+            tracing::warn!(outside = self.name, "cannot record that an SMS was acknowledged");
+        }
     }
 
     fn unreadable(&self) {
+        tracing::warn!(outside = self.name, "rejected a truncated delivery from the SMS center");
         metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "rejected"]).inc();
     }
 

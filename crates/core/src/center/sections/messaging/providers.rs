@@ -4,7 +4,7 @@ use super::formats::{provider_id, rotating, sms_sender};
 use crate::center::reader::formats::{
     Choice, Duration, Flag, HOUR, Integer, List, SECOND, Scalar, Text, secret, sorted, trimmed,
 };
-use crate::center::reader::{Format, Section, Table};
+use crate::center::reader::{Format, Input, Section, Table};
 use crate::center::sections::integrations::credentials::{
     KEY_BYTES, check_line, check_signing_secret, endpoint, key_id, secret_token, token,
 };
@@ -238,8 +238,8 @@ pub struct Smpp {
     /// The system ID of the bind, of up to 15 characters.
     #[key(token(15), required)]
     pub system_id: String,
-    /// The password of the bind, of up to 8 characters.
-    #[key(secret(limits::NAME_CHARS, check_smpp_password).then(trimmed), required)]
+    /// The password of the bind. SMPP allows 8 characters, but some providers issue longer ones.
+    #[key(secret(limits::NAME_CHARS, check_smpp_password).then(trimmed).then(warn_if_long), required)]
     pub password: Secret,
     /// The system type of the bind, if the SMS center requires one.
     #[key(Scalar(12))]
@@ -319,6 +319,14 @@ fn check_smpp_url(url: &str) -> Result<(), &'static str> {
 }
 
 fn check_smpp_password(password: &str) -> Result<(), &'static str> {
-    let valid = password.trim().len() <= 8 && password.trim().bytes().all(|byte| byte.is_ascii_graphic());
-    if valid { Ok(()) } else { Err("must be at most 8 ASCII characters, the limit of SMPP") }
+    let valid = password.trim().bytes().all(|byte| byte.is_ascii_graphic());
+    if valid { Ok(()) } else { Err("must be ASCII characters without spaces") }
+}
+
+fn warn_if_long(password: Secret, input: &mut Input<'_>) -> Option<Secret> {
+    if password.file().is_none() && password.len() > 8 {
+        input.require_level(4);
+        input.warn("is longer than the 8 characters that SMPP allows, so some SMS centers reject it");
+    }
+    Some(password)
 }
