@@ -5,6 +5,9 @@ use std::sync::OnceLock;
 
 use reqwest::{Client, ClientBuilder};
 
+/// Web application firewalls and some media hosts reject requests without one.
+const USER_AGENT: &str = concat!("holdfast/", env!("CARGO_PKG_VERSION"));
+
 /// The HTTP client could not be built.
 #[derive(Clone, Debug, thiserror::Error)]
 #[error("cannot build an HTTP client: {0}")]
@@ -38,9 +41,10 @@ impl LazyClient {
 /// # Errors
 /// The options are invalid.
 pub fn build(configure: impl Fn(ClientBuilder) -> ClientBuilder) -> Result<Client, ClientError> {
-    configure(Client::builder())
+    let builder = || configure(Client::builder().user_agent(USER_AGENT));
+    builder()
         .build()
-        .or_else(|_| configure(Client::builder()).tls_certs_only([]).build())
+        .or_else(|_| builder().tls_certs_only([]).build())
         .map_err(|error| ClientError(describe(error)))
 }
 

@@ -64,13 +64,12 @@ impl Post<'_> {
         if id.is_empty() || id == self.account.adapter.account() {
             return Ok(Some(self.account.clone()));
         }
-        match self.channels.sibling(&self.channels.router().center(), &self.account, id) {
-            Ok(other) => {
-                Ok(other.adapter.parse_webhook(&self.context, &self.request).is_ok().then_some(other))
-            }
-            Err(NoAccount::NotConfigured) => Ok(None),
-            Err(NoAccount::Suspended) => Err(Code::Unknown.into()),
-        }
+        let other = match self.channels.sibling(&self.channels.router().center(), &self.account, id) {
+            Ok(other) => other.adapter.parse_webhook(&self.context, &self.request).is_ok().then_some(other),
+            Err(NoAccount::NotConfigured) => None,
+            Err(NoAccount::Suspended) => return Err(Code::Unknown.into()),
+        };
+        Ok(other.or_else(|| self.account.provider.keeps_other_accounts.then(|| self.account.clone())))
     }
 
     /// A failure stops only its customer's events, so a redelivery has less to do.

@@ -57,7 +57,8 @@ impl Ground {
     fn new(shared: &ApiState, summary: &Summary) -> Self {
         let center = shared.center();
         let service = center.services.get(&summary.head.service);
-        let mut rules = service.and_then(|service| service.files.clone()).unwrap_or_default();
+        let configured = service.and_then(|service| service.files.as_ref());
+        let mut rules = FileRules::or_default(configured, summary.head.channel.is_some());
         if let Some(files) = &shared.files {
             rules.largest = rules.largest.min(files.backend.max_file_size());
         }

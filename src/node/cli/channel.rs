@@ -103,7 +103,7 @@ impl Trial {
             }
             print_setup(webhook);
         }
-        print!("{}", templates_as_toml(&options.name, &checked.templates));
+        print!("{}", templates_as_toml(&options.name, &checked));
         Ok(checked)
     }
 
@@ -219,16 +219,24 @@ fn table_name(name: &str) -> String {
 }
 
 /// A template that is approved in several languages gets one table for each.
-fn templates_as_toml(channel: &str, templates: &[(String, String, String)]) -> String {
+fn templates_as_toml(channel: &str, checked: &Checked) -> String {
     let (mut toml, mut keys) = (String::new(), BTreeSet::new());
-    for (name, language, text) in templates {
-        let (short, long) = (table_name(name), format!("{}-{}", table_name(name), table_name(language)));
+    let plain = checked.templates.iter().map(|template| (template.clone(), Vec::new(), None));
+    for ((name, language, text), parameters, header) in plain.chain(checked.further_templates.clone()) {
+        let (short, long) = (table_name(&name), format!("{}-{}", table_name(&name), table_name(&language)));
         let key = if keys.insert(short.clone()) { short } else { long };
         let [channel, key] = [channel, &key].map(toml_edit::Key::new);
         let [name, language, text] = [name, language, text].map(|value| toml::Value::from(value.as_str()));
         toml += &format!(
             "\n[channel.{channel}.template.{key}]\nname = {name}\nlanguage = {language}\ntext = {text}\n"
         );
+        if !parameters.is_empty() {
+            toml += &format!("parameters = {}\n", toml::Value::from(parameters));
+        }
+        if let Some(header) = header {
+            let header = toml::Value::from(header);
+            toml += &format!("header = {header}\nheader_url = \"\"    # enter the public URL of the file\n");
+        }
     }
     if toml.is_empty() {
         toml

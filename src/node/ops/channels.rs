@@ -53,11 +53,17 @@ pub struct Checked {
     pub webhook: Option<WebhookSetup>,
     /// The name, language and text of each approved template.
     pub templates: Vec<(String, String, String)>,
+    /// The approved templates that need further keys. Earlier releases neither send nor print them.
+    #[serde(default)]
+    pub further_templates: Vec<FurtherTemplate>,
     /// Whether the provider sends receipts.
     pub receipts: bool,
     /// Whether some customers are forwarded to another system.
     pub is_shared: bool,
 }
+
+/// The name, language and text of a template, the names of its values, and the kind of its header's file.
+pub type FurtherTemplate = ((String, String, String), Vec<String>, Option<String>);
 
 /// The webhook settings for the provider.
 #[derive(Deserialize, Serialize)]
@@ -120,6 +126,10 @@ async fn check(
     let (report, error) = channels.check(&account).await;
     findings.extend(report.findings);
     let setup = account.adapter.setup(&channels.context(&account));
+    let templates =
+        report.templates.into_iter().map(|it| ((it.name, it.language, it.text), it.parameters, it.header));
+    let (plain, further_templates): (Vec<_>, _) =
+        templates.partition(|(_, parameters, header)| parameters.is_empty() && header.is_none());
     Ok(Json(Checked {
         is_usable: error.is_none(),
         findings: findings.into_iter().map(|finding| (finding.text, finding.fix)).collect(),
@@ -129,7 +139,8 @@ async fn check(
             fields: setup.fields.into_iter().map(str::to_owned).collect(),
             instructions: setup.instructions,
         }),
-        templates: report.templates.into_iter().map(|it| (it.name, it.language, it.text)).collect(),
+        templates: plain.into_iter().map(|(template, _, _)| template).collect(),
+        further_templates,
         receipts: account.provider.receipts,
         is_shared: account.config.share < 100,
     }))

@@ -79,12 +79,30 @@ impl AllowedHosts {
             Err(Forbidden::Host)
         } else if url.scheme() != "https" {
             Err(Forbidden::Unencrypted)
-        } else if host.trim_matches(['[', ']']).parse().is_ok_and(|address| !is_public(address)) {
-            Err(Forbidden::Private)
         } else {
-            Ok(Trust::PublicOnly)
+            public_only(host)
         }
     }
+
+    /// Checks a URL that the provider's API returned, and whose host cannot be listed in advance. Any public
+    /// host is allowed, unless the operator has set `media_hosts`.
+    ///
+    /// # Errors
+    /// It must not be requested.
+    pub fn check_unlisted(&self, url: &Url) -> Result<Trust, Forbidden> {
+        match self.check(url) {
+            Err(Forbidden::Host | Forbidden::Unencrypted) if !self.is_configured => {
+                public_only(url.host_str().unwrap_or_default())
+            }
+            checked => checked,
+        }
+    }
+}
+
+/// Rejects a private IP address. [`PublicResolver`] checks a name.
+fn public_only(host: &str) -> Result<Trust, Forbidden> {
+    let is_private = host.trim_matches(['[', ']']).parse().is_ok_and(|address| !is_public(address));
+    if is_private { Err(Forbidden::Private) } else { Ok(Trust::PublicOnly) }
 }
 
 /// Resolves names to public addresses only. The client connects to the addresses that were checked, so a

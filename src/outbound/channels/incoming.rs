@@ -7,7 +7,7 @@ use holdfast_channels::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
 
 use super::activity::{Topic, is_test_phrase};
 use super::send::delivery_reason;
-use super::{Account, Channels, attachments};
+use super::{Account, Channels, attachments, profiles};
 use crate::metrics;
 use crate::session::content::Answer;
 use crate::session::event::ReceiptStatus;
@@ -29,6 +29,7 @@ impl Channels {
         let count =
             |outcome| metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc();
         let event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
+        let sender = account.provider.profile_lookup.then(|| event.clone());
         let Some(event) = convert(event) else {
             count("ignored");
             return Ok(());
@@ -41,6 +42,7 @@ impl Channels {
         let acknowledged = self.router.receive(&account.name, event).await?;
         if let (true, Acknowledged::Stored(Some(session))) = (is_message, acknowledged) {
             self.activity.note(&account.name, Topic::Received);
+            sender.into_iter().for_each(|event| self.look_up_profile(account, session, event));
             test_phrase.iter().for_each(|phrase| self.activity.note_test(&account.name, phrase, session));
         }
         Ok(())
@@ -79,7 +81,7 @@ pub fn has_our_correlation(event: &adapter::InboundEvent) -> bool {
 }
 
 /// `None` for an event that is only counted.
-fn convert(event: adapter::InboundEvent) -> Option<InboundEvent> {
+pub(super) fn convert(event: adapter::InboundEvent) -> Option<InboundEvent> {
     let addresses = event.addresses.iter().map(|address| address.value.clone()).collect();
     let adapter::InboundEvent { provider_id, sent_at, profile, kind, .. } = event;
     Some(InboundEvent {
@@ -92,6 +94,7 @@ fn convert(event: adapter::InboundEvent) -> Option<InboundEvent> {
             .map(|device| (DEVICE_FACT.to_owned(), device))
             .into_iter()
             .collect::<BTreeMap<_, _>>(),
+        data: profile.entry.map(|entry| profiles::userdata(*entry)).unwrap_or_default(),
         kind: convert_kind(kind)?,
     })
 }
@@ -114,6 +117,7 @@ fn convert_kind(kind: adapter::InboundKind) -> Option<InboundKind> {
         Reported::Edit { target, text } => InboundKind::Edit { target, text, revision: None },
         Reported::Delete { target } => InboundKind::Unsend { target },
         Reported::Typing(on) => InboundKind::Typing(on),
+        Reported::Profile => InboundKind::Profile,
         Reported::OptOut => InboundKind::OptOut,
         Reported::OptIn => InboundKind::OptIn,
         Reported::AddressChanged { previous } => InboundKind::AddressChanged {

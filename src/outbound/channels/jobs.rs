@@ -147,10 +147,12 @@ impl Channels {
         account: &Account,
         download: Download,
     ) -> Result<Result<OpenFile, Response>, JobError> {
-        let Download { mut request, cipher, error_types, name, size, .. } = download;
+        let Download { mut request, cipher, error_types, name, size, is_unlisted, .. } = download;
         let mut url = Url::parse(&request.url).map_err(|_| Forbidden::Invalid)?;
         for _ in 0..=REDIRECTS_MAX {
-            let response = self.open(&request, url.clone(), account.hosts.check(&url)?).await?;
+            let trust =
+                if is_unlisted { account.hosts.check_unlisted(&url) } else { account.hosts.check(&url) };
+            let response = self.open(&request, url.clone(), trust?).await?;
             let header = |name| response.headers().get(name).and_then(|value| value.to_str().ok());
             if let Some(location) = header(LOCATION).filter(|_| response.status().is_redirection()) {
                 let next = url.join(location).map_err(|_| Forbidden::Invalid)?;

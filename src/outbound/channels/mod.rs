@@ -8,6 +8,7 @@
 //! | `send` | Delivers one part of a message |
 //! | `smpp` | The binds of SMPP channels, and the rows of their long messages |
 //! | `attachments` | Downloads a file that a customer sent |
+//! | `profiles` | A customer's entry point, and the lookup of their name |
 //! | `activity` | The latest message and error of each channel, shared by all nodes |
 
 mod account;
@@ -19,6 +20,7 @@ pub mod hosts;
 mod incoming;
 mod jobs;
 mod outgoing;
+mod profiles;
 mod send;
 mod smpp;
 mod transport;
@@ -55,6 +57,9 @@ pub struct Channels {
     activity: ActivityLog,
     binds: smpp::Binds,
     downloads: Semaphore,
+    lookups: profiles::Lookups,
+    /// For background tasks.
+    own: Weak<Self>,
 }
 
 /// Why a channel cannot be used.
@@ -86,7 +91,9 @@ impl Channels {
         files: Option<Files>,
         file_host: Box<dyn FileHost>,
     ) -> Arc<Self> {
-        let channels = Arc::new(Self {
+        let channels = Arc::new_cyclic(|own| Self {
+            own: own.clone(),
+            lookups: profiles::Lookups::default(),
             binds: smpp::Binds::new(rows.clone()),
             activity: ActivityLog::new(rows, runtime.clone()),
             accounts: Mutex::default(),

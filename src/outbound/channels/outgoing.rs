@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 
 use holdfast_channels as adapter;
+use holdfast_channels::render::markdown;
 use holdfast_channels::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
 
 use super::incoming::DEVICE_FACT;
 use super::{Account, Channels, system};
+use crate::center::messaging::Header;
 use crate::files::FileCopy;
 use crate::files::kind::served_as;
-use crate::session::content::{Content, FieldInput, Item, Kind, Rich};
+use crate::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
 use crate::session::event::{DeliveryReason, Event, EventKind, Notice};
 use crate::shard::api::RequestError;
 use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage};
@@ -33,16 +35,16 @@ impl Channels {
         let mut outgoing = Outgoing { seq: event.seq.0, reply_to, ..Outgoing::default() };
         match &event.what {
             EventKind::Message { text, rich, .. } => {
-                outgoing.text.clone_from(text);
+                outgoing.text = markdown::convert(text, account.provider.markup);
                 match rich.as_deref() {
                     Some(Rich::Content(shown)) => {
                         outgoing.file = self.displayed_file(account, session, shown).await?;
                         outgoing.content = Some(content(shown));
                     }
                     Some(Rich::Template(template)) => {
-                        let (name, language) = (template.name.clone(), template.language.clone());
-                        outgoing.template =
-                            Some(adapter::Template { name, language, values: template.values.clone() });
+                        // The provider has approved the text as it is.
+                        outgoing.text.clone_from(text);
+                        outgoing.template = Some(approved(account, template));
                     }
                     Some(Rich::Answer(_) | Rich::Attributes(_)) | None => {}
                 }
@@ -134,6 +136,25 @@ pub(super) fn conversation_info(
         last_inbound_id: provider_id.map(str::to_owned),
         last_inbound_at: at.map(|at| adapter::Time(at.0)),
         device: facts.get(DEVICE_FACT).cloned(),
+    }
+}
+
+fn approved(account: &Account, sent: &Template) -> adapter::Template {
+    let configured = account.config.templates.get(&sent.key);
+    let header = configured.and_then(|template| {
+        let kind = match template.header? {
+            Header::Image => "image",
+            Header::Video => "video",
+            Header::Document => "document",
+        };
+        Some((kind.to_owned(), template.header_url.clone()?))
+    });
+    adapter::Template {
+        name: sent.name.clone(),
+        language: sent.language.clone(),
+        values: sent.values.clone(),
+        parameters: configured.map(|template| template.parameters.clone()).unwrap_or_default(),
+        header,
     }
 }
 

@@ -14,7 +14,7 @@ use holdfast_channels::{Body, ErrorClass, FileBody, FileCipher, Reason, Request,
 use http_body::{Frame, SizeHint};
 use parking_lot::Mutex;
 use reqwest::Url;
-use reqwest::header::{CONTENT_LENGTH, HeaderMap, HeaderName, HeaderValue, USER_AGENT};
+use reqwest::header::{CONTENT_LENGTH, HeaderMap, HeaderName, HeaderValue};
 
 use super::hosts::{Forbidden, PublicResolver, Trust};
 use super::{Channels, JobError, outgoing};
@@ -143,9 +143,6 @@ fn headers(request: &Request) -> Result<HeaderMap, JobError> {
         headers.append(name, value);
     }
     headers.remove(CONTENT_LENGTH);
-    // Some media hosts reject requests without one.
-    let agent = HeaderValue::from_static(concat!("holdfast/", env!("CARGO_PKG_VERSION")));
-    headers.entry(USER_AGENT).or_insert(agent);
     Ok(headers)
 }
 

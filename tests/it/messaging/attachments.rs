@@ -180,3 +180,32 @@ async fn private_addresses_need_an_exact_entry() {
     let resolved = PublicResolver.resolve("localhost".parse().expect("a name")).await;
     assert!(resolved.is_err_and(|error| error.is::<Forbidden>()));
 }
+
+#[test]
+fn a_url_that_the_api_returned_may_have_any_public_host_unless_hosts_are_configured() {
+    let defaults = AllowedHosts::new("https://api.example", None, &["*.cdn.example"]);
+    let configured = AllowedHosts::new("https://api.example", Some(&[]), &[]);
+    for (hosts, url, expected) in [
+        (&defaults, "http://video.example:8080/a", Ok(Trust::PublicOnly)),
+        (&defaults, "http://a.cdn.example/a", Ok(Trust::PublicOnly)),
+        (&defaults, "http://10.0.0.1/a", Err(Forbidden::Private)),
+        (&defaults, "ftp://video.example/a", Err(Forbidden::Invalid)),
+        (&configured, "http://video.example/a", Err(Forbidden::Host)),
+    ] {
+        assert_eq!(hosts.check_unlisted(&url.parse().expect("a URL")), expected, "{url}");
+    }
+}
+
+#[tokio::test]
+async fn the_default_rules_of_a_channel_accept_many_files_and_a_large_one() {
+    let serve =
+        |name: &str| [PNG, &vec![0; if name == "large" { 12_000_000 } else { 0 }]].concat().into_response();
+    let api = media_api(|own, id| format!("{own}/files/{id}"), serve).await;
+    let harness = Harness::builder(&[]).tables(&whatsapp_toml("wa", APP_SECRET, &api)).start().await;
+    let names: Vec<String> = (0..22).map(|number| format!("small{number}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).chain(["large"]).collect();
+    let session = send_images(&harness, &names).await;
+    for index in 0..names.len() {
+        assert_eq!(settled(&harness, &session, index).await["kind"], "file", "{index}");
+    }
+}

@@ -174,3 +174,20 @@ async fn every_push_service_accepts_our_notification() {
     };
     join_all(services.map(notify)).await;
 }
+
+#[tokio::test]
+async fn markdown_is_converted_for_every_channel_but_the_open_one() {
+    const TYPED: &str = "**Soon**: see [the status](https://example.com/s)";
+    let harness = Harness::start(&Kind::ALL).await;
+    on_every_channel(&harness, async |harness, phone| {
+        phone.text("When?").await;
+        harness.reply(&harness.session(&phone).await, TYPED).await;
+        let expected = match phone.kind() {
+            Kind::Open => TYPED,
+            Kind::WhatsApp => "*Soon*: see the status (https://example.com/s)",
+            _ => "Soon: see the status (https://example.com/s)",
+        };
+        assert_eq!(harness.received(&phone, |message| message.text.contains("Soon")).await.text, expected);
+    })
+    .await;
+}

@@ -47,7 +47,7 @@ async fn an_echo_confirms_our_message_by_its_text_and_any_other_is_external() {
     // The service's first text must not take the fault.
     harness.event(&session, |event| event["type"] == "delivery_recorded").await;
     harness.simulator.inject(Kind::Instagram, Fault::Disconnect, 1);
-    let seq = harness.reply(&session, "It ships today").await;
+    let seq = harness.reply(&session, "It ships **today**").await;
     let is_sent = |event: &Value| is(event, "delivery_recorded", seq) && event["outcome"] == "sent";
     assert_eq!(harness.event(&session, is_sent).await.get("possibly_duplicated"), None);
 

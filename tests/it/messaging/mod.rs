@@ -2,6 +2,7 @@
 
 mod attachments;
 mod channels;
+mod customers;
 mod delivery;
 mod gateway;
 mod inbound;

@@ -41,7 +41,7 @@ async fn the_command_prints_the_settings_and_exchanges_a_message() {
     let value =
         |label: &str| output.lines().find_map(|line| line.trim().strip_prefix(label)).expect(label).trim();
     assert_eq!(value("Webhook URL:"), format!("{}/channels/whatsapp", harness.simulator.url()));
-    assert!(value("Subscribe to:").contains("user_id_update"));
+    assert_eq!(value("Subscribe to:"), "messages, user_preferences, smb_message_echoes");
     let query = format!("hub.mode=subscribe&hub.challenge=42&hub.verify_token={}", value("Verify token:"));
     assert_eq!(
         ask("GET", &format!("{}/channels/whatsapp?{query}", harness.node.public())).send().await.text,
@@ -134,4 +134,44 @@ async fn staff_see_the_channels_of_their_units_and_only_admins_try_them() {
     assert_eq!(admin["channels"].as_array().map(Vec::len), Some(2));
     assert_eq!(ask("GET", &format!("{}/v1/channels", harness.node.staff())).send().await.status, 401);
     assert_eq!(ask("GET", &format!("{}/v1/channels", harness.node.public())).send().await.status, 404);
+}
+
+#[tokio::test]
+async fn a_failed_finding_fails_the_test_in_the_console_as_on_the_command_line() {
+    // No app is subscribed.
+    let api = Mock::start(|_, _| json!({"data": []}).to_string().into_response()).await;
+    let harness = Harness::builder(&[]).tables(&whatsapp_toml("wa", APP_SECRET, &api)).start().await;
+    let admin = Agent::sign_in(&harness.node, "sue").await;
+    let result = admin.ask("POST", "/v1/admin/integrations/channel/wa/test").send().await.good();
+    assert_eq!((&result["ok"], &result["stage"]), (&json!(false), &json!("configuration")), "{result}");
+    assert!(result["detail"].as_str().is_some_and(|detail| detail.contains("No app is subscribed")));
+}
+
+#[tokio::test]
+async fn a_template_with_named_values_and_a_media_header_is_printed_and_sent() {
+    let components = json!([{"type": "HEADER", "format": "IMAGE"}, {"type": "BODY", "text": "Hi {{name}}"}]);
+    let template = json!({"name": "offer", "language": "en", "status": "APPROVED", "components": components});
+    let response = json!({"data": [template], "messages": [{"id": "wamid.out"}]}).to_string();
+    let api = Mock::start(move |_, _| response.clone().into_response()).await;
+    let harness = Harness::builder(&[]).tables(&whatsapp_toml("wa", APP_SECRET, &api)).start().await;
+    let output = harness.node.command_line(&["channel", "try", "wa", "--wait", "0"]).await;
+    let printed = String::from_utf8_lossy(&output.stdout);
+    let table =
+        printed.split_once("# Approved").and_then(|(_, rest)| rest.split_once('\n')).expect("a table").1;
+    let url = format!("{}/offer.png", api.url);
+    let table = table.replace("header_url = \"\"", &format!("header_url = \"{url}\""));
+    let active = harness.node.admin("GET", "/v1/config").send().await;
+    let request = harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
+    request.text(format!("{}\n{table}", active.text)).send().await.good();
+
+    let start = json!({"channel": "wa", "to": "+12025550101", "template": "offer", "values": ["**Kim**"]});
+    harness.staff("POST", "/v1/sessions").json(&start).send().await.good();
+    let sent =
+        until("the template", || async { api.requests().into_iter().find(|it| it.path == "/wa/messages") });
+    let sent: Value = serde_json::from_slice(&sent.await.body).unwrap();
+    let expected = json!([
+        {"type": "header", "parameters": [{"type": "image", "image": {"link": url}}]},
+        {"type": "body", "parameters": [{"type": "text", "parameter_name": "name", "text": "**Kim**"}]},
+    ]);
+    assert_eq!(sent["template"]["components"], expected);
 }

@@ -39,6 +39,10 @@ impl Consumer {
         let handler = move |uri: Uri, headers: HeaderMap, body: String| {
             let (id, status) =
                 (headers["webhook-id"].to_str().expect("an id").to_owned(), *shared.status.lock());
+            // As a web application firewall does.
+            if !headers.contains_key("user-agent") {
+                return ready(StatusCode::FORBIDDEN);
+            }
             shared.requests.lock().push((uri.path().to_owned(), id, body));
             ready(status)
         };

@@ -11,7 +11,7 @@ export { Uploads } from "./files/Uploads.tsx";
 export { ConversationModel } from "./model.ts";
 export { Pending } from "./Pending.tsx";
 export { TypingIndicator } from "./TypingIndicator.tsx";
-export { Linked, Text, withoutMarkup } from "./text/Text.tsx";
+export { inMarkup, Linked, loadMarkdown, Text, withoutMarkup } from "./text/Text.tsx";
 export { type DescribeEvent, describeForCustomer, nameOf } from "./timeline/describe.ts";
 export type { Row } from "./timeline/rows.ts";
 export { Timeline } from "./timeline/Timeline.tsx";

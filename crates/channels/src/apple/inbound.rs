@@ -7,7 +7,8 @@ use super::interactive;
 use crate::json::{self, Lenient as _};
 use crate::render::readable;
 use crate::{
-    Address, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile, RawRequest,
+    Address, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile,
+    RawRequest,
 };
 
 /// Marks the position of an attachment in a message's body.
@@ -32,6 +33,12 @@ pub(super) fn event(request: &RawRequest, body_limit: usize) -> InboundEvent {
     let profile = Profile {
         locale: locale.map(|it| it.replace('_', "-")),
         device: device(request),
+        entry: EntryPoint {
+            intent: body["intent"].string(),
+            group: body["group"].string(),
+            ..EntryPoint::default()
+        }
+        .if_any(),
         ..Profile::default()
     };
     let addresses = vec![Address::user(customer)];

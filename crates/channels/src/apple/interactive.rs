@@ -1,4 +1,4 @@
-//! Apple's quick replies, list pickers, time pickers, forms and rich links, and the replies to them.
+//! Apple's quick replies, list pickers, time pickers and forms, and the replies to them.
 
 use serde_json::{Value, json};
 
@@ -22,7 +22,7 @@ const SLOT_MINUTES_DEFAULT: u32 = 30;
 /// The body of a message with content; `None` if Apple cannot display it.
 pub(super) fn message(seq: u64, text: &str, content: &Content) -> Option<Value> {
     let items = &content.items;
-    let first = items.first()?;
+    items.first()?;
     let title = if text.is_empty() {
         items.iter().map(|item| item.title.as_str()).collect::<Vec<_>>().join(" / ")
     } else {
@@ -43,11 +43,7 @@ pub(super) fn message(seq: u64, text: &str, content: &Content) -> Option<Value> 
             ("event", json!({"identifier": seq.to_string(), "title": title, "timeslots": slots}))
         }
         ContentKind::Form => ("dynamic", form(text, content)?),
-        ContentKind::Link => {
-            let link = json!({"url": first.url.as_ref()?, "title": first.title, "assets": {}});
-            return Some(json!({"type": "richLink", "body": first.url, "richLinkData": link}));
-        }
-        ContentKind::Cards | ContentKind::Media => return None,
+        ContentKind::Link | ContentKind::Cards | ContentKind::Media => return None,
     };
     // Apple documents `version`, and its own samples send `mspVersion`.
     let data = json!({

@@ -65,14 +65,15 @@ impl ChannelAdapter for Apple {
         let picker = ChoiceLimits::new(100, TITLE_MAX, TITLE_MAX);
         Capabilities {
             files: vec![FileRule::new(&["*"], FILE_BYTES, TEXT_MAX)],
-            // Quick replies and rich links do not display a text of their own.
+            // Quick replies do not display a text of their own.
             quick_replies: has("QUICK").then_some(ChoiceLimits {
                 min_items: 2,
                 max_items: 5,
                 text: 0,
                 ..picker
             }),
-            link: Some(ChoiceLimits { text: 0, ..picker }),
+            // A rich link requires the bytes of an image.
+            link: None,
             list: has("LIST").then_some(ChoiceLimits { description: TITLE_MAX, multiple: true, ..picker }),
             time: has("TIME").then_some(picker),
             forms: has("FORM"),

@@ -3,8 +3,8 @@
 use serde_json::Value;
 
 use crate::ErrorClass::{
-    AuthExpired, ConfigError, ContentRejected, OptedOut, QuotaExceeded, RateLimited, RecipientUnreachable,
-    Transient, Unexpected, WindowClosed,
+    AuthExpired, ConfigError, ContentRejected, QuotaExceeded, RateLimited, RecipientUnreachable, Transient,
+    Unexpected, WindowClosed,
 };
 use crate::Reason;
 use crate::json::Lenient;
@@ -69,7 +69,7 @@ fn whatsapp(code: u64) -> Option<Reason> {
         131_047 => (WindowClosed, WINDOW_CLOSED),
         131_048 => (QuotaExceeded, "WhatsApp limits this number because customers reported spam."),
         131_049 | 130_472 => (QuotaExceeded, "WhatsApp withheld this marketing message from the customer."),
-        131_050 => (OptedOut, "The customer has stopped marketing messages."),
+        131_050 => (ContentRejected, "The customer has stopped marketing messages."),
         131_026 => (RecipientUnreachable, "The number is not on WhatsApp or cannot receive this message."),
         131_021 => (RecipientUnreachable, "The recipient is the business's own number."),
         130_403 => (RecipientUnreachable, "The business has blocked this customer on WhatsApp."),

@@ -114,6 +114,12 @@ pub struct Provider {
     pub address_rate: Option<AddressRate>,
     /// Whether the provider reports delivery or reading. Otherwise "sent" is final.
     pub receipts: bool,
+    /// Whether an event of an account without a channel belongs to the channel that received the request.
+    pub keeps_other_accounts: bool,
+    /// Whether webhooks lack the customer's name, which [`Job::Resolve`] then looks up for a message.
+    pub profile_lookup: bool,
+    /// How formatted text is written.
+    pub markup: Markup,
 }
 
 impl Default for Provider {
@@ -125,8 +131,20 @@ impl Default for Provider {
             renewable_token: false,
             address_rate: None,
             receipts: false,
+            keeps_other_accounts: false,
+            profile_lookup: false,
+            markup: Markup::Plain,
         }
     }
+}
+
+/// The formatting syntax of a provider.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Markup {
+    /// Text is passed on as it was typed.
+    Markdown,
+    WhatsApp,
+    Plain,
 }
 
 /// A token bucket for one address.

@@ -12,6 +12,8 @@ pub struct Capabilities {
     pub files: Vec<FileRule>,
     /// The longest caption of an image sent by URL; `None` if the provider does not fetch images.
     pub image_urls: Option<usize>,
+    /// The extensions of image formats that the provider accepts in a request and then fails to deliver.
+    pub undeliverable_images: &'static [&'static str],
     pub quick_replies: Option<ChoiceLimits>,
     pub list: Option<ChoiceLimits>,
     pub time: Option<ChoiceLimits>,
@@ -36,6 +38,7 @@ impl Capabilities {
             text,
             files: Vec::new(),
             image_urls: None,
+            undeliverable_images: &[],
             quick_replies: None,
             list: None,
             time: None,
@@ -47,6 +50,15 @@ impl Capabilities {
             typing: false,
             payload_bytes: 200,
         }
+    }
+
+    /// Whether the provider may be given this image. Its format is known only if the URL ends in an extension,
+    /// or has a parameter such as `format=webp`.
+    #[must_use]
+    pub fn accepts_image(&self, url: &str) -> bool {
+        let url = url.split('#').next().unwrap_or(url).to_ascii_lowercase();
+        let mut formats = url.split(['?', '&']).filter_map(|piece| piece.rsplit(['.', '=']).next());
+        !formats.any(|format| self.undeliverable_images.contains(&format))
     }
 
     /// The rule under which the channel carries this file.

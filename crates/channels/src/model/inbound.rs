@@ -66,6 +66,32 @@ pub struct Profile {
     pub locale: Option<String>,
     /// What the customer's device can display, in the adapter's own notation.
     pub device: Option<String>,
+    /// How the customer came to write this message.
+    pub entry: Option<Box<EntryPoint>>,
+}
+
+/// The advertisement, link or button that led to a message.
+#[derive(Clone, Default, PartialEq, Eq, Serialize)]
+pub struct EntryPoint {
+    /// The provider's word for it, such as `ad`.
+    pub kind: Option<String>,
+    /// The id of the advertisement, post or product.
+    pub id: Option<String>,
+    /// The parameter that the business put into its link or QR code.
+    pub reference: Option<String>,
+    pub title: Option<String>,
+    pub text: Option<String>,
+    pub url: Option<String>,
+    /// Apple's routing parameters.
+    pub intent: Option<String>,
+    pub group: Option<String>,
+}
+
+impl EntryPoint {
+    /// The value for [`Profile::entry`]; `None` if no field is set.
+    pub(crate) fn if_any(self) -> Option<Box<Self>> {
+        (self != Self::default()).then(|| Box::new(self))
+    }
 }
 
 /// The kinds of events. A `target` is the provider's id of an earlier message.
@@ -89,6 +115,8 @@ pub enum InboundKind {
         target: String,
     },
     Typing(bool),
+    /// Only the event's profile is new: the customer's name, or a link that they followed without writing.
+    Profile,
     /// The customer blocked the business, left, or sent a stop keyword.
     OptOut,
     OptIn,
@@ -236,5 +264,5 @@ pub enum MediaKind {
     File,
 }
 
-redacted_debug!(InboundEvent, Profile, InboundKind, InboundMessage, Answer, Pick, Echo);
+redacted_debug!(InboundEvent, Profile, EntryPoint, InboundKind, InboundMessage, Answer, Pick, Echo);
 redacted_debug!(Receipt, ReceiptTarget, MediaRef);

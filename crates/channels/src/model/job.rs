@@ -16,7 +16,7 @@ pub enum Job {
     Download(MediaRef),
     /// Ends with [`Outcome::Finished`].
     Typing { to: Address, on: bool, conversation: ConversationInfo },
-    /// Fetches the content of a deferred event. Ends with [`Outcome::Resolved`].
+    /// Fetches the content of a deferred event, or the profile of a message's sender. Ends with [`Outcome::Resolved`].
     Resolve(Box<InboundEvent>),
     /// Ends with [`Outcome::Token`].
     FetchToken,
@@ -138,6 +138,8 @@ pub struct Download {
     pub name: Option<String>,
     pub mime: Option<String>,
     pub size: Option<u64>,
+    /// Whether the provider's API named the URL, and its host can be any public address, without TLS.
+    pub is_unlisted: bool,
 }
 
 impl Download {
@@ -145,7 +147,7 @@ impl Download {
     #[must_use]
     pub fn new(request: Request, media: &MediaRef) -> Self {
         let (name, mime) = (media.name.clone(), media.mime.clone());
-        Self { request, cipher: None, error_types: &[], name, mime, size: media.size }
+        Self { request, cipher: None, error_types: &[], name, mime, size: media.size, is_unlisted: false }
     }
 }
 
@@ -204,6 +206,10 @@ pub struct ApprovedTemplate {
     pub language: String,
     /// The body, with `{{1}}`, `{{2}}` and so on.
     pub text: String,
+    /// The provider's names of those placeholders, if it does not number them.
+    pub parameters: Vec<String>,
+    /// `image`, `video` or `document`, if its header needs a file.
+    pub header: Option<String>,
 }
 
 redacted_debug!(Delivery, Forward, Download, Outcome);

@@ -36,6 +36,10 @@ pub struct Template {
     pub language: String,
     /// The values of `{{1}}`, `{{2}}` and so on.
     pub values: Vec<String>,
+    /// The provider's names of the values, if it does not number them.
+    pub parameters: Vec<String>,
+    /// The kind and URL of the file in its header.
+    pub header: Option<(String, String)>,
 }
 
 /// Content to display or to answer.

@@ -57,7 +57,7 @@ impl ChannelAdapter for Open {
     }
 
     fn provider(&self) -> Provider {
-        Provider { receipts: self.receipts, ..Provider::default() }
+        Provider { receipts: self.receipts, markup: crate::Markup::Markdown, ..Provider::default() }
     }
 
     fn setup(&self, cx: &Context) -> Setup {

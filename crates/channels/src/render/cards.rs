@@ -31,6 +31,7 @@ fn fit(parts: &Parts<'_>, cards: &[Item], limits: &CardLimits) -> bool {
     let card_fits = |card: &Item| {
         parts.label_fits(&card.title, limits.title)
             && parts.label_fits(card.text.as_deref().unwrap_or_default(), limits.description)
+            && card.image.iter().all(|url| parts.capabilities.accepts_image(url))
             && card.actions.len() <= limits.max_actions
             && card.actions.iter().all(|action| parts.label_fits(&action.title, limits.action_title))
     };
@@ -67,7 +68,11 @@ fn add_card(parts: &mut Parts<'_>, card: &Item, first: usize) -> usize {
     let answer = |it: &Action| Item { id: it.id.clone(), title: it.title.clone(), ..Item::default() };
     let answers: Vec<Item> = card.actions.iter().filter(|it| it.url.is_none()).map(answer).collect();
     let count = answers.len();
-    let image = card.image.as_ref().zip(parts.capabilities.image_urls);
+    let image = card
+        .image
+        .as_ref()
+        .filter(|url| parts.capabilities.accepts_image(url))
+        .zip(parts.capabilities.image_urls);
 
     let mut text = vec![card.title.clone()];
     text.extend(card.text.clone());

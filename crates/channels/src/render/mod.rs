@@ -2,6 +2,7 @@
 
 mod cards;
 mod choices;
+pub mod markdown;
 mod parts;
 pub mod payload;
 pub mod readable;

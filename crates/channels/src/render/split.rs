@@ -92,9 +92,10 @@ fn add_link(parts: &mut Parts<'_>, text: &str, content: &Content, item: &Item) -
 }
 
 fn add_media(parts: &mut Parts<'_>, text: &str, item: &Item) -> Option<Fallback> {
-    let (Some(limit), Some(url)) =
-        (parts.capabilities.image_urls, item.url.as_ref().filter(|it| is_image(it)))
-    else {
+    let (Some(limit), Some(url)) = (
+        parts.capabilities.image_urls,
+        item.url.as_ref().filter(|it| is_image(it) && parts.capabilities.accepts_image(it)),
+    ) else {
         return add_text_link(parts, text, item);
     };
     let text = with_missing(text, &[&item.title, item.text.as_deref().unwrap_or_default()]);

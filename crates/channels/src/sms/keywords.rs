@@ -2,7 +2,6 @@
 
 const STOP: [&str; 8] = ["STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "OPTOUT", "REVOKE"];
 
-/// Carriers also accept `YES`, but here it is far more often the answer to a question.
 const START: [&str; 2] = ["START", "UNSTOP"];
 
 /// A message that changes the customer's consent.

@@ -6,7 +6,7 @@ use super::{Telegram, UPDATES, result};
 use crate::json::Lenient;
 use crate::{CheckReport, Context, ErrorClass, Finding, Outcome, Reason, Response, Step};
 
-const REGISTER: &str = "Run this command again with --register.";
+const REGISTER: &str = "Run `holdfast channel try NAME --register`.";
 /// How long a failed webhook request is reported, in seconds.
 const RECENT: u64 = 600;
 
@@ -51,7 +51,7 @@ fn webhook(cx: &Context, info: &Value) -> Finding {
     } else if failed_recently && info["pending_update_count"].number() > Some(0) {
         Finding::failed(
             format!("Telegram cannot deliver to the webhook: {}", info["last_error_message"].text()),
-            "Check the public URL and its certificate. After a change of token, run this command with --register.",
+            "Check the public URL and its certificate. After a change of token, run `holdfast channel try NAME --register`.",
         )
     } else {
         Finding::passed("The webhook is registered.")

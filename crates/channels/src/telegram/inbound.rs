@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::{UPDATES, content, message_id};
 use crate::json::Lenient;
 use crate::render::payload;
-use crate::{Address, Ignored, InboundEvent, InboundKind, InboundMessage, Profile, Time};
+use crate::{Address, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, Profile, Time};
 
 /// An event's provider id and kind.
 type Occurrence = Result<(String, InboundKind), Ignored>;
@@ -50,9 +50,16 @@ fn event(account: &str, update: &Value) -> Result<InboundEvent, Ignored> {
             username: user["username"].string(),
             locale: user["language_code"].string(),
             device: None,
+            entry: entry_point(body),
         },
         kind,
     })
+}
+
+/// A link with a `start` parameter makes the app send the command `/start PARAMETER`.
+fn entry_point(message: &Value) -> Option<Box<EntryPoint>> {
+    let reference = message["text"].text().strip_prefix("/start ")?.trim().to_owned();
+    EntryPoint { kind: Some("link".to_owned()), reference: Some(reference), ..EntryPoint::default() }.if_any()
 }
 
 fn message(body: &Value, chat: &str, id: String) -> Occurrence {

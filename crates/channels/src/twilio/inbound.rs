@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use http::Method;
 
-use super::{CORRELATION, errors};
+use super::{CORRELATION, account, errors};
 use crate::render::readable;
 use crate::sms::{self, Keyword};
 use crate::{
-    Address, Ignored, InboundEvent, InboundKind, InboundMessage, MediaRef, Profile, RawRequest, Receipt,
-    ReceiptStatus, ReceiptTarget,
+    Address, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, MediaRef, Profile, RawRequest,
+    Receipt, ReceiptStatus, ReceiptTarget,
 };
 
 /// The parameters of a webhook.
@@ -27,7 +27,8 @@ impl Fields<'_> {
     }
 }
 
-/// The events of a verified request. They name no account, because the signed URL identifies the channel.
+/// The events of a verified request. A message names the number that it was sent to, because the numbers of
+/// a Messaging Service share one webhook. A status callback has the URL of its own channel.
 pub(super) fn events(request: &RawRequest) -> Vec<InboundEvent> {
     let form = if request.method == Method::GET { request.query.as_bytes() } else { &request.body[..] };
     let fields = Fields(form_urlencoded::parse(form).collect());
@@ -77,9 +78,29 @@ fn message(sid: &str, fields: &Fields<'_>) -> Option<Vec<InboundEvent>> {
     } else {
         InboundKind::Message(message)
     };
-    let profile = Profile { name: fields.get("ProfileName").map(str::to_owned), ..Profile::default() };
+    let name = fields.get("ProfileName").map(str::to_owned);
+    let profile = Profile { name, entry: entry_point(fields), ..Profile::default() };
     let consent = consent.map(|kind| event(from, format!("{sid}:consent"), kind));
-    Some(consent.into_iter().chain([InboundEvent { profile, ..event(from, sid.to_owned(), kind) }]).collect())
+    let events = consent.into_iter().chain([InboundEvent { profile, ..event(from, sid.to_owned(), kind) }]);
+    Some(
+        events
+            .map(|event| InboundEvent { account: account(fields.text("To")).to_owned(), ..event })
+            .collect(),
+    )
+}
+
+/// The advertisement that a message on WhatsApp refers to.
+fn entry_point(fields: &Fields<'_>) -> Option<Box<EntryPoint>> {
+    let field = |name| fields.get(name).map(str::to_owned);
+    let entry = EntryPoint {
+        kind: field("ReferralSourceType"),
+        id: field("ReferralSourceId"),
+        title: field("ReferralHeadline"),
+        text: field("ReferralBody"),
+        url: field("ReferralSourceUrl"),
+        ..EntryPoint::default()
+    };
+    entry.if_any()
 }
 
 fn text(fields: &Fields<'_>) -> String {

@@ -55,7 +55,7 @@ pub struct ApiKey {
 
 impl ChannelAdapter for Twilio {
     fn account(&self) -> &str {
-        &self.from
+        account(&self.from)
     }
 
     fn provider(&self) -> Provider {
@@ -63,6 +63,7 @@ impl ChannelAdapter for Twilio {
             response_deadline: Duration::from_secs(15),
             media_hosts: &["api.twilio.com", "*.twiliocdn.com", "s3-external-1.amazonaws.com"],
             receipts: true,
+            keeps_other_accounts: true,
             ..Provider::default()
         }
     }
@@ -89,6 +90,7 @@ impl ChannelAdapter for Twilio {
                 FileRule::new(&FILE_TYPES, FILE_BYTES, TEXT_MAX),
             ];
             capabilities.image_urls = Some(TEXT_MAX);
+            capabilities.undeliverable_images = &["webp", "svg", "avif", "jxl", "ico"];
         }
         capabilities
     }
@@ -211,6 +213,11 @@ impl Twilio {
         }
         findings
     }
+}
+
+/// A number without its plus sign and without a prefix such as `whatsapp:`.
+fn account(number: &str) -> &str {
+    number.rsplit([':', '+']).next().unwrap_or(number)
 }
 
 fn webhook_url(cx: &Context) -> String {

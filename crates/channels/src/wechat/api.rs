@@ -107,7 +107,11 @@ impl<'a> Client<'a> {
             [first] => result(first)?["video_url"].string().ok_or_else(|| Reason::from_status(first))?,
             [.., last] => return Err(Reason::from_status(last)),
         };
-        Ok(Step::Download(Download { error_types: JSON_TYPES, ..Download::new(Request::get(url), media) }))
+        Ok(Step::Download(Download {
+            error_types: JSON_TYPES,
+            is_unlisted: !responses.is_empty(),
+            ..Download::new(Request::get(url), media)
+        }))
     }
 
     /// WeChat rejects indicators that are redundant or late, which does not matter.

@@ -3,7 +3,8 @@
 use super::xml::Fields;
 use crate::render::{payload, readable};
 use crate::{
-    Address, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile, Time,
+    Address, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile,
+    Time,
 };
 
 pub(super) fn event(document: &[u8]) -> InboundEvent {
@@ -32,9 +33,20 @@ pub(super) fn event(document: &[u8]) -> InboundEvent {
         addresses: vec![Address::user(customer)],
         provider_id,
         sent_at: time.parse().ok().map(Time::from_seconds),
-        profile: Profile::default(),
+        profile: Profile { entry: entry_point(&fields), ..Profile::default() },
         kind,
     }
+}
+
+/// The scene of a QR code that the customer scanned.
+fn entry_point(fields: &Fields) -> Option<Box<EntryPoint>> {
+    let scene = fields.get("EventKey").filter(|_| fields.text("Event").eq_ignore_ascii_case("scan"))?;
+    EntryPoint {
+        kind: Some("qr_code".to_owned()),
+        reference: Some(scene.to_owned()),
+        ..EntryPoint::default()
+    }
+    .if_any()
 }
 
 /// `None` for an event that has no meaning for a conversation, such as the location that WeChat reports every
@@ -42,6 +54,7 @@ pub(super) fn event(document: &[u8]) -> InboundEvent {
 fn notice(fields: &Fields) -> Option<InboundKind> {
     match fields.text("Event").to_ascii_lowercase().as_str() {
         "subscribe" => Some(InboundKind::OptIn),
+        "scan" => Some(InboundKind::Profile),
         "unsubscribe" => Some(InboundKind::OptOut),
         "click" => Some(InboundKind::Message(InboundMessage::text(fields.get("EventKey")?))),
         _ => None,

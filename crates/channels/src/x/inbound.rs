@@ -5,8 +5,8 @@ use serde_json::Value;
 use crate::json::{self, Lenient as _};
 use crate::render::{payload, readable};
 use crate::{
-    Address, Echo, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile, Receipt,
-    ReceiptStatus, ReceiptTarget, Time,
+    Address, Echo, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef,
+    Profile, Receipt, ReceiptStatus, ReceiptTarget, Time,
 };
 
 const MESSAGES: &str = "direct_message_events";
@@ -114,7 +114,11 @@ impl<'a> Activity<'a> {
             }
             (false, _) => return Some(self.ignored(Ignored::Notice)),
         };
-        Some(self.event(customer, entry["id"].string()?, entry["created_timestamp"].number().map(Time), kind))
+        let mut event =
+            self.event(customer, entry["id"].string()?, entry["created_timestamp"].number().map(Time), kind);
+        event.profile.entry =
+            entry["initiated_via"]["tweet_id"].string().filter(|_| is_inbound).and_then(post);
+        Some(event)
     }
 
     /// A typing or read event, which has no id. Those of the account itself are ignored.
@@ -139,6 +143,12 @@ impl<'a> Activity<'a> {
         let id = chat["id"].string().or_else(|| event_id.string())?;
         Some(self.event(sender, id, chat["created_at_msec"].number().map(Time), kind))
     }
+}
+
+/// The post whose message button the customer pressed.
+fn post(id: String) -> Option<Box<EntryPoint>> {
+    let url = Some(format!("https://x.com/i/status/{id}"));
+    EntryPoint { kind: Some("post".to_owned()), id: Some(id), url, ..EntryPoint::default() }.if_any()
 }
 
 fn read(time: Time) -> InboundKind {

@@ -1,6 +1,7 @@
 //! Tests of the adapters, without a network.
 
 mod fallbacks;
+mod markdown;
 mod meta;
 mod properties;
 mod providers;

@@ -209,6 +209,7 @@ fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
         }
         "interactive" => interactive(&params["interactiveData"], message)?,
         "richLink" => {
+            require(params["richLinkData"]["assets"]["image"].is_object(), "a rich link requires an image")?;
             message.add_line(text(params, "/richLinkData/title", TEXT)?);
             message.add_line(text(params, "/richLinkData/url", TEXT)?);
         }

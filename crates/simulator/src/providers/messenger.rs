@@ -12,10 +12,11 @@ use crate::{Choice, Kind, Message, Status, Webhook, crypto};
 const URL: usize = 2_048;
 const FILE_BYTES: usize = 25 << 20;
 /// The webhook fields of both networks.
-const SUBSCRIBED: [&str; 10] = [
+const SUBSCRIBED: [&str; 11] = [
     "messages",
     "messaging_postbacks",
     "messaging_referrals",
+    "messaging_referral",
     "messaging_seen",
     "message_deliveries",
     "message_reads",

@@ -7,6 +7,7 @@ import { Button, ClockIcon, WarningIcon } from "../../ui/index.tsx";
 import { tChannel } from "../i18n.ts";
 import { fallbackOf } from "./fallback.ts";
 import { type Obstacle, timeLeft } from "./limits.ts";
+import { textOnChannel } from "./markup.ts";
 import { characterName, isSms, smsLength } from "./sms.ts";
 
 import "../channels.css";
@@ -42,8 +43,9 @@ interface MessageProps {
 }
 
 /** The time and messages that are left, and the length of an SMS. */
-export function ChannelStatus({ channel, text, content }: MessageProps) {
+export function ChannelStatus({ channel, text: typed, content }: MessageProps) {
   const { window, quota, kind, capabilities } = channel;
+  const text = textOnChannel(typed, kind);
   const closesAt = window?.closes_at;
   const left = closesAt && timeLeft(closesAt, now.value);
   return (
@@ -71,8 +73,11 @@ export function SmsCount({ text }: { text: string }) {
 }
 
 /** Renders nothing if the channel displays the message as it is. */
-export function FallbackPreview({ channel: { capabilities }, text, content, hasFile }: MessageProps & { hasFile: boolean }) {
-  const fallback = capabilities && fallbackOf(text, content, capabilities);
+export function FallbackPreview({ channel, text: typed, content, hasFile }: MessageProps & { hasFile: boolean }) {
+  const { capabilities, kind } = channel;
+  const text = textOnChannel(typed, kind);
+  const converted = text === typed ? null : { kind: kind === "whatsapp" ? ("markup" as const) : ("plain" as const), text };
+  const fallback = (capabilities && fallbackOf(text, content, capabilities)) ?? converted;
   return (
     <>
       {fallback && (

@@ -11,6 +11,7 @@ import { useAction } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
 import { BubbleIcon, Button, Field } from "../../ui/index.tsx";
 import { SmsCount } from "../composer/Hints.tsx";
+import { textOnChannel } from "../composer/markup.ts";
 import { isSms } from "../composer/sms.ts";
 import { filledTemplate, TemplateFields } from "../composer/Templates.tsx";
 import { defaultValue, placeholderCount } from "../composer/template.ts";
@@ -154,7 +155,7 @@ function FirstMessage({ channel, name, text, onText }: FirstMessageProps) {
           />
           <p class="channel-status">
             {channel.has_window && <span>{tChannel("new.needsWindow")}</span>}
-            {isSms(channel.kind) && <SmsCount text={text} />}
+            {isSms(channel.kind) && <SmsCount text={textOnChannel(text, channel.kind)} />}
           </p>
         </>
       )}

@@ -2,10 +2,14 @@
 
 import type { Event, MessagingEvent } from "../../api/index.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
+import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
 import { tChannel } from "../i18n.ts";
 import { viewOf } from "./view.ts";
+
+/** The userdata of an entry point, the most informative first. */
+const ENTRY_KEYS = ["referral_title", "referral_text", "referral_ref", "intent", "group", "referral_type", "referral_id"];
 
 /** Returns `undefined` for other events, and null for those that get no line. */
 export function describeMessaging(event: Event, model: ConversationModel): string | null | undefined {
@@ -14,6 +18,10 @@ export function describeMessaging(event: Event, model: ConversationModel): strin
       return tChannel("message.unsent");
     case "attachment_pending":
       return event.name || tChannel("file.unnamed");
+    case "data": {
+      const entry = ENTRY_KEYS.flatMap((key) => event.set[`system.${key}`] ?? []).slice(0, 2);
+      return entry.length > 0 ? tChannel("event.entry", { entry: entry.map(isolate).join(" · ") }) : undefined;
+    }
     case "opt_out_changed":
       return tChannel(event.opted_out ? "event.optedOut" : "event.optedIn");
     case "delivery_recorded": {

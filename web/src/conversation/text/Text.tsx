@@ -5,7 +5,7 @@ import { type ComponentChildren, h } from "preact";
 import { useMemo } from "preact/hooks";
 import { backoff, base, wait } from "../../transport/index.ts";
 import { linkify, misleads, safeHref } from "./links.ts";
-import type { Node } from "./markdown.ts";
+import type { Markup, Node } from "./markdown.ts";
 
 import "./text.css";
 
@@ -96,3 +96,6 @@ const flatten = (node: Node): string =>
 
 /** A Markdown message without its markup, for one-line previews. */
 export const withoutMarkup = (text: string): string => parser.value?.parse(text)?.map(flatten).join("").trim() ?? text;
+
+/** A Markdown message in a channel's markup. A parser from an earlier release leaves it as typed. */
+export const inMarkup = (text: string, markup: Markup): string => parser.value?.toMarkup?.(text, markup) ?? text;

@@ -26,6 +26,11 @@ const MAX_DEPTH = 16;
 
 const BARE_URL = new RegExp(`^(?:https?://|www\\.)[!#-;=?-_a-~${STAR}]+`, "i");
 
+/** "# 4711" is a number. */
+const NUMBER_SIGN = /^\s*# +\d+(?:\s|$)/;
+/** Before other characters, a backslash is more likely part of a Windows path. */
+const ESCAPED = "*_`[]()#+-.!";
+
 const none = () => undefined;
 
 class ChatTokenizer extends Tokenizer {
@@ -61,6 +66,8 @@ class ChatTokenizer extends Tokenizer {
   }
 }
 
+const lex = (source: string): Token[] => new Lexer({ gfm: true, tokenizer: new ChatTokenizer() }).lex(source);
+
 function convert(tokens: readonly Token[], depth: number): Node[] {
   if (depth > MAX_DEPTH) throw new RangeError("Markdown is nested too deeply");
   const nodes: Node[] = [];
@@ -83,8 +90,7 @@ function nodesOf(token: MarkedToken, depth: number): Node[] {
     case "hr":
       return [{ tag: "hr", children: [] }];
     case "heading":
-      // "# 4711" is a number.
-      if (/^\s*# +\d+(?:\s|$)/.test(token.raw)) return [{ tag: "p", children: [token.raw.trim()] }];
+      if (NUMBER_SIGN.test(token.raw)) return [{ tag: "p", children: [token.raw.trim()] }];
       return [{ tag: "p", children: token.text ? [{ tag: "strong", children: convert(token.tokens, depth) }] : [token.raw] }];
     case "strong":
     case "em":
@@ -105,8 +111,7 @@ function nodesOf(token: MarkedToken, depth: number): Node[] {
     case "text":
       return token.tokens ? convert(token.tokens, depth) : [token.raw];
     case "escape":
-      // Other backslashes are more likely part of a Windows path.
-      return ["*_`[]()#+-.!".includes(token.text) ? token.text : token.raw];
+      return [ESCAPED.includes(token.text) ? token.text : token.raw];
     case "br":
       return ["\n"];
     default:
@@ -148,10 +153,65 @@ export function parse(text: string): Node[] | null {
   const source = protect(text);
   if (source === null || /^[\s-]*$/.test(text)) return null;
   try {
-    const nodes = convert(new Lexer({ gfm: true, tokenizer: new ChatTokenizer() }).lex(source), 0);
+    const nodes = convert(lex(source), 0);
     return nodes.every(isPlain) && !/\\[*_`[]/.test(source) ? null : nodes.map(restored);
   } catch {
     // Nested too deeply.
     return null;
   }
+}
+
+/** How a channel writes formatted text. */
+export type Markup = "whatsapp" | "plain";
+
+/** Replaces the formatted tokens within `source`, and keeps everything between them. */
+function rewrite(source: string, tokens: readonly Token[], markup: Markup, isBold: boolean): string {
+  let [result, copied, position] = ["", 0, 0];
+  const visit = (token: MarkedToken): void => {
+    const replacement = replacementOf(token, markup, isBold);
+    const children = token.type === "list" ? token.items : "tokens" in token ? token.tokens : undefined;
+    if (replacement === null && children?.length) {
+      for (const child of children) visit(child as MarkedToken);
+      return;
+    }
+    const raw = replacement === null ? token.raw : token.raw.trim();
+    const at = source.indexOf(raw, position);
+    if (at < 0) return;
+    position = at + raw.length;
+    if (replacement !== null) [result, copied] = [result + source.slice(copied, at) + replacement, position];
+  };
+  for (const token of tokens) visit(token as MarkedToken);
+  return result + source.slice(copied);
+}
+
+function replacementOf(token: MarkedToken, markup: Markup, isBold: boolean): string | null {
+  const marked = (marker: string, text: string) => (markup === "whatsapp" ? marker + text + marker : text);
+  const inner = (of: { text: string; tokens: Token[] }, bold = isBold) => rewrite(of.text, of.tokens, markup, bold);
+  switch (token.type) {
+    case "heading":
+    case "strong":
+      return !token.text || NUMBER_SIGN.test(token.raw) ? null : marked(isBold ? "" : "*", inner(token, true));
+    case "em":
+      return marked("_", inner(token));
+    case "codespan":
+      return markup === "whatsapp" ? null : token.text;
+    case "code":
+      return token.lang?.includes(" ") ? null : marked("```", token.text);
+    case "link":
+    case "image": {
+      if (!/^!?\[/.test(token.raw) || !token.href || (token.type === "link" && !token.text)) return null;
+      const url = token.href.replace(/^mailto:/, "");
+      return (token.text && token.text !== url ? `${inner(token)} (${url})` : url) + titleOf(token).join("");
+    }
+    case "escape":
+      return ESCAPED.includes(token.text) ? token.text : null;
+    default:
+      return null;
+  }
+}
+
+/** The text as a channel receives it. The server decides (`crates/channels/src/render/markdown.rs`). */
+export function toMarkup(text: string, markup: Markup): string {
+  const source = parse(text) && protect(text);
+  return source ? restore(rewrite(source, lex(source), markup, false)) : text;
 }

@@ -61,6 +61,6 @@ impl Messenger {
             return Finding::passed("The account is subscribed to all webhook fields.");
         }
         let text = format!("The account is not subscribed to: {}.", missing.join(", "));
-        Finding::failed(text, "Run this command again with --register.")
+        Finding::failed(text, "Run `holdfast channel try NAME --register`.")
     }
 }

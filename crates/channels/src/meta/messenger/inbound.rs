@@ -7,7 +7,7 @@ use crate::json::Lenient;
 use crate::meta::{correlation, is_served_here, retain};
 use crate::render::{payload, readable};
 use crate::{
-    Address, Echo, Forward, Ignored, InboundEvent, InboundKind, InboundMessage, Profile, Receipt,
+    Address, Echo, EntryPoint, Forward, Ignored, InboundEvent, InboundKind, InboundMessage, Profile, Receipt,
     ReceiptStatus, ReceiptTarget, Time,
 };
 
@@ -48,15 +48,38 @@ fn read_item(account: &str, item: &Value) -> Result<Vec<InboundEvent>, Ignored> 
         addresses: vec![Address::user(&customer)],
         provider_id,
         sent_at: item["timestamp"].number().map(Time),
-        profile: Profile::default(),
+        profile: Profile { entry: entry_point(item).filter(|_| !from_business), ..Profile::default() },
         kind,
     };
     Ok(occurrences.into_iter().map(event).collect())
 }
 
+/// The advertisement, link, product or story that an item refers to.
+fn entry_point(item: &Value) -> Option<Box<EntryPoint>> {
+    let story = &item["message"]["reply_to"]["story"];
+    if story.is_object() {
+        let (kind, id, url) = (Some("story".to_owned()), story["id"].string(), story["url"].string());
+        return EntryPoint { kind, id, url, ..EntryPoint::default() }.if_any();
+    }
+    let places = [&item["message"], &item["postback"], item];
+    let referral = places.into_iter().map(|it| &it["referral"]).find(|it| it.is_object())?;
+    let ad = &referral["ads_context_data"];
+    let entry = EntryPoint {
+        kind: referral["source"].string().map(|source| source.to_ascii_lowercase()),
+        id: referral["ad_id"].string().or_else(|| referral["product"]["id"].string()),
+        reference: referral["ref"].string(),
+        title: ad["ad_title"].string(),
+        url: [&referral["referer_uri"], &ad["photo_url"], &ad["video_url"]]
+            .into_iter()
+            .find_map(Value::string),
+        ..EntryPoint::default()
+    };
+    entry.if_any()
+}
+
 fn occurrences(item: &Value, customer: &str, from_business: bool) -> Result<Vec<Occurrence>, Ignored> {
     let time = item["timestamp"].string().unwrap_or_default();
-    let keys = ["message", "message_edit", "postback", "reaction", "delivery", "read"];
+    let keys = ["message", "message_edit", "postback", "reaction", "delivery", "read", "referral"];
     let key = keys.into_iter().find(|key| item[*key].is_object()).ok_or(Ignored::Notice)?;
     let body = &item[key];
     let mid = || body["mid"].string().ok_or(Ignored::Malformed);
@@ -75,6 +98,7 @@ fn occurrences(item: &Value, customer: &str, from_business: bool) -> Result<Vec<
             let id = mid().unwrap_or_else(|_| format!("{customer}:postback:{time}"));
             (id, InboundKind::Message(InboundMessage { answer, ..InboundMessage::text(text) }))
         }
+        "referral" => (format!("{customer}:referral:{time}"), InboundKind::Profile),
         "reaction" => {
             let emoji = (body["action"] != "unreact").then(|| emoji(body));
             let id = format!("{}:{}:{time}", mid()?, if emoji.is_some() { "reaction" } else { "unreaction" });

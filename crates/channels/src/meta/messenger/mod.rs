@@ -4,6 +4,7 @@ mod check;
 mod content;
 mod inbound;
 mod outbound;
+mod profile;
 
 use std::time::Duration;
 
@@ -42,15 +43,21 @@ impl Network {
             Self::Facebook => &[
                 "messages",
                 "messaging_postbacks",
+                "messaging_referrals",
                 "message_deliveries",
                 "message_reads",
                 "message_reactions",
                 "message_edits",
                 "message_echoes",
             ],
-            Self::Instagram => {
-                &["messages", "messaging_postbacks", "messaging_seen", "message_reactions", "message_edit"]
-            }
+            Self::Instagram => &[
+                "messages",
+                "messaging_postbacks",
+                "messaging_referral",
+                "messaging_seen",
+                "message_reactions",
+                "message_edit",
+            ],
         }
     }
 }
@@ -90,6 +97,7 @@ impl ChannelAdapter for Messenger {
             response_deadline: Duration::from_secs(5),
             media_hosts: MEDIA_HOSTS,
             receipts: true,
+            profile_lookup: true,
             ..Provider::default()
         }
     }
@@ -159,7 +167,7 @@ impl ChannelAdapter for Messenger {
             Job::Forward(forward) => Ok(forward.step(responses, |forward| {
                 super::forward(&self.app_secrets, forward, |entry| inbound::prune(entry, forward))
             })),
-            Job::Resolve(_) => Ok(Step::unsupported("deferred content")),
+            Job::Resolve(event) => self.profile(event, responses),
             Job::FetchToken => Ok(Step::unsupported("renewable tokens")),
         };
         step.unwrap_or_else(Step::from)

@@ -7,7 +7,9 @@ use crate::json::Lenient;
 use crate::meta::{failed_finding, result, secret_finding, secret_proof, wrong_id};
 use crate::{ApprovedTemplate, CheckReport, Finding, Outcome, Reason, Response, Step};
 
-const TEMPLATES_MAX: usize = 250;
+const PAGE_TEMPLATES: usize = 250;
+/// An account can have 6,000 templates.
+const PAGES_MAX: usize = 24;
 
 impl WhatsApp {
     pub(super) fn check(&self, responses: &[Response]) -> Result<Step, Reason> {
@@ -20,14 +22,16 @@ impl WhatsApp {
         match rest {
             [] => get(format!("{number}?fields=id&{}", secret_proof(&self.app_secrets, &self.token))),
             [_] => get(format!("{account}/subscribed_apps")),
-            [_, _] => get(format!(
-                "{account}/message_templates?status=APPROVED&fields=name,language,status,components\
-                 &limit={TEMPLATES_MAX}"
-            )),
-            [secret, apps, templates, ..] => {
+            [secret, apps, pages @ ..] => {
+                if let Some(cursor) = next_page(pages) {
+                    return get(format!(
+                        "{account}/message_templates?status=APPROVED&fields=name,language,status,components\
+                         &limit={PAGE_TEMPLATES}{cursor}"
+                    ));
+                }
                 let (name, number) = (found["verified_name"].text(), found["display_phone_number"].text());
                 let token = Finding::passed(format!("The token has access to {name} ({number})."));
-                let (listed, templates) = approved_templates(templates);
+                let (listed, templates) = approved_templates(pages);
                 let findings = vec![token, secret_finding(secret), subscription(apps), listed];
                 Ok(Step::Done(Outcome::Checked(CheckReport { findings, templates })))
             }
@@ -39,7 +43,7 @@ fn subscription(response: &Response) -> Finding {
     match result(response) {
         Ok(apps) if apps["data"].list().is_empty() => Finding::failed(
             "No app is subscribed to the business account, so Meta sends no webhooks.",
-            "Run this command again with --register.",
+            "Run `holdfast channel try NAME --register`.",
         ),
         Ok(apps) => {
             let name = |app: &Value| app["whatsapp_business_api_data"]["name"].string();
@@ -50,45 +54,78 @@ fn subscription(response: &Response) -> Finding {
     }
 }
 
-fn approved_templates(response: &Response) -> (Finding, Vec<ApprovedTemplate>) {
-    let page = match result(response) {
-        Ok(page) => page,
+/// The end of the query for the next page of templates; `None` after the last one.
+fn next_page(pages: &[Response]) -> Option<String> {
+    let Some(last) = pages.last() else { return Some(String::new()) };
+    let paging = &last.json()["paging"];
+    let has_more = paging["next"].is_string() && pages.len() < PAGES_MAX;
+    let in_link = || {
+        let link = url::Url::parse(paging["next"].text()).ok()?;
+        link.query_pairs().find(|(name, _)| name == "after").map(|(_, cursor)| cursor.into_owned())
+    };
+    let cursor = paging["cursors"]["after"].string().or_else(in_link).filter(|_| has_more)?;
+    Some(format!("&after={}", form_urlencoded::byte_serialize(cursor.as_bytes()).collect::<String>()))
+}
+
+fn approved_templates(responses: &[Response]) -> (Finding, Vec<ApprovedTemplate>) {
+    let pages: Vec<Value> = match responses.iter().map(result).collect() {
+        Ok(pages) => pages,
         Err(reason) => return (failed_finding(&wrong_id(reason, "business_account_id")), Vec::new()),
     };
-    let approved: Vec<&Value> = page["data"].list().iter().filter(|it| it["status"] == "APPROVED").collect();
+    let listed = pages.iter().flat_map(|page| page["data"].list());
+    let approved: Vec<&Value> = listed.filter(|it| it["status"] == "APPROVED").collect();
     let usable: Vec<ApprovedTemplate> = approved.iter().copied().filter_map(usable_template).collect();
     let mut text = format!("Approved templates: {}.", approved.len());
     if usable.len() < approved.len() {
         let count = approved.len() - usable.len();
-        text += &format!(" Not listed because they need more than numbered values in the body: {count}.");
+        text += &format!(" Not listed because they need values outside the body: {count}.");
     }
-    if page["paging"]["next"].is_string() {
+    if pages.last().is_some_and(|page| page["paging"]["next"].is_string()) {
         text += " The account has more; see WhatsApp Manager.";
     }
     (Finding::passed(text), usable)
 }
 
-/// The template, if its only parameters are numbered values in its body.
+/// The template, if its only parameters are values in its body and a file in its header.
 fn usable_template(template: &Value) -> Option<ApprovedTemplate> {
     let is_fixed_button = |button: &Value| {
         ["QUICK_REPLY", "URL", "PHONE_NUMBER"].contains(&button["type"].text())
             && !button["url"].text().contains("{{")
     };
+    let has_file = |component: &Value| ["IMAGE", "VIDEO", "DOCUMENT"].contains(&component["format"].text());
     let is_usable = |component: &Value| match component["type"].text() {
-        "BODY" => component["text"]
-            .text()
-            .split("{{")
-            .skip(1)
-            .all(|it| it.starts_with(|c: char| c.is_ascii_digit())),
+        "HEADER" if has_file(component) => true,
         "HEADER" => component["format"] == "TEXT" && !component["text"].text().contains("{{"),
-        "FOOTER" => true,
+        "BODY" | "FOOTER" => true,
         "BUTTONS" => component["buttons"].list().iter().all(is_fixed_button),
         _ => false,
     };
     let components = Some(template["components"].list()).filter(|all| all.iter().all(is_usable))?;
+    let body = components.iter().find(|component| component["type"] == "BODY")?["text"].string()?;
+    let (text, parameters) = numbered(&body)?;
     Some(ApprovedTemplate {
         name: template["name"].string()?,
         language: template["language"].string()?,
-        text: components.iter().find(|component| component["type"] == "BODY")?["text"].string()?,
+        text,
+        parameters,
+        header: components.iter().find(|it| has_file(it)).map(|it| it["format"].text().to_ascii_lowercase()),
     })
+}
+
+/// The body with numbers in place of named placeholders, and their names.
+fn numbered(body: &str) -> Option<(String, Vec<String>)> {
+    let mut pieces = body.split("{{");
+    let (mut text, mut names) = (pieces.next()?.to_owned(), Vec::<String>::new());
+    for piece in pieces {
+        let (name, rest) = piece.split_once("}}")?;
+        let name = name.trim();
+        let number = name.parse().unwrap_or_else(|_| {
+            if !names.iter().any(|known| known == name) {
+                names.push(name.to_owned());
+            }
+            names.iter().take_while(|known| *known != name).count() + 1
+        });
+        text += &format!("{{{{{number}}}}}{rest}");
+    }
+    Some((text, names))
 }

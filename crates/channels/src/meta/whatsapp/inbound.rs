@@ -7,12 +7,14 @@ use crate::json::Lenient;
 use crate::meta::{correlation, errors, is_served_here, retain};
 use crate::render::readable;
 use crate::{
-    Address, Echo, ErrorClass, Forward, Ignored, InboundEvent, InboundKind, InboundMessage, Profile, Reason,
-    Receipt, ReceiptStatus, ReceiptTarget, Scheme, Time,
+    Address, Echo, EntryPoint, ErrorClass, Forward, Ignored, InboundEvent, InboundKind, InboundMessage,
+    Profile, Reason, Receipt, ReceiptStatus, ReceiptTarget, Scheme, Time,
 };
 
-/// The webhook fields that concern conversations.
-pub(super) const FIELDS: [&str; 4] = ["messages", "user_id_update", "user_preferences", "smb_message_echoes"];
+/// The webhook fields to subscribe to.
+pub(super) const SUBSCRIPTIONS: [&str; 3] = ["messages", "user_preferences", "smb_message_echoes"];
+/// The fields that are read. Meta sends `user_id_update` without a subscription.
+const FIELDS: [&str; 4] = ["messages", "user_id_update", "user_preferences", "smb_message_echoes"];
 
 type Reader = fn(&Change<'_>, &Value) -> Result<InboundEvent, Ignored>;
 
@@ -135,10 +137,28 @@ impl<'a> Change<'a> {
             addresses,
             provider_id: id,
             sent_at: item["timestamp"].number().map(Time::from_seconds),
-            profile: Profile { name: profile["name"].string(), username, ..Profile::default() },
+            profile: Profile {
+                name: profile["name"].string(),
+                username,
+                entry: entry_point(&item["referral"]),
+                ..Profile::default()
+            },
             kind,
         })
     }
+}
+
+fn entry_point(referral: &Value) -> Option<Box<EntryPoint>> {
+    let entry = EntryPoint {
+        kind: referral["source_type"].string(),
+        id: referral["source_id"].string(),
+        reference: referral["ref"].string(),
+        title: referral["headline"].string(),
+        text: referral["body"].string(),
+        url: referral["source_url"].string(),
+        ..EntryPoint::default()
+    };
+    entry.if_any()
 }
 
 /// The id of an event that is not a plain message, which can share its `id` with one.
@@ -278,6 +298,8 @@ fn status(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
 fn preference(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
     let value = item["value"].text();
     let kind = match value {
+        // WhatsApp itself then rejects marketing templates, and delivers everything else.
+        "stop" if item["category"] == "marketing_messages" => return Err(Ignored::Notice),
         "stop" => InboundKind::OptOut,
         "resume" | "signup" => InboundKind::OptIn,
         _ => return Err(Ignored::Notice),

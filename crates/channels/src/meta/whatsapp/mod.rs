@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use crate::{
     AddressRate, Capabilities, CardLimits, CardShape, ChannelAdapter, ChoiceLimits, Context,
-    ConversationInfo, FileRule, InboundBatch, InvalidSignature, Job, Provider, RawRequest, Request, Response,
-    Secret, Setup, Step, Unit,
+    ConversationInfo, FileRule, InboundBatch, InvalidSignature, Job, Markup, Provider, RawRequest, Request,
+    Response, Secret, Setup, Step, Unit,
 };
 
 /// The default of `api_url`.
@@ -69,6 +69,7 @@ impl ChannelAdapter for WhatsApp {
             media_hosts: &["*.fbsbx.com", "*.fbcdn.net"],
             address_rate: Some(AddressRate { interval: Duration::from_secs(6), burst: 45 }),
             receipts: true,
+            markup: Markup::WhatsApp,
             ..Provider::default()
         }
     }
@@ -77,7 +78,7 @@ impl ChannelAdapter for WhatsApp {
         Setup {
             webhook_url: cx.webhook_url.clone(),
             verify_token: self.app_secrets.first().map(super::verify_token),
-            fields: inbound::FIELDS.to_vec(),
+            fields: inbound::SUBSCRIPTIONS.to_vec(),
             instructions:
                 "In Meta's app dashboard, open WhatsApp > Configuration, enter the URL and the verify \
                            token, and subscribe to the fields."
@@ -98,6 +99,9 @@ impl ChannelAdapter for WhatsApp {
                 FileRule::new(&DOCUMENT_TYPES, 100_000_000, CAPTION_MAX),
             ],
             image_urls: Some(CAPTION_MAX),
+            undeliverable_images: &[
+                "webp", "gif", "svg", "avif", "heic", "heif", "bmp", "tif", "tiff", "jxl", "ico",
+            ],
             quick_replies: Some(ChoiceLimits::new(3, 1024, 20)),
             list: Some(ChoiceLimits { description: 72, ..ChoiceLimits::new(10, 1024, 24) }),
             cards: Some(CardLimits {

@@ -142,10 +142,20 @@ fn uploaded(file: &OutgoingFile, id: &str, caption: &str) -> (&'static str, Valu
 
 fn template(template: &Template) -> Value {
     let mut value = json!({"name": template.name, "language": {"code": template.language}});
+    let mut components = Vec::new();
+    if let Some((kind, url)) = &template.header {
+        components.push(json!({"type": "header", "parameters": [{"type": kind, kind: {"link": url}}]}));
+    }
+    let parameter = |(index, text): (usize, &String)| match template.parameters.get(index) {
+        Some(name) => json!({"type": "text", "parameter_name": name, "text": text}),
+        None => json!({"type": "text", "text": text}),
+    };
     if !template.values.is_empty() {
-        let parameters: Vec<Value> =
-            template.values.iter().map(|it| json!({"type": "text", "text": it})).collect();
-        value["components"] = json!([{"type": "body", "parameters": parameters}]);
+        let parameters: Value = template.values.iter().enumerate().map(parameter).collect();
+        components.push(json!({"type": "body", "parameters": parameters}));
+    }
+    if !components.is_empty() {
+        value["components"] = components.into();
     }
     value
 }

@@ -290,3 +290,33 @@ fn the_check_finds_a_foreign_token_and_missing_fields() {
     let account = response(200, &json!({"id": "1", "user_id": "200", "username": "shop"}));
     assert_eq!(fixes(&instagram, &[account, apps(&instagram.setup(&context()).fields)]), 0);
 }
+
+#[test]
+fn a_referral_is_read_from_a_message_a_postback_or_an_event_of_its_own() {
+    let referral =
+        json!({"source": "ADS", "ad_id": 42, "ref": "spring", "ads_context_data": {"ad_title": "Oak table"}});
+    let events = [
+        event("message", &json!({"mid": "m1", "text": "How much?", "referral": referral})),
+        event("postback", &json!({"mid": "m2", "title": "Get started", "referral": referral})),
+        event("referral", &referral),
+    ];
+    for event in &events {
+        let expected = json!({"kind": "ads", "id": "42", "reference": "spring", "title": "Oak table"});
+        assert_eq!(compact(&event.profile.entry), expected);
+    }
+    assert_eq!(compact(&events[2].kind), "profile");
+}
+
+#[test]
+fn a_profile_has_a_name_its_parts_or_a_username() {
+    let job = Job::Resolve(Box::new(event("message", &json!({"mid": "m1", "text": "Hello"}))));
+    for (found, expected) in [
+        (json!({"name": "Rita Falk"}), json!({"name": "Rita Falk"})),
+        (json!({"first_name": "Rita", "last_name": "Falk"}), json!({"name": "Rita Falk"})),
+        (json!({"username": "rita"}), json!({"username": "rita"})),
+    ] {
+        let (_, step) = run(&page(), &job, &[response(200, &found)]);
+        let Step::Done(Outcome::Resolved(event)) = step else { panic!("{step:?}") };
+        assert_eq!(compact(&event.profile), expected);
+    }
+}

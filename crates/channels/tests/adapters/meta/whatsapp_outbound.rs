@@ -78,8 +78,12 @@ fn structured_messages_are_native() {
 
 #[test]
 fn template_values_have_their_white_space_collapsed() {
-    let template =
-        Template { name: "follow_up".into(), language: "en".into(), values: vec![" a\n\tb ".into()] };
+    let template = Template {
+        name: "follow_up".into(),
+        language: "en".into(),
+        values: vec![" a\n\tb ".into()],
+        ..Template::default()
+    };
     let body = sent("template", &phone(), &Outgoing { template: Some(template), ..text("Hello a b") });
     let components = json!([{"type": "body", "parameters": [{"type": "text", "text": "a b"}]}]);
     assert_eq!(
@@ -159,7 +163,7 @@ fn errors_are_classified_by_code() {
         (400, json!(131_047), ErrorClass::WindowClosed, false),
         (400, json!(131_049), ErrorClass::QuotaExceeded, false),
         (400, json!(131_026), ErrorClass::RecipientUnreachable, false),
-        (400, json!(131_050), ErrorClass::OptedOut, false),
+        (400, json!(131_050), ErrorClass::ContentRejected, false),
         (404, json!(132_001), ErrorClass::ContentRejected, false),
         (400, json!(133_010), ErrorClass::ConfigError, false),
         (400, json!(7777), ErrorClass::Unexpected, false),
@@ -178,7 +182,7 @@ fn the_check_names_fixes_and_lists_usable_templates() {
     let template = |name: &str, status: &str, text: &str| json!({"name": name, "language": "en", "status": status, "components": [{"type": "BODY", "text": text}]});
     let templates = [
         template("ok", "APPROVED", "Hi {{1}}"),
-        template("named", "APPROVED", "{{a}}"),
+        template("unreadable", "APPROVED", "{{a"),
         template("new", "PENDING", "Hi"),
     ];
     let invalid = response(400, &json!({"error": {"code": 100}}));
@@ -200,4 +204,38 @@ fn the_check_names_fixes_and_lists_usable_templates() {
         failure(run(&whatsapp(), &Job::Check, &[invalid]).1).1.fix.unwrap().contains("`phone_number_id`")
     );
     assert_eq!(first_request(&whatsapp(), &Job::Register).url, format!("{API}/102/subscribed_apps"));
+}
+
+#[test]
+fn a_card_with_an_undeliverable_image_keeps_its_buttons_and_links_the_image() {
+    for image in
+        ["https://example.com/a.WebP?v=2", "https://example.com/a.gif", "https://example.com/a?fm=avif"]
+    {
+        let mut message = cards(false);
+        message.content.as_mut().unwrap().items[0].image = Some(image.into());
+        let sent = bodies(&whatsapp(), &phone(), &message);
+        let buttons: Vec<&Value> = sent.iter().filter(|it| it["interactive"]["type"] == "button").collect();
+        assert_eq!(buttons.len(), 2, "{sent:?}");
+        assert!(buttons[0]["interactive"]["body"]["text"].as_str().unwrap().contains(image));
+        let fetched: Vec<&str> = sent.iter().filter_map(|it| it["image"]["link"].as_str()).collect();
+        assert_eq!(fetched, ["https://example.com/Pro.png"]);
+    }
+}
+
+#[test]
+fn the_check_follows_pages_and_lists_named_values_and_media_headers() {
+    let template = |name: &str, components: Value| json!({"name": name, "language": "en", "status": "APPROVED", "components": components});
+    let named = json!([{"type": "HEADER", "format": "IMAGE"}, {"type": "BODY", "text": "{{name}}: {{order}}, {{name}}"}]);
+    let paging = json!({"cursors": {"after": "a=b"}, "next": "https://graph.example.com/next"});
+    let first =
+        json!({"data": [template("one", json!([{"type": "BODY", "text": "Hi {{1}}"}]))], "paging": paging});
+    let last = json!({"data": [template("two", named)], "paging": {"cursors": {"after": "c"}}});
+    let responses = [json!({}), json!({}), json!({}), first, last].map(|body| response(200, &body));
+    let (requests, step) = run(&whatsapp(), &Job::Check, &responses);
+    assert!(requests[4].url.starts_with(API) && requests[4].url.ends_with("&after=a%3Db"));
+    let Step::Done(Outcome::Checked(report)) = step else { panic!("{step:?}") };
+    let [one, two] = &report.templates[..] else { panic!("{report:?}") };
+    assert_eq!((&*one.text, one.parameters.len()), ("Hi {{1}}", 0));
+    assert_eq!((&*two.text, two.header.as_deref()), ("{{1}}: {{2}}, {{1}}", Some("image")));
+    assert_eq!(two.parameters, ["name", "order"]);
 }

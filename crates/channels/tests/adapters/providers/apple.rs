@@ -212,8 +212,6 @@ fn choices_come_back_as_answers() {
     let time = sent(ContentKind::Time, "When?", vec![slot])["interactiveData"]["data"].clone();
     assert_eq!(time["event"]["timeslots"][0]["duration"], 3_600);
     assert_eq!(reply(&time), json!(["2023-11-14T22:13+0000", answer(json!([{"id": "t"}]))]));
-    let link = sent(ContentKind::Link, "", vec![Item { url: Some(API.into()), ..item("", "Help") }]);
-    assert_eq!(link["richLinkData"], json!({"url": API, "title": "Help", "assets": {}}));
 }
 
 #[test]
@@ -264,4 +262,19 @@ fn typing_the_check_and_forwarding_work() {
         ErrorClass::AuthExpired
     );
     assert_eq!(received(&request(&adapter(), &forward(signed("{}"), &[]), &[])), signed("{}"));
+}
+
+#[test]
+fn a_link_is_sent_as_text_because_a_rich_link_requires_an_image() {
+    let link = Item { url: Some(API.into()), ..item("a", "Help") };
+    let message = crate::meta::fixtures::content(ContentKind::Link, "See", vec![link]);
+    let sent = crate::meta::fixtures::bodies(&adapter(), &holdfast_channels::Address::user("a"), &message);
+    let [only] = &sent[..] else { panic!("{sent:?}") };
+    assert_eq!((&only["type"], &only["body"]), (&json!("text"), &json!(format!("See\nHelp\n{API}"))));
+}
+
+#[test]
+fn the_intent_and_group_are_the_entry_point() {
+    let event = parse(json!({"type": "text", "body": "Hello", "intent": "billing", "group": "web"}));
+    assert_eq!(crate::samples::compact(&event.profile.entry), json!({"intent": "billing", "group": "web"}));
 }

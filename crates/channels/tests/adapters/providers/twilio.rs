@@ -213,3 +213,9 @@ fn a_forwarded_request_is_signed_for_the_upstream() {
     assert!(adapter().parse_webhook(&Context { webhook_url: UPSTREAM.into(), ..cx() }, &forwarded).is_ok());
     assert!(adapter().parse_webhook(&cx(), &forwarded).is_err());
 }
+
+#[test]
+fn a_message_names_its_advertisement() {
+    let event = only(incoming(&[("Body", "How much?"), ("ReferralHeadline", "Oak table")]));
+    assert_eq!(crate::samples::compact(&event.profile.entry), json!({"title": "Oak table"}));
+}

@@ -150,7 +150,7 @@ fn only_follows_and_menu_clicks_are_events_of_a_conversation() {
     assert_eq!([kind(&event("subscribe")), kind(&event("unsubscribe"))], ["opt_in", "opt_out"]);
     assert_eq!(message(&event("CLICK")).text, "Help");
     assert_ne!(event("CLICK").provider_id, event("subscribe").provider_id);
-    for name in ["SCAN", "LOCATION", "VIEW", "location_select", "TEMPLATESENDJOBFINISH", "annual_renew"] {
+    for name in ["LOCATION", "VIEW", "location_select", "TEMPLATESENDJOBFINISH", "annual_renew"] {
         assert_eq!(kind(&event(name)), json!({"ignored": "notice"}));
     }
     assert_eq!(kind(&parse("device_event", "<Event>bind</Event>")), json!({"ignored": "notice"}));
@@ -248,4 +248,20 @@ fn errors_arrive_with_status_200() {
 fn a_forwarded_request_keeps_its_query_and_body() {
     let original = encrypted(document("text", "<Content>Hi</Content>"));
     assert_eq!(received(&request(&adapter(), &forward(original.clone(), &[]), &[])), original);
+}
+
+#[test]
+fn a_scanned_code_is_the_entry_point() {
+    let event = parse("event", "<Event>SCAN</Event><EventKey>store-7</EventKey>");
+    assert_eq!(
+        crate::samples::compact(&event.profile.entry),
+        json!({"kind": "qr_code", "reference": "store-7"})
+    );
+}
+
+#[test]
+fn only_the_link_that_the_api_returns_may_have_an_unlisted_host() {
+    let job = Job::Download(holdfast_channels::MediaRef::default());
+    assert!(!download(&adapter(), &job, &[]).is_unlisted);
+    assert!(download(&adapter(), &job, &[ok(&json!({"video_url": "http://video.example/a"}))]).is_unlisted);
 }

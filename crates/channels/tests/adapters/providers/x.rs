@@ -247,3 +247,11 @@ fn a_mixed_batch_is_split_and_signed_again() {
     assert_eq!(body_json(&rest)["users"], json!({"300": {}}));
     assert_eq!(only(events(&adapter(), &received(&rest))).addresses, [Address::user("300")]);
 }
+
+#[test]
+fn a_message_names_the_post_that_it_came_from() {
+    let mut entry = entry("7", &adapter().user_id, &json!({"text": "About this"}));
+    entry["initiated_via"] = json!({"tweet_id": "55"});
+    let event = parse(&json!({"direct_message_events": [entry]}));
+    assert_eq!(json!(event.profile.entry)["url"], "https://x.com/i/status/55");
+}

@@ -107,6 +107,8 @@ fn mistakes_name_their_fix() {
         ),
         (with(&webhook(1).replace("message", "mesage")), "`mesage` is not an event type"),
         (with(&webhook(1).replace("message", "stopped")), "only staff see `stopped`; set audience"),
+        (with("template.a = { text = '{{1}} {{2}}', parameters = ['a'] }"), "must name each placeholder"),
+        (with("template.a = { text = 'a', header = 'image' }"), "must be set together"),
         (with("share = 10"), "requires `upstream`"),
         (with("media_hosts = ['https://cdn.example.com/']"), "not a URL"),
         (with("token_expires = '1 March'"), "must be a date"),
@@ -134,4 +136,13 @@ fn a_synchronous_service_a_missing_url_and_a_removed_channel_get_warnings() {
     assert!(parsed.warnings.iter().any(|warning| warning.message.contains("needs a public URL")));
     let changes = diff(&good(&[BASE, WHATSAPP].concat()), &good(BASE));
     assert!(changes[0].warning().unwrap().contains("channel `wa`"));
+}
+
+#[test]
+fn the_defaults_reach_test_builds_of_chrome_and_spare_the_small_quota_of_x() {
+    let x = "[channel.x]\nkind = 'x'\nservice = 's'\nuser_id = 1\nconsumer_key = 'file:a'\n\
+             consumer_secret = 'file:b'\ntoken = 'file:c'\ntoken_secret = 'file:d'\n";
+    let center = good(&[BASE, WHATSAPP, OTHERS, x].concat());
+    assert!(center.channels["x"].is_paid());
+    assert!(center.push.unwrap().web.unwrap().hosts.iter().any(|host| host == "jmt17.google.com"));
 }

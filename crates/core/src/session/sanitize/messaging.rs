@@ -19,6 +19,7 @@ impl ChannelEvent {
             birth.texts_mut(visit);
         }
         self.nick.iter_mut().for_each(|nick| visit(TextField::Party, Text::Line(nick)));
+        visit(TextField::Userdata, Text::Userdata(&mut self.data));
         match &mut self.kind {
             ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, correlation: _ } => {
                 visit(TextField::Message, Text::Lines(&mut message.text));
@@ -67,6 +68,7 @@ impl Sizes {
         event.nick.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
         self.at_most("id", event.provider_id.len(), CHANNEL_OPAQUE_BYTES)?;
         self.opaque("address", &event.address, &event.facts)?;
+        self.data(&event.data)?;
         match &event.kind {
             ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. } => {
                 self.channel_message(message)

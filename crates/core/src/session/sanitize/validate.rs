@@ -144,7 +144,7 @@ impl Sizes {
         }
     }
 
-    fn data(&self, set: &BTreeMap<String, String>) -> Result<(), Refusal> {
+    pub(super) fn data(&self, set: &BTreeMap<String, String>) -> Result<(), Refusal> {
         self.at_most("data", set.len(), limits::DATA_KEYS)?;
         set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::DATA_KEY_BYTES))?;
         self.at_most("data", measure(set.iter()).1, limits::DATA_BYTES)

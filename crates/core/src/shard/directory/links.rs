@@ -35,6 +35,7 @@ impl Directory {
                 disclosure: None,
             });
         };
+        let link = self.add_late_name(conversation, link, &mut contact).await?;
         let visit = link.visit(conversation);
         if let Some(tags) = request.tags.as_ref().filter(|_| self.is_verified(&visit)) {
             contact = self.change_tags(&visit, link.contact, tags).await?;

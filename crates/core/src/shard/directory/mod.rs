@@ -8,6 +8,7 @@
 //! | `writing` | Stamps, and the order in which rows are stored |
 //! | `selection` | Finds or creates the contact for a set of identifiers |
 //! | `links` | Identifies a conversation |
+//! | `names` | Adds a name that a conversation learned after it was linked |
 //! | `departures` | Moves a conversation to another contact, or withdraws its values |
 //! | `tags` | Tags and edits, with their sources |
 //! | `changes` | Edits, notes, merges, splits and items |
@@ -25,6 +26,7 @@ mod erasure;
 mod import;
 mod links;
 mod locks;
+mod names;
 mod prefixes;
 mod selection;
 mod spreadsheet;

@@ -132,9 +132,12 @@ async fn run(
             let account = channels.account(center, name).map_err(|_| unreadable())?;
             let (report, error) = channels.check(&account).await;
             *findings = report.findings;
-            let Some(class) = error else { return Ok("The provider accepted the channel's credentials.") };
-            let detail = findings.first().map(|failed| failed.text.as_str()).unwrap_or_default();
-            Err(TestFailure::new(stage_of(class), detail))
+            match findings.iter().find(|finding| finding.fix.is_some()) {
+                Some(failed) => {
+                    Err(TestFailure::new(error.map_or(Stage::Configuration, stage_of), &failed.text))
+                }
+                None => Ok("The provider accepted the channel's credentials."),
+            }
         }
     }
 }

@@ -7,7 +7,7 @@ use super::providers::{Apple, Instagram, Messenger, Open, Smpp, Telegram, Twilio
 use crate::center::reader::formats::{Choice, Flag, HOUR, Integer, List, Reference, TITLE, Text, named};
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::sections::flow::formats::template;
-use crate::center::sections::integrations::credentials::{endpoint, token};
+use crate::center::sections::integrations::credentials::{check_url, endpoint, token};
 use crate::center::sections::integrations::{RETRY_FOR, RETRY_FOR_DEFAULT};
 use crate::center::values::Secret;
 use crate::limits;
@@ -40,7 +40,7 @@ pub struct Channel {
     #[key(Integer(1..=100_000))]
     pub rate: Option<u32>,
     /// Whether the provider bills each message, so that queue announcements are sent only once. By default
-    /// true for WhatsApp and SMS.
+    /// true for WhatsApp, SMS and X.
     #[key(Flag)]
     pub paid: Option<bool>,
     /// How long a message is retried before it fails.
@@ -142,6 +142,23 @@ pub struct ChannelTemplate {
     /// The default of each placeholder, as a flow template such as `{{ nick }}`. Agents can change them.
     #[key(List(template()))]
     pub values: Vec<String>,
+    /// For a WhatsApp template with named values: the name of each placeholder, in the order of their numbers.
+    #[key(List(token(limits::TITLE_MAX)))]
+    pub parameters: Vec<String>,
+    /// For a WhatsApp template with a media header: the kind of file. Requires `header_url`.
+    #[key(Choice(&[("image", Header::Image), ("video", Header::Video), ("document", Header::Document)]))]
+    pub header: Option<Header>,
+    /// The public URL of the header's file.
+    #[key(Text(limits::URL_BYTES).check(check_url))]
+    pub header_url: Option<String>,
+}
+
+/// The kind of file in a template's header.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Header {
+    Image,
+    Video,
+    Document,
 }
 
 impl ChannelKind {
@@ -208,7 +225,8 @@ impl Channel {
     /// Whether the provider bills each message.
     #[must_use]
     pub fn is_paid(&self) -> bool {
-        self.paid.unwrap_or(self.kind().is_sms() || self.kind() == ChannelKind::Whatsapp)
+        self.paid
+            .unwrap_or(self.kind().is_sms() || matches!(self.kind(), ChannelKind::Whatsapp | ChannelKind::X))
     }
 
     /// Whether a receipt can report that an accepted message has failed.
@@ -271,6 +289,12 @@ impl ChannelTemplate {
             table
                 .at("values")
                 .error(format!("has more entries than `text` has placeholders ({placeholders})"));
+        }
+        if !self.parameters.is_empty() && self.parameters.len() != placeholders {
+            table.at("parameters").error(format!("must name each placeholder of `text` ({placeholders})"));
+        }
+        if self.header.is_some() != self.header_url.is_some() {
+            table.at("header").error("and `header_url` must be set together");
         }
     }
 

@@ -5,7 +5,7 @@ mod formats;
 mod providers;
 mod push;
 
-pub use channel::{Channel, ChannelKind, ChannelTemplate, OnUnknown, Provider, ReplyWindow};
+pub use channel::{Channel, ChannelKind, ChannelTemplate, Header, OnUnknown, Provider, ReplyWindow};
 pub use providers::{
     Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIds, Smpp, SmsAlphabet,
     Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,

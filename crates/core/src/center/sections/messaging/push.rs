@@ -66,8 +66,13 @@ pub struct WebPush {
     pub content: PushContent,
 }
 
-const BROWSER_SERVICES: [&str; 4] =
-    ["fcm.googleapis.com", "*.push.services.mozilla.com", "*.push.apple.com", "*.notify.windows.com"];
+const BROWSER_SERVICES: [&str; 5] = [
+    "fcm.googleapis.com",
+    "jmt17.google.com",
+    "*.push.services.mozilla.com",
+    "*.push.apple.com",
+    "*.notify.windows.com",
+];
 
 /// Firebase Cloud Messaging.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

@@ -122,6 +122,22 @@ pub struct FilesSent {
 }
 
 impl Files {
+    /// The rules of a service, or else the defaults. Those of a messaging channel are wider than a web chat's:
+    /// every voice note and sticker is a file, and messengers carry files of up to 100 MB.
+    #[must_use]
+    pub fn or_default(configured: Option<&Self>, is_on_channel: bool) -> Self {
+        match configured {
+            Some(files) => files.clone(),
+            None if is_on_channel => Self {
+                count: limits::SESSION_FILES as u32,
+                largest: 100 << 20,
+                together: 1 << 30,
+                ..Self::default()
+            },
+            None => Self::default(),
+        }
+    }
+
     fn validate(&self, table: &mut Table<'_>) {
         if self.together < self.largest {
             table.at("together").error("must be at least `largest`");

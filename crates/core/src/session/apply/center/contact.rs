@@ -1,12 +1,13 @@
 //! Applies the link to a contact, and tracks what the contact directory has yet to learn.
 
 use crate::session::Session;
-use crate::session::event::{Event, EventKind, Identified, TagChange, TagScope};
+use crate::session::event::{Actor, Event, EventKind, Identified, Notice, TagChange, TagScope};
 use crate::session::state::center::contact::{ContactState, IDENTIFYING};
 use crate::types::Seq;
 
 impl Session {
     pub(super) fn apply_contact(&mut self, event: &Event) {
+        let is_from_channel = self.channel_party().is_some_and(|party| event.by == Actor::Party(party));
         let contact = &mut self.contact;
         if let EventKind::Identified(link) = &event.what {
             contact.confirm(link);
@@ -14,6 +15,8 @@ impl Session {
             && change.of == TagScope::Contact
         {
             contact.change_tags(event.seq, change);
+        } else if is_from_channel && matches!(event.what, EventKind::Notice(Notice::Nick(_))) {
+            contact.late_name = Some(event.seq);
         } else if let EventKind::Data { set, .. } = &event.what
             && !contact.link.as_ref().is_some_and(|link| link.is_linked())
             && IDENTIFYING.iter().any(|(_, key)| set.contains_key(*key))
@@ -27,6 +30,7 @@ impl ContactState {
     fn confirm(&mut self, link: &Identified) {
         self.late_identifier.take_if(|(_, seq)| link.is_linked() || *seq <= link.covers);
         self.pending_tags.take_if(|tags| tags.seq <= link.covers);
+        self.late_name.take_if(|seq| *seq <= link.covers);
         self.link = Some(Box::new(link.clone()));
     }
 

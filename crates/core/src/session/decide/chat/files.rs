@@ -26,13 +26,7 @@ impl Session {
             let is_trusted = configured.is_none() || caller.rank == Rank::Program;
             return if is_trusted { Ok(()) } else { Err(Refusal::NotAllowed) };
         }
-        let default;
-        let files = if let Some(files) = configured {
-            files
-        } else {
-            default = Files::default();
-            &default
-        };
+        let files = Files::or_default(configured, self.channel().is_some());
         files.admit_type(mime)?;
         if caller.rank == Rank::Customer {
             files.admit(self.files_sent(), self.served_but(None) || self.park.current.is_some(), *bytes)?;

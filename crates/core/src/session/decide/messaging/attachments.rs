@@ -1,6 +1,6 @@
 //! Settles pending attachments: each ends with a file notice or with `AttachmentFailed`.
 
-use crate::center::{FileRefusal, ServiceText};
+use crate::center::{FileRefusal, Files, ServiceText};
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
     Actor, AttachmentFailed, AttachmentFailure, AttachmentStored, EventKind, MessageMeta, Notice,
@@ -69,7 +69,7 @@ impl DecisionBuilder<'_> {
         pending: &PendingAttachment,
         stored: &AttachmentStored,
     ) -> Result<(), FileRefusal> {
-        let rules = self.rules.service.files.clone().unwrap_or_default();
+        let rules = Files::or_default(self.rules.service.files.as_ref(), true);
         rules.admit_type(&stored.mime)?;
         if pending.external {
             return rules.admit_size(stored.bytes);

@@ -88,9 +88,7 @@ impl DecisionBuilder<'_> {
         // The first message cannot answer a question that the flow has yet to ask.
         let may_answer = self.state.phase != Phase::Unborn && self.state.paused().is_none();
         let by = Actor::Party(self.open_on_channel(&Actor::Party(PartyId(1)), event)?);
-        if let Some(nick) = nick_of(event).filter(|_| self.state.needs_channel_nick()) {
-            self.push(by.clone(), Audience::All, EventKind::Notice(Notice::Nick(nick)));
-        }
+        self.update_profile(event);
         let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
         let rich = answer.map(|answer| Box::new(Rich::Answer(answer)));
         self.push_content(&by, id, content(&text, rich, files, meta))?;
@@ -134,6 +132,15 @@ impl DecisionBuilder<'_> {
         self.state.channel_party().ok_or(Refusal::NoParty)
     }
 
+    /// Stores the name of a customer who has none yet, and the entry point.
+    fn update_profile(&mut self, event: &ChannelEvent) {
+        let Some(party) = self.state.channel_party() else { return };
+        if let Some(nick) = nick_of(event).filter(|_| self.state.needs_channel_nick()) {
+            self.push(Actor::Party(party), Audience::All, EventKind::Notice(Notice::Nick(nick)));
+        }
+        self.keep(event.data.clone());
+    }
+
     /// An event that was overtaken by an opt-out or opt-in carries outdated flags, which are ignored.
     fn update_opt_out(&mut self, event: &ChannelEvent) {
         let ChannelEvent { opted_out, consent_at, .. } = *event;
@@ -142,9 +149,12 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Applies a change of the opt-out, and the new address if the event has one.
+    /// Applies a change of the opt-out, and the profile and new address if the event has them.
     fn update_address(&mut self, event: &ChannelEvent) -> Result<(), Refusal> {
         self.update_opt_out(event);
+        if self.state.is_open_on_channel() {
+            self.update_profile(event);
+        }
         let current = self.state.channel_target().filter(|_| !event.address.is_empty());
         if let Some(target) = current.map(|current| current.target.clone()) {
             self.add_target(DeliveryTarget { address: event.address.clone(), ..target })?;

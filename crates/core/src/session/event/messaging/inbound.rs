@@ -58,6 +58,9 @@ pub struct ChannelEvent {
     /// When `opted_out` got its value. It grows with every change.
     #[peer(13, default)]
     pub consent_at: Time,
+    /// Userdata that describes the customer's entry point. An empty value removes its key.
+    #[peer(150)]
+    pub data: BTreeMap<String, String>,
     /// The owner fills this in.
     #[peer(skip)]
     pub referenced: Option<Referenced>,
@@ -81,6 +84,7 @@ impl ChannelEvent {
             is_checked: false,
             may_wait: false,
             consent_at: Time(0),
+            data: BTreeMap::new(),
             referenced: None,
         }
     }
@@ -110,7 +114,7 @@ pub enum ChannelEventKind {
     Receipt(#[peer(8)] ChannelReceipt),
     #[peer(8)]
     Typing { #[peer(9)] on: bool },
-    /// Only `ChannelEvent::opted_out` changed, or the address if the event has one.
+    /// Only `ChannelEvent::opted_out` changed, or the address, nick or data if the event has them.
     #[peer(9)]
     Consent,
     /// Asks whether the conversation has an event with the request's id.

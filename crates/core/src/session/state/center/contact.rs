@@ -25,6 +25,9 @@ pub(crate) struct ContactState {
     pub(crate) late_identifier: Option<(Time, Seq)>,
     #[store(4)]
     pub(crate) pending_tags: Option<Box<PendingTags>>,
+    /// The event that named a channel's customer, until the directory has seen it.
+    #[store(150)]
+    pub(crate) late_name: Option<Seq>,
 }
 
 /// Changes to the contact's tags that the directory has not confirmed.
@@ -45,7 +48,11 @@ impl Session {
     #[must_use]
     pub fn pending_identification(&self) -> Option<Seq> {
         let tags = self.contact.pending_tags.as_ref().map(|tags| tags.seq);
-        self.pending_link().map(|(_, seq)| seq).max(tags).filter(|_| self.stopped.is_none())
+        self.pending_link()
+            .map(|(_, seq)| seq)
+            .max(tags)
+            .max(self.contact.late_name)
+            .filter(|_| self.stopped.is_none())
     }
 
     /// The time and event from which the session has had identifiers that the directory has not seen. This

@@ -26,6 +26,8 @@ pub struct InboundEvent {
     pub nick: Option<String>,
     /// Facts that the adapter needs for replies. They are stored with the message.
     pub facts: BTreeMap<String, String>,
+    /// Userdata that describes the customer's entry point. An empty value removes its key.
+    pub data: BTreeMap<String, String>,
     pub kind: InboundKind,
 }
 
@@ -50,6 +52,8 @@ pub enum InboundKind {
     Unsend { target: String },
     Receipt(InboundReceipt),
     Typing(bool),
+    /// Only the event's `nick` or `data` is new. It changes an open conversation, and never starts one.
+    Profile,
     /// The provider's opt-out signal. SMS keywords are recognized in messages.
     OptOut,
     OptIn,

@@ -2,13 +2,15 @@
 //! signal after a later one, which must then have no effect.
 
 use super::Inbox;
+use crate::center::messaging::ChannelKind;
 use crate::shard::api::RequestError;
 use crate::store::addresses::{AddressRows, StoredFlags};
 use crate::types::{MessageId, Time};
 
 const STOP: [&str; 8] = ["STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "OPTOUT", "REVOKE"];
-/// Carriers also accept `YES`, but here it is far more often the answer to a question.
 const START: [&str; 2] = ["START", "UNSTOP"];
+/// Twilio resumes on this word too. Like the others, it is a keyword only after an opt-out.
+const TWILIO_START: [&str; 1] = ["YES"];
 /// The ids of signals that an address remembers.
 const SIGNALS_MAX: usize = 8;
 /// Providers state times in whole seconds, so an event may be this many milliseconds later than its time.
@@ -23,11 +25,12 @@ pub(super) struct Signal<'a> {
 
 /// Whether an SMS is a stop keyword (true) or a start keyword (false). Case, spaces, hyphens and closing
 /// punctuation are ignored.
-pub(super) fn keyword(text: &str) -> Option<bool> {
+pub(super) fn keyword(text: &str, kind: ChannelKind) -> Option<bool> {
     let text = text.trim().trim_end_matches(['.', '!']);
     let letters = || text.chars().filter(|c| !matches!(c, ' ' | '-')).map(|c| c.to_ascii_uppercase());
     let is_among = |words: &[&str]| words.iter().any(|word| letters().eq(word.chars()));
-    if is_among(&STOP) { Some(true) } else { is_among(&START).then_some(false) }
+    let is_start = is_among(&START) || kind == ChannelKind::Twilio && is_among(&TWILIO_START);
+    if is_among(&STOP) { Some(true) } else { is_start.then_some(false) }
 }
 
 /// Whether an event of this time may have happened after the last signal.
@@ -86,7 +89,7 @@ mod tests {
             ("Please stop the order", None),
             ("", None),
         ] {
-            assert_eq!(keyword(text), expected, "{text:?}");
+            assert_eq!(keyword(text, ChannelKind::Smpp), expected, "{text:?}");
         }
     }
 }

@@ -20,6 +20,8 @@ use crate::types::MessageId;
 const SEARCH_ALL_AFTER: u64 = 60_000;
 /// Characters of a provider's name for a kind of message, and of its error code.
 const CODE_CHARS: usize = 64;
+/// Bytes of one value that describes an entry point.
+const DATA_VALUE_BYTES: usize = 2_048;
 
 impl Inbox {
     /// The act for an event whose addresses are valid. It has no birth, and says that the customer has not
@@ -28,6 +30,8 @@ impl Inbox {
         let id = self.id_of(&event);
         let is_phone = |address: &&String| self.parse(address).is_some_and(|address| address.is_phone());
         let address = event.addresses.iter().find(is_phone).or(event.addresses.first());
+        // A late profile must not restore an address that has changed since.
+        let address = address.filter(|_| event.kind != InboundKind::Profile);
         let provider_id = match &event.kind {
             InboundKind::Receipt(receipt) => receipt.target.as_deref().unwrap_or_default(),
             _ => &event.provider_id,
@@ -39,6 +43,7 @@ impl Inbox {
             sent_at: event.sent_at,
             nick: event.nick.map(|nick| name(&nick, limits::NICK_CHARS)),
             facts: Some(event.facts).filter(fits).unwrap_or_default(),
+            data: event.data.into_iter().map(|(key, value)| (key, data_value(&value))).collect(),
             search_all: event.sent_at.is_some_and(|at| now.since(at) > SEARCH_ALL_AFTER),
             ..ChannelEvent::new(&self.channel, self.kind_of(event.kind))
         };
@@ -74,7 +79,9 @@ impl Inbox {
             }
             InboundKind::OptOut => ("opt-out", "", String::new()),
             InboundKind::OptIn => ("opt-in", "", String::new()),
-            InboundKind::Typing(_) | InboundKind::AddressChanged { .. } => ("state", "", String::new()),
+            InboundKind::Typing(_) | InboundKind::Profile | InboundKind::AddressChanged { .. } => {
+                ("state", "", String::new())
+            }
         };
         let time = match event.sent_at {
             _ if !own.is_empty() && own != target => String::new(),
@@ -123,9 +130,10 @@ impl Inbox {
                 code: receipt.code.map(|code| name(&code, CODE_CHARS)),
             }),
             InboundKind::Typing(on) => ChannelEventKind::Typing { on },
-            InboundKind::OptOut | InboundKind::OptIn | InboundKind::AddressChanged { .. } => {
-                ChannelEventKind::Consent
-            }
+            InboundKind::OptOut
+            | InboundKind::OptIn
+            | InboundKind::Profile
+            | InboundKind::AddressChanged { .. } => ChannelEventKind::Consent,
         }
     }
 }
@@ -150,11 +158,19 @@ fn unsupported(kind: &str) -> String {
     format!("Unsupported message ({})", name(kind, CODE_CHARS))
 }
 
+fn data_value(value: &str) -> String {
+    clipped_to(line(value).into_owned(), DATA_VALUE_BYTES)
+}
+
+fn clipped(text: String) -> String {
+    clipped_to(text, CHANNEL_TEXT_BYTES)
+}
+
 /// Text within the limit. The cut is marked, and leaves no part of a number that masking would then miss.
-fn clipped(mut text: String) -> String {
+fn clipped_to(mut text: String, bytes: usize) -> String {
     const MARK: &str = " …";
-    if text.len() > CHANNEL_TEXT_BYTES {
-        let kept = &text[..text.floor_char_boundary(CHANNEL_TEXT_BYTES - MARK.len())];
+    if text.len() > bytes {
+        let kept = &text[..text.floor_char_boundary(bytes - MARK.len())];
         let end = kept.trim_end_matches(|c: char| c.is_numeric() || matches!(c, ' ' | '-' | '.')).len();
         text.truncate(end);
         text.push_str(MARK);

@@ -91,6 +91,7 @@ impl<R: NodeRouter> ChannelInbox for R {
             sent_at: None,
             nick: None,
             facts: Default::default(),
+            data: Default::default(),
             kind: if opted_out { InboundKind::OptOut } else { InboundKind::OptIn },
         };
         with_inbox(self, channel, |inbox| async move { inbox.receive(event).await.map(drop) })

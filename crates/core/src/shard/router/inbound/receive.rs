@@ -66,7 +66,7 @@ impl Inbox {
         match kind {
             InboundKind::OptOut => Some(true),
             InboundKind::OptIn => Some(false),
-            InboundKind::Message(message) if self.kind.is_sms() => consent::keyword(&message.text),
+            InboundKind::Message(message) if self.kind.is_sms() => consent::keyword(&message.text, self.kind),
             _ => None,
         }
     }
@@ -197,5 +197,6 @@ const fn is_blockable(kind: &InboundKind) -> bool {
             | InboundKind::Reaction { .. }
             | InboundKind::Edit { .. }
             | InboundKind::Typing(_)
+            | InboundKind::Profile
     )
 }

@@ -232,6 +232,7 @@ pub(super) async fn receive(
         sent_at: None,
         nick: None,
         facts: [].into(),
+        data: [].into(),
         kind,
     };
     router.receive("sms", event).await.unwrap()

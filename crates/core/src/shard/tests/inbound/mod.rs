@@ -109,6 +109,7 @@ impl Inbox {
             sent_at: Some(self.now()),
             nick: Some("Kim".into()),
             facts: Default::default(),
+            data: Default::default(),
             kind,
         }
     }

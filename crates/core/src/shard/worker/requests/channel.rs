@@ -196,6 +196,13 @@ fn following(journal: &OpenJournal, first: &Event) -> u32 {
     (1..).take_while(is_part).last().unwrap_or(0)
 }
 
+/// The channel receives the text with its Markdown converted.
+fn without_markup(text: &str) -> String {
+    let bare =
+        text.replace(['*', '_', '`', '#', '[', ']', '(', ')', '!', '\\', ' '], "").replace("mailto:", "");
+    if bare.trim().is_empty() { text } else { bare.trim() }.to_owned()
+}
+
 /// The unconfirmed request that an echo without a known id repeats. The channel may have received only a part
 /// of our text, or a menu after it.
 fn echoed_part(journal: &OpenJournal, epoch: Epoch, echo: &ChannelMessage) -> Option<Correlation> {
@@ -204,8 +211,9 @@ fn echoed_part(journal: &OpenJournal, epoch: Epoch, echo: &ChannelMessage) -> Op
     let next = journal.session()?.next_send().filter(may_be_sent)?;
     let (sent, echoed) = (Worker::event_at(journal, next.message)?, echo.text.trim());
     let is_same = if let EventKind::Message { text, .. } = &sent.what {
+        let (text, echoed) = (without_markup(text), without_markup(echoed));
         let (ours, theirs) = (text.trim().lines().next(), echoed.lines().next());
-        ours.is_some() && ours == theirs || echoed.len() >= ECHO_FRAGMENT_MIN && text.contains(echoed)
+        ours.is_some() && ours == theirs || echoed.len() >= ECHO_FRAGMENT_MIN && text.contains(&echoed)
     } else if let EventKind::Notice(Notice::Url(url)) = &sent.what {
         echoed.contains(url.as_str())
     } else {

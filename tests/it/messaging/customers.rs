@@ -1,0 +1,143 @@
+//! What providers say about a customer: their name, their entry point, the number that they wrote to, and what
+//! they opted out of.
+
+use std::future::ready;
+
+use holdfast_simulator::{Action, Kind};
+use serde_json::{Value, json};
+
+use super::gateway::{APP_SECRET, accepting_api, batch, conversations, post, text, whatsapp_toml};
+use super::support::{Harness, SERVICE};
+use crate::support::wait::until;
+
+const CUSTOMER: &str = "12025550101";
+
+async fn session(harness: &Harness, id: &str) -> Value {
+    harness.staff("GET", &format!("/v1/sessions/{id}")).send().await.good()
+}
+
+/// Waits until a search by name finds this many contacts.
+async fn find_contacts(harness: &Harness, name: &str, count: usize) {
+    let path = format!("/v1/contacts?q={}", name.replace(' ', "+"));
+    until("the contacts", || async {
+        (harness.staff("GET", &path).send().await.good()["contacts"].as_array()?.len() == count).then_some(())
+    })
+    .await;
+}
+
+fn change(field: &str, mut value: Value) -> String {
+    value["metadata"] = json!({"phone_number_id": "wa"});
+    json!({"object": "whatsapp_business_account", "entry": [{"changes": [{"field": field, "value": value}]}]})
+        .to_string()
+}
+
+#[tokio::test]
+async fn an_advertisement_is_masked_userdata_and_replaces_the_earlier_one() {
+    let api = accepting_api().await;
+    let harness = Harness::builder(&[]).tables(&whatsapp_toml("wa", APP_SECRET, &api)).start().await;
+    let write = async |words: &str, referral: Value| {
+        let mut message = text(CUSTOMER, words);
+        message["referral"] = referral;
+        post(&harness, "wa", &batch(&[("wa", vec![message])])).await.good();
+        session(&harness, &conversations(&harness, 1).await[0]).await["data"].clone()
+    };
+    let data = write("one", json!({"headline": "Oak table", "body": "4111 1111 1111 1111"})).await;
+    assert_eq!(data["system.referral_title"], "Oak table");
+    assert!(data["system.referral_text"].as_str().is_some_and(|text| text.starts_with("****")), "{data}");
+    assert_eq!(write("two", Value::Null).await, data);
+    assert_eq!(write("three", json!({"headline": "Chair"})).await, json!({"system.referral_title": "Chair"}));
+}
+
+#[tokio::test]
+async fn the_parameter_of_a_telegram_link_is_userdata() {
+    let harness = Harness::start(&[Kind::Telegram]).await;
+    let phone = harness.phone(Kind::Telegram, 1);
+    phone.text("/start billing").await;
+    assert_eq!(
+        session(&harness, &harness.session(&phone).await).await["data"]["system.referral_ref"],
+        "billing"
+    );
+}
+
+#[tokio::test]
+async fn a_name_is_looked_up_on_messenger_and_instagram_and_finds_the_contact() {
+    let kinds = [Kind::Messenger, Kind::Instagram];
+    let harness = Harness::start(&kinds).await;
+    for (number, kind) in (1..).zip(kinds) {
+        let phone = harness.phone(kind, number);
+        phone.text("Hello").await;
+        let named = harness.event(&harness.session(&phone).await, |event| event["kind"] == "nick").await;
+        find_contacts(&harness, named["nick"].as_str().expect("a name"), 1).await;
+    }
+}
+
+#[tokio::test]
+async fn a_lookup_that_hangs_does_not_delay_the_message() {
+    let silent = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let table = format!(
+        "[channel.page]\nkind = \"messenger\"\nservice = \"{SERVICE}\"\npage_id = \"1\"\ntoken = \"a-token\"\n\
+         app_secret = \"{APP_SECRET}\"\napi_url = \"http://{}\"\n",
+        silent.local_addr().unwrap()
+    );
+    let harness = Harness::builder(&[]).tables(&table).start().await;
+    let item =
+        json!({"sender": {"id": "2"}, "recipient": {"id": "1"}, "message": {"mid": "m", "text": "Hello"}});
+    let body = json!({"object": "page", "entry": [{"id": "1", "messaging": [item]}]});
+    post(&harness, "page", &body.to_string()).await.good();
+    harness.event(&conversations(&harness, 1).await[0], |event| event["text"] == "Hello").await;
+}
+
+#[tokio::test]
+async fn the_reply_to_a_first_message_names_the_contact_and_a_marketing_stop_blocks_no_answer() {
+    let api = accepting_api().await;
+    let table = whatsapp_toml("wa", APP_SECRET, &api) + "template.news = { text = \"News\" }";
+    let harness = Harness::builder(&[]).tables(&table).start().await;
+    let start = json!({"channel": "wa", "to": format!("+{CUSTOMER}"), "template": "news"});
+    let started = harness.staff("POST", "/v1/sessions").json(&start).send().await.good();
+    let id = started["session"].as_str().unwrap();
+    harness.event(id, |event| event["type"] == "identified").await;
+    let contacts = json!([{"wa_id": CUSTOMER, "profile": {"name": "Rita Falk"}}]);
+    let reply = json!({"contacts": contacts, "messages": [text(CUSTOMER, "More")]});
+    post(&harness, "wa", &change("messages", reply)).await.good();
+    find_contacts(&harness, "Falk", 1).await;
+
+    let stop = json!({"wa_id": CUSTOMER, "category": "marketing_messages", "value": "stop"});
+    post(&harness, "wa", &change("user_preferences", json!({"user_preferences": [stop]}))).await.good();
+    harness.reply(id, "Gladly").await;
+    let was_sent = || api.requests().iter().any(|it| String::from_utf8_lossy(&it.body).contains("Gladly"));
+    until("the answer", || ready(was_sent().then_some(()))).await;
+}
+
+#[tokio::test]
+async fn yes_ends_an_opt_out_on_twilio_and_is_otherwise_a_message() {
+    let harness = Harness::start(&[Kind::Twilio]).await;
+    let phone = harness.phone(Kind::Twilio, 1);
+    for text in ["Yes", "Cancel", "YES"] {
+        phone.text(text).await;
+    }
+    let session = harness.session(&phone).await;
+    harness.event(&session, |event| event["text"] == "Yes").await;
+    harness.reply(&session, "Welcome back").await;
+    harness.received(&phone, |message| message.text == "Welcome back").await;
+}
+
+#[tokio::test]
+async fn a_text_goes_to_the_twilio_channel_of_its_number_or_else_to_that_of_the_webhook() {
+    let harness = Harness::start(&[Kind::Twilio]).await;
+    let second = harness.simulator.channel_toml(Kind::Twilio, SERVICE);
+    let second = second.replace("channel.twilio", "channel.second").replace("2025550100", "2025550199");
+    let active = harness.node.admin("GET", "/v1/config").send().await;
+    let request = harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
+    request.text(format!("{}\n{second}", active.text)).send().await.good();
+    for to in ["2025550199", "2025550198"] {
+        let mut webhook = harness.phone(Kind::Twilio, 1).webhook(Action::text(&format!("To {}", &to[7..])));
+        webhook.body = webhook.body.replace("2025550100", to);
+        assert_eq!(harness.simulator.post(&webhook).await, Some(200));
+    }
+    for id in conversations(&harness, 2).await {
+        let target = harness.event(&id, |event| event["type"] == "delivery_target_added").await;
+        let message =
+            harness.event(&id, |event| event["type"] == "message" && event["provider_id"].is_string()).await;
+        assert_eq!(target["name"], if message["text"] == "To 199" { "second" } else { "twilio" });
+    }
+}
