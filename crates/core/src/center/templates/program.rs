@@ -16,6 +16,8 @@ const BOUNDED: &str = "<bounded>";
 const BOUNDED_MEMBER: &str = "<bounded-member>";
 const SLICE_STEP: &str = "<slice-step>";
 const EMPTY_CYCLE: &str = "<empty-cycle>";
+const ON_PLAIN: &str = "<on-plain>";
+const PLAIN: &str = "<plain>";
 /// Tells the engine not to cache a filter lookup.
 const UNCACHED: u8 = u8::MAX;
 const NAME: &str = "template";
@@ -23,7 +25,7 @@ const NAME: &str = "template";
 /// The filters, tests and functions that templates can use.
 pub(super) struct Environments {
     pub(super) text: Environment<'static>,
-    /// For URLs, whose variables are encoded in advance.
+    /// For URLs, whose variables are masked in advance.
     pub(super) url: Environment<'static>,
 }
 
@@ -46,8 +48,10 @@ impl Environments {
             }
             text.add_filter("urlencode", |value: Value| url::encode(&value.to_string()));
             let mut url = text.clone();
-            url.add_filter("urlencode", |value: Value| url::encode(&url::decode(&value.to_string())));
-            url.add_filter("safe", |value: Value| url::decode(&value.to_string()));
+            url.add_filter("urlencode", |value: Value| url::encode(&url::unmask(&value.to_string())));
+            url.add_filter("safe", |value: Value| url::unmask(&value.to_string()));
+            url.add_filter(ON_PLAIN, url::apply_to_plain);
+            url.add_filter(PLAIN, |value: Value| url::map_texts(&value, &url::unmask));
             Environments { text, url }
         });
         &ALL
@@ -58,6 +62,7 @@ impl Environments {
 pub(super) struct Program<'source> {
     pub(super) instructions: Vec<Instruction<'source>>,
     source: &'source str,
+    is_url: bool,
 }
 
 /// The text of a template, or the value of a condition.
@@ -69,6 +74,11 @@ pub(super) struct Output {
 impl<'source> Program<'source> {
     pub(super) fn template(source: &'source str) -> Result<Self, TemplateError> {
         guards::contain(|| Self::compile_template(source))?
+    }
+
+    /// A template for [`Environments::url`].
+    pub(super) fn url(source: &'source str) -> Result<Self, TemplateError> {
+        Ok(Self { is_url: true, ..Self::template(source)? })
     }
 
     pub(super) fn condition(source: &'source str) -> Result<Self, TemplateError> {
@@ -98,7 +108,7 @@ impl<'source> Program<'source> {
         if instructions.iter().any(|one| matches!(one, Instruction::CallMethod("changed", _))) {
             return Err(TemplateError::UnknownName("`loop.changed` is not supported".to_owned()));
         }
-        Ok(Self { instructions, source })
+        Ok(Self { instructions, source, is_url: false })
     }
 
     /// The variables that it reads and never sets.
@@ -146,7 +156,11 @@ impl<'source> Program<'source> {
         let (mut starts, mut length) = (Vec::with_capacity(self.instructions.len() + 1), 0);
         for instruction in &self.instructions {
             starts.push(length);
-            for added in with_check(instruction.clone()) {
+            let mut checked = with_check(instruction.clone());
+            if self.is_url {
+                checked = checked.into_iter().flat_map(on_plain_text).collect();
+            }
+            for added in checked {
                 length = guarded.add(added) + 1;
             }
         }
@@ -193,6 +207,27 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
         | Instruction::CallFunction(..)
         | Instruction::CallMethod(..)
         | Instruction::CallObject(_) => vec![instruction, filter(BOUNDED)],
+        _ => vec![instruction],
+    }
+}
+
+/// Makes a filter or comparison in a URL see the values as they were typed.
+fn on_plain_text(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
+    let plain = || Instruction::ApplyFilter(PLAIN, Some(1), UNCACHED);
+    match instruction {
+        Instruction::ApplyFilter(
+            BOUNDED | BOUNDED_MEMBER | SLICE_STEP | EMPTY_CYCLE | "safe" | "urlencode",
+            ..,
+        ) => {
+            vec![instruction]
+        }
+        Instruction::ApplyFilter(name, Some(arguments), _) => {
+            let apply = Instruction::ApplyFilter(ON_PLAIN, Some(arguments.saturating_add(1)), UNCACHED);
+            vec![Instruction::LoadConst(name.into()), apply]
+        }
+        Instruction::Eq | Instruction::Ne | Instruction::In => {
+            vec![plain(), Instruction::Swap, plain(), Instruction::Swap, instruction]
+        }
         _ => vec![instruction],
     }
 }

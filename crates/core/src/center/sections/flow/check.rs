@@ -103,6 +103,12 @@ fn warnings(flow: &Flow, locations: &[SourceLocation], findings: &Findings) -> V
         {
             warnings.push(problem(at, "choices", "placeholders in choices are not filled in".into()));
         }
+        if matches!(&step.verb, StepAction::Say(say) if say.url.as_deref().is_some_and(has_variable_in_path))
+        {
+            let message = "a `/` in a variable is encoded as %2F; add `| safe` to insert a trusted path, or \
+                           `| urlencode` to confirm that it is one segment";
+            warnings.push(problem(at, "url", message.into()));
+        }
         for (source, (function, section)) in
             step.templates().flat_map(|source| LOOKUPS.map(|lookup| (source, lookup)))
         {
@@ -116,6 +122,21 @@ fn warnings(flow: &Flow, locations: &[SourceLocation], findings: &Findings) -> V
         }
     }
     warnings
+}
+
+/// Whether a URL prints a value between its start and its query, without saying how it is encoded.
+fn has_variable_in_path(url: &str) -> bool {
+    let mut before = String::new();
+    for (at, part) in url.split("{{").enumerate() {
+        let (expression, text) =
+            if at == 0 { ("", part) } else { part.split_once("}}").unwrap_or((part, "")) };
+        let is_explicit = expression.split('|').any(|filter| ["safe", "urlencode"].contains(&filter.trim()));
+        if at > 0 && before.contains('/') && !before.contains(['?', '#']) && !is_explicit {
+            return true;
+        }
+        before.push_str(text);
+    }
+    false
 }
 
 fn unreachable_branches(step: &Step) -> Vec<String> {
