@@ -80,6 +80,7 @@ fn of_key(key: &KeyInfo) -> Value {
         "default": key.default.as_ref().and_then(|toml| toml.parse::<toml::Value>().ok()),
         "x-level": key.level,
         "x-secret": key.hidden.then_some(true),
+        "x-new-value": key.on_for_new.then_some(true),
     });
     merge(of_shape(&key.shape), annotations)
 }

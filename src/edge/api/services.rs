@@ -48,6 +48,12 @@ struct ServiceJson<'a> {
     /// Present if the customer can reopen a closed conversation.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     reopen: bool,
+    /// Present if the service takes a message while it is closed or no agent is available.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    leave_message: bool,
+    /// Present if the reply to such a message is also sent to the customer's email address.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    reply_by_email: bool,
     /// Present if Web Push is available: the `applicationServerKey` to subscribe with, in base64url.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -87,7 +93,7 @@ async fn show(
 ) -> Result<Response, Problem> {
     let (center, now) = (shared.center(), shared.runtime.now());
     let (name, service) = center.services.get_key_value(&name).ok_or_else(no_service)?;
-    let hours = service.hours.as_ref().and_then(|hours| center.hours.get(hours));
+    let (hours, leave_message) = (center.hours_of(service), center.features(service).leave_message);
     let open = hours.is_none_or(|hours| hours.is_open(now));
     let accepted = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
     let languages: Vec<&str> = params.text("language").into_iter().chain(languages(accepted)).collect();
@@ -102,6 +108,8 @@ async fn show(
         identity: !service.anonymous,
         is_async: service.asynchronous.enabled,
         reopen: service.asynchronous.reopens(),
+        leave_message,
+        reply_by_email: leave_message && center.can_email(),
         vapid_key: center.public_push(vapid_key).vapid_key,
     };
     Ok(Json(body).into_response())

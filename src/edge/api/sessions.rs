@@ -7,7 +7,7 @@ use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
-use crate::center::{Service, meant};
+use crate::center::{Center, Service, meant};
 use crate::contact::signed;
 use crate::edge::ApiState;
 use crate::edge::auth::token::Claim;
@@ -82,7 +82,7 @@ async fn create(
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };
     let receipt = begin(&shared, &who, session, (id, legacy_id), act).await?;
-    Ok(entered(&shared, session, &receipt, service.asynchronous.enabled))
+    Ok(entered(&shared, session, &receipt, stays_open(&center, service)))
 }
 
 /// Values in the form from which the id of a creation is derived. It must not change between releases, or a
@@ -202,7 +202,8 @@ async fn join(
 
 /// Whether the session that a customer has joined is asynchronous. Asks its owner only if it can be.
 async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> Result<bool, Problem> {
-    if !shared.center().services.values().any(|service| service.asynchronous.enabled) {
+    let center = shared.center();
+    if !center.services.values().any(|service| stays_open(&center, service)) {
         return Ok(false);
     }
     let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
@@ -210,7 +211,13 @@ async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> 
 }
 
 fn is_async(shared: &ApiState, service: &str) -> bool {
-    shared.center().services.get(service).is_some_and(|service| service.asynchronous.enabled)
+    let center = shared.center();
+    center.services.get(service).is_some_and(|service| stays_open(&center, service))
+}
+
+/// Whether a conversation of the service may wait for days, so that its token must last as long.
+fn stays_open(center: &Center, service: &Service) -> bool {
+    service.asynchronous.enabled || center.features(service).leave_message
 }
 
 /// A node of an earlier release reports a second use of an invitation as a reused id.
@@ -239,7 +246,8 @@ async fn has_nick(
     responses((status = 200, body = SessionStatus)))]
 async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.sessions().summary(caller.who(), caller.session).await?;
-    Ok(Json(SessionStatus::new(caller.session, &summary, false).of_service(&shared.center())).into_response())
+    let status = SessionStatus::new(caller.session, &summary, false);
+    Ok(Json(status.of_service(&shared.center(), shared.runtime.now())).into_response())
 }
 
 /// Renew the customer token

@@ -75,6 +75,7 @@ fn summary() -> Summary {
         data: BTreeMap::from([("customer.order".to_owned(), "4711".to_owned())]),
         files: crate::center::FilesSent::default(),
         asks: false,
+        reply: None,
     }
 }
 

@@ -3,6 +3,7 @@
 pub mod board;
 pub mod channel;
 mod consult;
+mod reply;
 pub mod routing;
 pub mod search;
 pub mod session;

@@ -6,6 +6,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::consult::ConsultStatus;
+use super::reply::ReplyStatus;
 use super::search::Snippet;
 use crate::center::Center;
 use crate::json::enums::{OnDueJson, RecordStateJson, SessionState, session_state};
@@ -14,7 +15,7 @@ use crate::json::frames::Resume;
 use crate::json::time::Moment;
 use crate::session::Head;
 use crate::shard::api::{EventPage, Summary};
-use crate::types::{Role, SessionId};
+use crate::types::{Role, SessionId, Time};
 
 /// A page of events.
 #[derive(Serialize, ToSchema)]
@@ -77,6 +78,10 @@ pub struct SessionStatus<'a> {
     /// Present if the service lets the customer reopen it after the close.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     reopen: bool,
+    /// How the customer gets a reply; present while the chat is open.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    reply: Option<ReplyStatus>,
     /// The session's record; for staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -125,8 +130,12 @@ impl<'a> SessionStatus<'a> {
             assigned: staffing.and_then(|staffing| staffing.assigned.as_ref()).map(|agent| agent.0.as_str()),
             consults: staffing.map(|staffing| staffing.consults.iter().map(consult).collect()),
             asks: summary.asks,
-            is_async: false,
+            is_async: summary
+                .reply
+                .as_ref()
+                .is_some_and(|reply| reply.deferred.is_some() && !reply.needs_message),
             reopen: false,
+            reply: summary.reply.as_ref().map(ReplyStatus::new),
             head: staff.then(|| RecordHead::new(session, &summary.head)),
         }
     }
@@ -135,9 +144,15 @@ impl<'a> SessionStatus<'a> {
 impl SessionStatus<'_> {
     /// Adds what follows from the configuration of its service.
     #[must_use]
-    pub fn of_service(self, center: &Center) -> Self {
+    pub fn of_service(self, center: &Center, now: Time) -> Self {
         let Some(service) = center.services.get(self.service) else { return self };
-        Self { is_async: service.asynchronous.enabled, reopen: service.asynchronous.reopens(), ..self }
+        let opens_at = center.hours_of(service).and_then(|hours| hours.next_open(now)).filter(|at| *at > now);
+        Self {
+            is_async: self.is_async || service.asynchronous.enabled,
+            reopen: service.asynchronous.reopens(),
+            reply: self.reply.map(|reply| reply.opening_at(opens_at)),
+            ..self
+        }
     }
 }
 

@@ -96,7 +96,7 @@ fn utterance(message: &TranscriptEntry, max_chars: usize) -> String {
 /// transcript.
 fn attachments(turn: &Turn, message: &TranscriptEntry) -> Option<Value> {
     let of_customers = turn.transcript.iter().rev().filter(|entry| entry.role == Role::Customer);
-    let recent = of_customers.filter(|entry| entry.seq != message.seq);
+    let recent = of_customers.filter(|entry| entry.seq != message.seq || !message.is_message());
     let mut found: Vec<_> = recent.take_while(|entry| !entry.is_message()).map(entry_json).collect();
     found.reverse();
     (!found.is_empty()).then_some(Value::Array(found))

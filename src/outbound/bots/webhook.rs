@@ -54,8 +54,10 @@ fn body(request: &Request, turn: &Turn) -> Value {
             "seq": message.seq.0, "at": Moment(message.at), "by": message.party.map(|party| party.0),
             "type": "message", "text": message.text,
         });
-        if let EntryKind::Message(rich) = &message.kind {
-            add_structure(&mut event, rich.as_deref());
+        match &message.kind {
+            EntryKind::Message(rich) => add_structure(&mut event, rich.as_deref()),
+            EntryKind::File { .. } => event["file"] = entry_json(message)["file"].take(),
+            EntryKind::Url => {}
         }
     }
     json!({

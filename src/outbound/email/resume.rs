@@ -5,7 +5,7 @@ use lettre::message::{Mailbox, Message};
 
 use super::server::Server;
 use super::{ATTEMPT_MAX, message};
-use crate::center::Texts;
+use crate::center::{Service, ServiceText};
 use crate::outbound::link::Link;
 use crate::outbound::push::{page_path, resume_path, unread};
 use crate::outbound::{Failure, Shared};
@@ -43,12 +43,12 @@ pub(in crate::outbound) async fn send(
     let email = Email {
         by: mail.clone(),
         to: notification.target.address.clone(),
-        subject: service.texts.resume_subject.text([language]).to_owned(),
+        subject: service.localized(ServiceText::ResumeSubject, language).to_owned(),
         text: String::new(),
         transcript,
     };
     let links = Links::new(shared, &messaging.public_url, attempt, notification);
-    let body = format!("{}\n{}", message::body(&email), links.footer(&service.texts, language));
+    let body = format!("{}\n{}", message::body(&email), links.footer(service, language));
     match deliver(shared, &email, (&id, &links.one_click, body)).await {
         Ok(()) => Outcome::Sent(Sent::default()),
         Err(failure) => outcome(&failure),
@@ -66,9 +66,9 @@ impl Links {
         }
     }
 
-    fn footer(&self, texts: &Texts, language: &str) -> String {
-        let (resume, unsubscribe) =
-            (texts.resume_link.text([language]), texts.resume_unsubscribe.text([language]));
+    fn footer(&self, service: &Service, language: &str) -> String {
+        let resume = service.localized(ServiceText::ResumeLink, language);
+        let unsubscribe = service.localized(ServiceText::ResumeUnsubscribe, language);
         format!("{resume}\n{}\n\n{unsubscribe}\n{}\n", self.resume, self.unsubscribe_page)
     }
 }

@@ -6,6 +6,7 @@ mod customers;
 mod delivery;
 mod gateway;
 mod inbound;
+mod leave_message;
 mod moderation;
 mod push;
 mod resume;

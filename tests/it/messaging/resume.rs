@@ -23,24 +23,24 @@ texts = { resume_subject = { en = "New message", de = "Neue Nachricht" } }
 "#;
 
 /// An email with unfolded headers, and a body without its quoted-printable encoding.
-struct Email {
+pub(super) struct Email {
     headers: String,
-    body: String,
+    pub(super) body: String,
 }
 
 impl Email {
-    fn parse(message: &str) -> Self {
+    pub(super) fn parse(message: &str) -> Self {
         let (headers, body) = message.split_once("\n\n").expect("a body");
         Self { headers: headers.replace("\n ", " "), body: body.replace("=\n", "").replace("=3D", "=") }
     }
 
-    fn header(&self, name: &str) -> &str {
+    pub(super) fn header(&self, name: &str) -> &str {
         let value = self.headers.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'));
         value.expect(name).trim()
     }
 
     /// The token that follows `&NAME=` in a link.
-    fn token(&self, name: &str) -> &str {
+    pub(super) fn token(&self, name: &str) -> &str {
         self.body.lines().find_map(|line| Some(line.split_once(&format!("&{name}="))?.1)).expect(name)
     }
 }
@@ -63,7 +63,7 @@ async fn emailed() -> (Node, SmtpServer, Customer, Email) {
     (node, smtp, customer, email)
 }
 
-async fn resume(node: &Node, session: &str, token: &str) -> Answer {
+pub(super) async fn resume(node: &Node, session: &str, token: &str) -> Answer {
     let url = format!("{}/v1/sessions/{session}/resume", node.public());
     ask("POST", &url).json(&json!({ "token": token })).send().await
 }

@@ -5,10 +5,15 @@ use std::sync::LazyLock;
 
 use super::sections::Center;
 use super::sections::contacts::Contacts;
+use super::sections::flow::steps::{Flow, StepAction};
+use super::sections::flow::survey;
 use super::sections::integrations::Subscription;
 use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
+use super::sections::reports::Survey;
 use super::sections::routing::deadlines::ReplyDeadlines;
+use super::sections::routing::hours::Hours;
 use super::sections::service::Service;
+use super::sections::service::features::{FeatureKeys, Features};
 use super::sections::staff::agent::Agent;
 use super::sections::staff::roles::StaffRole;
 use super::sections::staff::sign_in::{Passwords, Person};
@@ -71,6 +76,58 @@ impl Center {
     #[must_use]
     pub fn public_url(&self) -> Option<&str> {
         self.messaging.as_ref().map(|messaging| messaging.public_url.as_str())
+    }
+
+    /// Whether a reply can be emailed with a link to its conversation.
+    #[must_use]
+    pub const fn can_email(&self) -> bool {
+        self.relayed_email || self.mail.is_some() && self.messaging.is_some()
+    }
+
+    /// A configured flow or the built-in survey, with its name.
+    #[must_use]
+    pub fn flow(&self, name: &str) -> Option<(&str, &Flow)> {
+        if name == survey::NAME {
+            return Some((survey::NAME, survey::flow()));
+        }
+        self.flows.get_key_value(name).map(|(name, flow)| (name.as_str(), flow))
+    }
+
+    /// A service's custom flow, with its name.
+    #[must_use]
+    pub fn flow_of(&self, service: &Service) -> Option<(&str, &Flow)> {
+        self.flow(service.flow.as_ref()?)
+    }
+
+    /// A service's opening hours.
+    #[must_use]
+    pub fn hours_of(&self, service: &Service) -> Option<&Hours> {
+        self.hours.get(service.hours.as_ref()?)
+    }
+
+    pub(super) fn feature_keys(&self, service: &Service) -> FeatureKeys {
+        self.service_defaults.map_or(service.features, |defaults| service.features.or(defaults))
+    }
+
+    /// The switches that are in effect for a service.
+    #[must_use]
+    pub fn features(&self, service: &Service) -> Features {
+        let keys = self.feature_keys(service);
+        let with_flow = keys.with_flow.or(keys.leave_message) == Some(true);
+        let has_own_survey = || {
+            let is_custom = |own: &Survey| {
+                let default = Survey::default();
+                own.key != default.key || own.scores != default.scores
+            };
+            let steps = self.flow_of(service).map_or(&[][..], |(_, flow)| flow.after_chat());
+            steps.iter().any(|step| matches!(step.verb, StepAction::Ask(_)))
+                || service.survey.as_ref().is_some_and(is_custom)
+        };
+        Features {
+            leave_message: keys.leave_message == Some(true) && (with_flow || service.flow.is_none()),
+            with_flow,
+            ask_rating: keys.ask_rating == Some(true) && !has_own_survey(),
+        }
     }
 
     /// Whether an agent who is no supervisor may pull conversations from a queue.

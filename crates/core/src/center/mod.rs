@@ -8,11 +8,12 @@
 //! | `values`, `templates` | Durations, sizes, names, secrets and other values; the template language |
 //! | `reader` | Reads, writes and describes any table; documents `#[derive(Section)]` |
 //! | `sections` | [`Center`], and one file for each table of `center.toml` |
-//! | `lookup`, `consistency`, `secrets` | Queries and rules that span sections; resolves secret references |
+//! | `lookup`, `consistency`, `advice`, `secrets` | Queries, rules and warnings that span sections; resolves secret references |
 //! | `parse`, `export`, `diff` | Text to configuration and back; differences |
 //! | `level`, `catalog` | Which releases can read a configuration; the description of all keys |
 //! | `version` | The row of a stored version: author, time and the hash of its text |
 
+mod advice;
 mod catalog;
 mod consistency;
 mod diff;
@@ -47,6 +48,7 @@ pub use sections::routing::queue::{Overflow, Queue};
 pub use sections::routing::skill::{SKILL_LEVEL_MAX, Skill, SkillLevels};
 pub use sections::routing::workbin::Workbin;
 pub use sections::service::asynchronous::{Asynchronous, PARK_FOR_MAX};
+pub use sections::service::features::{FeatureKeys, Features};
 pub use sections::service::files::{FileRefusal, Files, FilesSent, Scan};
 pub use sections::service::form::{FIELD_KINDS, FieldKind, FormField};
 pub use sections::service::texts::{ServiceText, Texts};

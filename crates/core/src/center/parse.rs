@@ -102,6 +102,7 @@ fn check_across_files(center: &Center, findings: &mut Findings) {
     findings.errors.extend(findings.references.check());
     findings.errors.extend(consistency::check(center, findings));
     findings.warnings.extend(consistency::warnings(center, findings));
+    findings.warnings.extend(super::advice::warnings(center, findings));
     let unused = findings.references.tables("mask").filter(|(name, _)| !center.uses_mask(name));
     findings.errors.extend(unused.map(|(name, location)| {
         let example = format!("masks = [\"card\", \"iban\", \"{name}\"]");

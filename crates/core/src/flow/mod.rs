@@ -43,6 +43,10 @@ pub struct Facts {
     pub assigned: bool,
     /// Whether every agent's journal has answered.
     pub settled: bool,
+    /// Whether the customer was told that the reply comes later.
+    pub deferred: bool,
+    /// Whether the customer has yet to leave the message that an agent would answer.
+    pub needs_message: bool,
 }
 
 /// What is so outside.
@@ -60,6 +64,8 @@ pub struct World<'a> {
     pub waiting: u32,
     /// The queue was taken out of the configuration, and no other has taken its place.
     pub gone: bool,
+    /// The service takes a message when nobody can reply soon.
+    pub takes_messages: bool,
 }
 
 /// What the flow does next.
@@ -71,6 +77,8 @@ pub enum Command<'a> {
     Done(&'static str),
     /// Tell the customer.
     Say(ServiceText),
+    /// Tell the customer that the service is closed and will reply later.
+    PromiseReply,
     /// Wait for an agent.
     Queue {
         /// In which queue.
@@ -107,6 +115,37 @@ pub fn next<'a>(at: Option<At<'_>>, facts: Facts, world: &World<'a>) -> Option<C
     }
 }
 
+/// Whether this step of the built-in flow waits for an agent.
+#[must_use]
+pub fn is_queue(step: &str) -> bool {
+    built_in::kind(step) == Some(Kind::Queue)
+}
+
+/// Whether this step of the built-in flow follows the chat.
+#[must_use]
+pub fn is_after_chat(step: &str) -> bool {
+    matches!(built_in::kind(step), Some(Kind::PostProcess | Kind::Stop))
+}
+
+/// What happens outside opening hours to a customer who is queued, or was before.
+#[must_use]
+pub fn at_closing(facts: Facts, world: &World<'_>) -> Option<Command<'static>> {
+    if world.open || facts.deferred {
+        return None;
+    }
+    let tells = |text| facts.queued && !facts.told && has_text(text, world);
+    if world.service.asynchronous.enabled {
+        return tells(ServiceText::Closed).then_some(Command::PromiseReply);
+    }
+    match world.service.at_closing {
+        // An open offer may still be accepted.
+        AtClosing::Close => {
+            (!facts.offered && (facts.queued || facts.resumed)).then_some(Command::LetGo(ServiceText::Closed))
+        }
+        AtClosing::Serve => tells(ServiceText::Closing).then_some(Command::Say(ServiceText::Closing)),
+    }
+}
+
 fn online<'a>(
     at: Option<At<'_>>,
     kind: Option<Kind>,
@@ -129,9 +168,14 @@ fn online<'a>(
 }
 
 fn greet<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Command<'a> {
-    if !world.open && !facts.served {
-        let then = if world.service.asynchronous.enabled { Command::Done("greeted") } else { Command::Close };
-        return say_once(at, ServiceText::Closed, world).unwrap_or(then);
+    if !world.open && !facts.served && !facts.deferred {
+        let notice = say_once(at, ServiceText::Closed, world);
+        return match (world.takes_messages, world.service.asynchronous.enabled) {
+            // The deferral sends the notice.
+            (true, _) => Command::Done("greeted"),
+            (false, true) => notice.map_or(Command::Done("greeted"), |_| Command::PromiseReply),
+            (false, false) => notice.unwrap_or(Command::Close),
+        };
     }
     say_once(at, ServiceText::Greeting, world).unwrap_or(Command::Done("greeted"))
 }
@@ -145,23 +189,14 @@ fn queue<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Option<Command<'a>>
     }
     let enter = Command::Queue { queue: &world.service.queue, priority: world.queue.priority };
     let is_async = world.service.asynchronous.enabled;
-    if !world.open && is_async {
-        let tells = !facts.told && has_text(ServiceText::Closed, world);
-        return if facts.queued { tells.then_some(Command::Say(ServiceText::Closed)) } else { Some(enter) };
+    if let Some(command) = at_closing(facts, world) {
+        return Some(command);
     }
-    if !world.open && (facts.queued || facts.resumed) {
-        match world.service.at_closing {
-            // Whoever is asked may still say yes.
-            AtClosing::Close if facts.offered => return None,
-            AtClosing::Close => return Some(Command::LetGo(ServiceText::Closed)),
-            AtClosing::Serve if facts.queued && !facts.told && has_text(ServiceText::Closing, world) => {
-                return Some(Command::Say(ServiceText::Closing));
-            }
-            AtClosing::Serve => {}
-        }
-    }
-    if facts.queued {
+    if facts.queued || facts.needs_message && !facts.resumed {
         return None;
+    }
+    if facts.deferred || !world.open && is_async {
+        return Some(enter);
     }
     if !facts.resumed && !is_async && world.waiting >= world.queue.limit {
         return Some(say_once(at, ServiceText::Full, world).unwrap_or(Command::Close));

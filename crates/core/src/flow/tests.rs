@@ -8,7 +8,8 @@ fn world(
     change: impl FnOnce(&mut World<'_>),
     check: impl FnOnce(&World<'_>),
 ) {
-    let mut world = World { service, queue, open: true, staffed: true, waiting: 0, gone: false };
+    let mut world =
+        World { service, queue, open: true, staffed: true, waiting: 0, gone: false, takes_messages: false };
     change(&mut world);
     check(&world);
 }
@@ -41,6 +42,8 @@ const HERE: Facts = Facts {
     served: false,
     assigned: false,
     settled: true,
+    deferred: false,
+    needs_message: false,
 };
 
 fn at(step: &str, begun: bool, said: bool) -> Option<At<'_>> {

@@ -47,6 +47,7 @@ pub use effects::{Effect, OutboundId, PendingEffect, outbound};
 pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub use state::center::consult::{Colleague, OpenConsult};
+pub use state::center::deferral::{DEFERRED, Deferral, ReplyOutlook};
 pub use state::center::park::{ParkStage, Parking};
 pub use state::messaging::attachments::PendingAttachment;
 pub use state::messaging::delivery::{NextSend, TargetState, Undelivered};

@@ -19,7 +19,7 @@ const ANSWER_BYTES_MAX: usize = 2048;
 
 /// Phrases that may precede or follow a choice without changing it. None may contain a negation, or be a way
 /// to decline such as 結構です.
-const COURTESIES: &str = "please,pls,thanks,thank you,thx,many thanks,thanks a lot,thank you very much,\
+pub(super) const COURTESIES: &str = "please,pls,thanks,thank you,thx,many thanks,thanks a lot,thank you very much,\
     bitte,danke,danke schön,dankeschön,vielen dank,merci,merci beaucoup,s'il vous plaît,s'il te plaît,svp,\
     gracias,muchas gracias,por favor,grazie,grazie mille,per favore,per piacere,obrigado,obrigada,\
     muito obrigado,muito obrigada,se faz favor,bedankt,graag,dank je,dank u,dank je wel,dank u wel,\

@@ -1,5 +1,6 @@
 //! Normalization, decoding and comparison of text that people type. Pure.
 
+pub mod courtesy;
 pub mod email;
 pub mod encoding;
 pub mod lookalike;

@@ -84,7 +84,7 @@ impl<'a> Settings<'a> {
 
     fn step(&self, (flow, step): (&str, &str)) -> Option<&'a Step> {
         self.versions.find(|center| {
-            let flow = center.flows.get(flow)?;
+            let (_, flow) = center.flow(flow)?;
             flow.steps.get(flow.find(step)?)
         })
     }

@@ -135,6 +135,9 @@ async fn show(shared: SharedState, caller: Caller, Session(session): Session) ->
     if session_state(conversation.summary().head.state) == Phase::Stopped {
         conversation.link().await?;
     }
-    Ok(Json(SessionStatus::new(session, conversation.summary(), true).of_service(&shared.center()))
-        .into_response())
+    Ok(Json(
+        SessionStatus::new(session, conversation.summary(), true)
+            .of_service(&shared.center(), shared.runtime.now()),
+    )
+    .into_response())
 }

@@ -129,13 +129,16 @@ async fn bots_receive_files_urls_and_structured_messages_masked() {
             .await;
         customer.send("m", "It is broken").await.good();
     }
-    let turn = mock.request("/own", 1).await;
+    let event = mock.request("/own", 1).await.json()["event"].take();
+    assert_eq!([&event["text"], &event["file"]["name"]], ["lid.png", "lid.png"]);
+    let turn = mock.request("/own", 2).await;
     let transcript = &turn.json()["transcript"];
     assert_eq!(transcript[1]["file"], json!({ "name": "lid.png", "bytes": 16, "mime": "image/png" }));
     assert_eq!(transcript[2]["url"], "https://example.com/label");
     assert_eq!(transcript[3]["content"]["items"][0]["id"], "a");
     assert!(!turn.body.contains("cleo@") && !turn.body.contains("Hush"), "{}", turn.body);
     let rasa = mock.request("/rasa/webhooks/rest/webhook?token=t", 0).await.json();
+    assert_eq!(rasa["message"], "📎 lid.png");
     assert_eq!(rasa["metadata"]["attachments"][0]["file"]["name"], "lid.png");
 }
 

@@ -96,6 +96,7 @@ struct Flags {
     computed_default: bool,
     unset_if_unavailable: bool,
     empty_if_unavailable: bool,
+    on_for_new: bool,
 }
 
 /// A key with the format `F`, stored in a field of type `V`.
@@ -147,6 +148,12 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
         self
     }
 
+    /// A flag that is off by default, and that the console switches on in a new table.
+    pub const fn on_for_new(mut self) -> Self {
+        self.flags.on_for_new = true;
+        self
+    }
+
     /// Implied by `when`.
     pub const fn conditional(mut self) -> Self {
         self.flags.conditional = true;
@@ -191,7 +198,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
 
     /// Appends the key to a table's description. Its level is set later, when its path is known.
     pub fn describe(&self, info: &mut TableInfo) {
-        let Flags { required, computed_default, hidden, .. } = self.flags;
+        let Flags { required, computed_default, hidden, on_for_new, .. } = self.flags;
         let default = match (self.default)().get().map(|default| self.format.write(default)) {
             Some(Written::Value(toml)) if !required && !computed_default => Some(toml.text),
             _ => None,
@@ -203,6 +210,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
             default: default.filter(|toml| !["\"\"", "[]", "{  }"].contains(&toml.as_str())),
             required: self.is_always_required(),
             hidden,
+            on_for_new,
             level: 0,
         });
     }

@@ -47,6 +47,8 @@ pub struct KeyInfo {
     pub required: bool,
     /// Whether diffs hide its value although it is not a [`Shape::Secret`].
     pub hidden: bool,
+    /// Whether the console switches this flag on in a new table.
+    pub on_for_new: bool,
     /// The lowest storage level at which it can be used. Some values may need a higher one.
     pub level: u32,
 }

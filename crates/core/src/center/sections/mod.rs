@@ -45,6 +45,9 @@ pub struct Center {
     /// An entry point that customers choose. It sets the queue, greeting, timers and limits of their chats.
     #[key(named(), name = "service")]
     pub services: BTreeMap<String, service::Service>,
+    /// The values for services that do not set these keys. `holdfast init` switches them on.
+    #[key(nested::<service::features::FeatureKeys>())]
+    pub service_defaults: Option<service::features::FeatureKeys>,
     /// An agent, supervisor or admin. The name of the table is the sign-in name, and may be an email address.
     #[key(named().names(Some(AGENT_NAME)), name = "agent")]
     pub agents: BTreeMap<AgentId, staff::agent::Agent>,
@@ -116,6 +119,9 @@ pub struct Center {
     /// On an edge, which has no secrets: what the nodes say about `push`.
     #[key(skip)]
     pub relayed_push: Option<messaging::PublicPush>,
+    /// On an edge: whether the nodes can send resume emails.
+    #[key(skip)]
+    pub relayed_email: bool,
     /// What this node cannot use at the moment.
     #[key(skip)]
     pub suspended: Suspended,

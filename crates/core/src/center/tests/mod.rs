@@ -3,6 +3,7 @@
 mod catalog;
 mod contact_center;
 mod example;
+mod features;
 mod flow;
 mod integrations;
 mod level;

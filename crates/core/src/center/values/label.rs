@@ -17,13 +17,17 @@ impl Label {
     /// languages, the English one, or the first.
     #[must_use]
     pub fn text<'a>(&self, languages: impl IntoIterator<Item = &'a str>) -> &str {
-        let of = |language: &str| {
-            let language = language.to_ascii_lowercase().replace('_', "-");
-            let general = language.split('-').next().unwrap_or_default();
-            self.0.get(&language).or_else(|| self.0.get(general)).filter(|_| !general.is_empty())
-        };
-        let preferred = languages.into_iter().find_map(of);
+        let preferred = languages.into_iter().find_map(|language| self.translation(language));
         let default = || self.0.get("").or_else(|| self.0.get("en")).or_else(|| self.0.values().next());
-        preferred.or_else(default).map_or("", String::as_str)
+        preferred.unwrap_or_else(|| default().map_or("", String::as_str))
+    }
+
+    /// The text for this language or its general form, if there is one.
+    #[must_use]
+    pub fn translation(&self, language: &str) -> Option<&str> {
+        let language = language.to_ascii_lowercase().replace('_', "-");
+        let general = language.split('-').next().unwrap_or_default();
+        let text = self.0.get(&language).or_else(|| self.0.get(general));
+        text.filter(|_| !general.is_empty()).map(String::as_str)
     }
 }

@@ -67,6 +67,9 @@ impl Session {
             self.record_file(event, *bytes);
         }
         let Actor::Party(party) = event.by else { return self.record_activity(event) };
+        if matches!(notice, Notice::File { .. }) {
+            self.queue_bot_turn(event);
+        }
         match notice {
             // Clients send read receipts automatically, so they are not activity.
             Notice::Read(seq) => {

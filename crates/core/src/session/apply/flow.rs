@@ -58,7 +58,7 @@ impl Session {
         self.flow.as_mut()?.own.as_mut()?.bot.as_mut()
     }
 
-    /// Each public message of a person is a turn for the bot.
+    /// Each public message or file of a person is a turn for the bot.
     pub(super) fn queue_bot_turn(&mut self, event: &Event) {
         let Actor::Party(party) = event.by else { return };
         let is_person = self.find(party).is_some_and(Present::is_person);

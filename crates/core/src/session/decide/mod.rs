@@ -4,6 +4,7 @@
 mod center;
 mod chat;
 mod custom_flow;
+mod deferral;
 mod messaging;
 #[cfg(feature = "next")]
 mod next;
@@ -18,7 +19,7 @@ use std::borrow::Cow;
 use self::chat::messages;
 use crate::center::StaffRole;
 use crate::contact::signed;
-use crate::session::event::{Actor, Event, EventKind, Target, UnparkWhy};
+use crate::session::event::{Actor, Event, EventKind, Notice, Target, UnparkWhy};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
@@ -129,13 +130,19 @@ impl Session {
         let Some(own) = self.flow.as_ref().and_then(|at| at.own.as_ref()) else { return false };
         let Actor::Party(party) = request.by else { return false };
         let is_customer = self.find(party).is_none_or(|here| here.party.role == Role::Customer);
-        matches!(request.act, Act::Send { audience: Audience::All, .. })
+        let is_answer = matches!(
+            request.act,
+            Act::Send { audience: Audience::All, .. }
+                | Act::Notice { notice: Notice::File { .. }, audience: Audience::All }
+        );
+        is_answer
             && is_customer
             && request.after.is_none_or(|after| after > own.seq)
             && self.custom_step(rules).is_some()
     }
 
-    /// Leaves the fast path if the decision wakes the conversation or answers the flow's question.
+    /// Leaves the fast path if the decision wakes the conversation, completes a left message or answers the
+    /// flow's question.
     fn with_consequences(
         &self,
         decision: Decision,
@@ -145,6 +152,8 @@ impl Session {
     ) -> Decision {
         if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
+        } else if self.completes_message(&decision, rules) && !self.asks(rules.center) {
+            self.with_message(decision, rules, now)
         } else if self.may_answer(request, rules) && self.paused().is_none() {
             self.with_answer(decision, rules, now)
         } else {
@@ -155,14 +164,17 @@ impl Session {
     /// Extends the decision on a customer's message with its effect as an answer.
     fn with_answer(&self, decision: Decision, rules: &DecisionContext<'_>, now: Time) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
-        let mut answer = None;
+        let (mut answer, mut file) = (None, None);
         for Draft { by, audience, what, .. } in decision.drafts {
             if let EventKind::Message { text, .. } = &what {
                 answer = Some(text.clone());
+            } else if let EventKind::Notice(Notice::File { name, .. }) = &what {
+                file = Some(name.clone());
             }
             builder.push(by, audience, what);
         }
         answer.iter().for_each(|text| builder.on_answer(text));
+        file.iter().for_each(|name| builder.on_file_answer(name));
         builder.finish()
     }
 

@@ -1,7 +1,7 @@
 //! The context of a decision, and its result.
 
 use crate::center::flow::templates::TemplateError;
-use crate::center::{Center, Queue, Service};
+use crate::center::{Center, Features, Queue, Service};
 use crate::codec::Redacted;
 use crate::masking::Masks;
 use crate::session::Hidden;
@@ -62,6 +62,11 @@ impl DecisionContext<'_> {
     #[must_use]
     pub fn is_bot(&self, agent: &AgentId) -> bool {
         self.center.agents.get(agent).is_some_and(|agent| agent.is_bot)
+    }
+
+    /// The switches that are in effect for the service.
+    pub(crate) fn features(&self) -> Features {
+        self.center.features(self.service)
     }
 
     /// The role in which an agent joins.

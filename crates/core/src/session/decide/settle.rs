@@ -7,6 +7,7 @@ use super::center::consult::ConsultMove;
 use super::center::wake::WakeMove;
 use super::messaging::notify::EmailMove;
 use super::{DecisionBuilder, custom_flow};
+use crate::center::flow::steps::{Step, StepAction};
 use crate::center::{Monitoring, ServiceText};
 use crate::flow::{self, Command};
 use crate::limits;
@@ -14,7 +15,7 @@ use crate::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, DeliveryRecorded, EventKind, LeaveReason, OfferEnd, Party,
     StepState, StopWhy,
 };
-use crate::session::{DecisionContext, Phase, Present, Session, Work};
+use crate::session::{DecisionContext, Deferral, Phase, Present, Session, Work};
 use crate::types::{Audience, PartyId, Role, Time};
 
 /// The userdata that says that a supervisor watches silently.
@@ -42,6 +43,7 @@ pub(super) enum Next<'a> {
     /// The same in a flow of one's own.
     Own(custom_flow::Move),
     Wake(WakeMove),
+    Defer(Deferral),
     /// Too many messages are waiting for the channel, so the newest one fails.
     Undeliverable(Box<DeliveryRecorded>),
     Email(EmailMove),
@@ -60,6 +62,7 @@ impl Session {
         };
         rule.or_else(|| self.watched(rules))
             .or_else(|| self.excess_message().map(|record| Next::Undeliverable(Box::new(record))))
+            .or_else(|| self.deferral_due(rules).map(Next::Defer))
             .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
             .or_else(|| self.email_move(rules).map(Next::Email))
     }
@@ -124,13 +127,14 @@ impl Session {
             return Some(Next::Lose(work.clone()));
         }
         // A flow of one's own may still have something to say.
-        let goes_on = self.flow_position(rules).is_some_and(|position| position.place.is_some());
+        let goes_on = self.flow_position(rules).is_some_and(|position| position.place.is_some())
+            || self.starts_after_chat(rules);
         let leaves = |here: &&Present| !goes_on || here.party.role != Role::Flow;
         self.present.iter().find(leaves).map(|here| Next::Leave(here.party.id))
     }
 
     /// Whether there is a line in which it can wait.
-    fn has_queue(&self, rules: &DecisionContext<'_>) -> bool {
+    pub(super) fn has_queue(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().map(|place| &place.queue);
         place.into_iter().chain([&rules.service.queue]).any(|queue| rules.center.queues.contains_key(queue))
     }
@@ -141,22 +145,50 @@ impl Session {
             return self.wake_move().map(Next::Wake);
         }
         if let Some(position) = self.flow_position(rules) {
-            return self.custom_move(position, rules).map(Next::Own);
+            let closing = || {
+                let is_queued = self.phase == Phase::Online && self.line.waiting && !self.served_but(None);
+                is_queued.then(|| flow::at_closing(self.facts(rules), &self.world(rules))).flatten()
+            };
+            return self.custom_move(position, rules).map(Next::Own).or_else(|| closing().map(Next::Flow));
         }
-        let world = flow::World {
-            service: rules.service,
-            queue: rules.queue,
-            open: rules.open,
-            staffed: rules.staffed,
-            waiting: rules.waiting,
-            gone: !self.has_queue(rules),
-        };
+        if self.starts_after_chat(rules) {
+            return Some(Next::Own(custom_flow::Move::On));
+        }
         let at = self.flow.as_ref().map(|at| match at.own {
             None => flow::At { step: &at.step, begun: at.begun, said: at.said },
             // The configuration has lost the step: as if the customer had just been greeted, so that nobody is stranded.
             Some(_) => flow::At { step: "greet", begun: false, said: false },
         });
-        flow::next(at, self.facts(rules), &world).map(Next::Flow)
+        flow::next(at, self.facts(rules), &self.world(rules)).map(Next::Flow)
+    }
+
+    /// The service and the queue that the conversation is heading for. For a custom flow the service is always
+    /// open, unless its settings apply and the flow does not check the hours itself.
+    pub(super) fn world<'a>(&self, rules: &DecisionContext<'a>) -> flow::World<'a> {
+        let features = rules.features();
+        let ignores_hours = |position: custom_flow::FlowPosition<'_>| {
+            !features.with_flow
+                || rules.service.hours.as_ref().is_some_and(|it| position.flow.checks_hours(it))
+        };
+        let of_step = match self.custom_step(rules) {
+            Some(Step { verb: StepAction::Queue(line), .. }) => {
+                rules.center.queues.get_key_value(&line.queue)
+            }
+            Some(_) | None => None,
+        };
+        let (queue, (waiting, staffed)) = match of_step.filter(|(name, _)| **name != rules.service.queue) {
+            Some((name, queue)) => (queue, rules.queues.queue(name)),
+            None => (rules.queue, (rules.waiting, rules.staffed)),
+        };
+        flow::World {
+            service: rules.service,
+            queue,
+            open: rules.open || self.flow_position(rules).is_some_and(ignores_hours),
+            staffed,
+            waiting,
+            gone: !self.has_queue(rules),
+            takes_messages: features.leave_message,
+        }
     }
 }
 
@@ -178,6 +210,7 @@ impl DecisionBuilder<'_> {
                 Next::Flow(command) => self.perform(command),
                 Next::Own(next) => self.go_on(next),
                 Next::Wake(next) => self.perform_wake(next),
+                Next::Defer(why) => self.defer(why),
                 Next::Undeliverable(record) => self.record_delivery(*record, None),
                 Next::Email(next) => self.move_email(next),
             }
@@ -202,7 +235,7 @@ impl DecisionBuilder<'_> {
         self.party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
 
-    fn perform(&mut self, command: Command<'_>) {
+    pub(super) fn perform(&mut self, command: Command<'_>) {
         match command {
             Command::Begin(step) => self.at_step(step.to_owned(), StepState::Begun),
             Command::Done(result) => {
@@ -215,6 +248,7 @@ impl DecisionBuilder<'_> {
                     self.perform(Command::Done("greeted"));
                 }
             }
+            Command::PromiseReply => self.promise_reply(),
             Command::Queue { queue, priority } => self.queue(queue, priority),
             Command::Close => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow }),
             Command::LetGo(text) => {
@@ -223,6 +257,11 @@ impl DecisionBuilder<'_> {
             }
             Command::Stop => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::Done }),
         }
+    }
+
+    pub(super) fn promise_reply(&mut self) {
+        let text = self.closed_text();
+        self.say(&text);
     }
 
     fn at_step(&mut self, step: String, state: StepState) {
@@ -274,7 +313,7 @@ impl DecisionBuilder<'_> {
 }
 
 impl Session {
-    fn flow_party(&self) -> Option<PartyId> {
+    pub(super) fn flow_party(&self) -> Option<PartyId> {
         self.present.iter().find(|here| here.party.role == Role::Flow).map(|here| here.party.id)
     }
 
@@ -289,6 +328,8 @@ impl Session {
             resumed: self.line.place.is_some(),
             served: self.served_but(None),
             assigned: self.line.work.is_some(),
+            deferred: self.deferral().is_some(),
+            needs_message: self.needs_message(),
             settled: self.line.outbox.is_empty()
                 && (self.phase == Phase::Online || !self.awaits_deliveries())
                 && (self.phase == Phase::Online || self.receipts_expected_until(rules.center).is_none())

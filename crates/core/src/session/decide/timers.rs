@@ -23,6 +23,8 @@ enum Due {
     Back(PartyId),
     Absent(PartyId),
     OfferLapse,
+    /// The wait has become so long that a message is taken.
+    Slow,
     LongestWait,
     Invitation,
     IdleAlert,
@@ -131,7 +133,7 @@ impl Session {
             each(quiet.plus(timers.absent_after), Due::Absent(party));
         } else if here.away.is_none() {
             each(quiet.plus(timers.absent_after), Due::Away(party, presence.last_handed(party)));
-        } else if !self.never_leaves(here, rules) {
+        } else if !self.never_leaves(here, rules.service) {
             each(quiet.plus(timers.leave_after), Due::Absent(party));
         }
     }
@@ -145,6 +147,10 @@ impl Session {
         let timers = &rules.service.timers;
         if let Some(offer) = &self.line.offer {
             each(offer.deadline, Due::OfferLapse);
+        }
+        // Before the other deadlines of the wait, because the first of two equal ones fires.
+        if let Some(at) = self.slow_at(rules) {
+            each(at, Due::Slow);
         }
         let step = self.step_deadline(rules);
         if let Some((at, result)) = step {
@@ -169,12 +175,24 @@ impl Session {
             each(self.born_at.plus(timers.longest_wait), Due::Invitation);
         } else if self.line.waiting && !self.served_but(None) {
             // A queued customer is not idle. An open offer may expire first.
-            if self.line.offer.is_none() && step.is_none() && !rules.service.asynchronous.enabled {
-                each(self.line.wait_from.plus(timers.longest_wait), Due::LongestWait);
+            let may_end = self.line.offer.is_none() && step.is_none();
+            if let Some(at) = self.wait_ends_at(None, rules).filter(|_| may_end) {
+                each(at, Due::LongestWait);
             }
         } else {
             self.idle_deadlines(presence, rules, each);
         }
+    }
+
+    /// The silence until the idle alert, and the time from the last alert to the close.
+    fn idle_times(&self, rules: &DecisionContext<'_>) -> (u64, u64) {
+        let timers = &rules.service.timers;
+        let (alert_after, close_after) = if self.is_left_message() && !rules.service.asynchronous.enabled {
+            timers.idle_of_message()
+        } else {
+            (timers.idle_alert_after, timers.idle_close_after)
+        };
+        (self.idle.alert_after.unwrap_or(alert_after), self.idle.close_after.unwrap_or(close_after))
     }
 
     fn idle_deadlines(
@@ -184,8 +202,7 @@ impl Session {
         each: &mut impl FnMut(Time, Due),
     ) {
         let timers = &rules.service.timers;
-        let alert_after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
-        let close_after = self.idle.close_after.unwrap_or(timers.idle_close_after);
+        let (alert_after, close_after) = self.idle_times(rules);
         let grace = close_after.clamp(TYPING_GRACE.0, TYPING_GRACE.1);
         let (times, most) = TYPING_DEFERRAL_MAX;
         let most = alert_after.saturating_add(close_after).saturating_mul(times).min(most);
@@ -222,7 +239,8 @@ impl Session {
             each(at, Due::Step(result));
         }
         if !self.follows_up(rules) && (self.line.work.is_some() || !self.awaits_directory(rules)) {
-            each(closed.max(self.last_talk).plus(timers.post_max).plus(grace), Due::PostMax);
+            let survey = self.long_survey_wait(rules).unwrap_or(0);
+            each(closed.max(self.last_talk).plus(survey).plus(timers.post_max).plus(grace), Due::PostMax);
         }
     }
 }
@@ -237,6 +255,7 @@ impl DecisionBuilder<'_> {
                 self.party_event(party, EventKind::Left { party, reason, then });
             }
             Due::OfferLapse => self.withdraw(OfferEnd::TimedOut),
+            Due::Slow => self.defer_slow(),
             Due::LongestWait => {
                 self.say_service_text(ServiceText::Waited);
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait });
@@ -245,9 +264,8 @@ impl DecisionBuilder<'_> {
             Due::IdleAlert => {
                 let timers = &self.rules.service.timers;
                 let second = timers.idle_alert2_after.filter(|_| self.state.idle_closes.is_none());
-                let close_after = self.state.idle.close_after.unwrap_or(timers.idle_close_after);
+                let (alert_after, close_after) = self.state.idle_times(self.rules);
                 // An alert that was sent early, before the reply window closes, does not advance the close.
-                let alert_after = self.state.idle.alert_after.unwrap_or(timers.idle_alert_after);
                 let planned =
                     self.state.idle_closes.is_none().then(|| self.state.last_talk.plus(alert_after));
                 let closes_at =

@@ -121,12 +121,12 @@ impl TranscriptEntry {
 }
 
 impl Turn {
-    /// The message to respond to. At the invitation, that is the customer's last message unless it has a
+    /// The message or file to respond to. At the invitation, that is the customer's last one unless it has a
     /// reply.
     #[must_use]
     pub fn message(&self) -> Option<&TranscriptEntry> {
         let is_automatic = |entry: &TranscriptEntry| matches!(entry.role, Role::Flow | Role::System);
-        let last = self.transcript.iter().rfind(|entry| entry.is_message() && !is_automatic(entry));
+        let last = self.transcript.iter().rfind(|entry| entry.kind != EntryKind::Url && !is_automatic(entry));
         last.filter(|entry| entry.seq == self.seq || entry.role == Role::Customer)
     }
 

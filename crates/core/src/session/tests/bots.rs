@@ -194,3 +194,13 @@ fn who_asks_a_bot_for_an_agent_while_in_line_stays_in_line() {
     turn(&mut play, "I will get somebody", Some("agent"));
     assert_eq!((play.session.queue(), asked(&play)), (Some("support"), None));
 }
+
+#[test]
+fn a_file_starts_a_turn() {
+    let mut play = with(FLOW);
+    play.script("0:00 customer creates");
+    answer(&mut play, "ok", "gold");
+    turn(&mut play, "Please send the receipt.", None);
+    super::flows::questions::send_file(&mut play);
+    assert!(matches!(asked(&play), Some(OutboundId::Turn(_, seq)) if seq == play.session.seq()));
+}

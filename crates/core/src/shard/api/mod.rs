@@ -199,6 +199,9 @@ pub struct Summary {
     pub files: FilesSent,
     /// Whether the flow is waiting for the customer's answer. Earlier releases never set it.
     pub asks: bool,
+    /// How the customer gets a reply, while the chat is open. Earlier releases send none.
+    #[show]
+    pub reply: Option<crate::session::ReplyOutlook>,
 }
 
 /// The filters and paging of a record list.

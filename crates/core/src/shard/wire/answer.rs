@@ -95,6 +95,7 @@ fn encode_summary(summary: &Summary) -> Vec<u8> {
             head.put(20, &summary.files.bytes);
         }
         head.put(24, &summary.asks);
+        head.put(110, &summary.reply);
     });
     chunk(&mut out, |out| out.extend(encode_head(&summary.head)));
     out
@@ -111,5 +112,6 @@ fn decode_summary(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<Summary>
         data: head.get(15)?,
         files: FilesSent { count: head.get_or_default(19)?, bytes: head.get_or_default(20)? },
         asks: head.get(24)?,
+        reply: head.get(110)?,
     })
 }

@@ -37,13 +37,17 @@ pub struct PublicService {
     pub gms: Option<Upstream>,
     /// For an asynchronous service, how long a closed conversation can be reopened, in milliseconds.
     pub reopen_within: Option<u64>,
+    /// Whether it takes a message when nobody can reply soon.
+    pub leave_message: bool,
+    /// Whether the reply to such a message can be emailed.
+    pub reply_by_email: bool,
 }
 
 nested!(Peer: Gms, Hours, PublicPush, Upstream);
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
-    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 220]);
+    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 110, 111, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
@@ -58,6 +62,8 @@ impl Row<Peer> for PublicService {
         {
             row.put(16, &label.0);
         }
+        row.put(110, &self.leave_message);
+        row.put(111, &self.reply_by_email);
         row.put(220, &self.reopen_within);
     }
 
@@ -73,6 +79,8 @@ impl Row<Peer> for PublicService {
             fields: row.get(8)?,
             gms: row.get(9)?,
             reopen_within: row.get(220)?,
+            leave_message: row.get(110)?,
+            reply_by_email: row.get(111)?,
         })
     }
 }

@@ -139,6 +139,13 @@ units = ["main"]
 [routing]
 balance_load = true
 
+# For every service that does not set these keys: take a message when nobody can reply, keep the opening
+# hours and the greeting with a flow, and ask for a rating. To email replies, add [mail] and [messaging].
+[service_defaults]
+leave_message = true
+with_flow = true
+ask_rating = true
+
 # Retention periods go here and into each service. Nothing is deleted without one.
 [privacy]
 "#,

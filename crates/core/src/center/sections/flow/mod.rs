@@ -4,6 +4,7 @@ mod actions;
 mod check;
 pub(in crate::center) mod formats;
 pub mod steps;
+pub mod survey;
 
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@ use super::actions::ACTIONS;
 pub use super::actions::{Ask, Call, Expect, Mail, Pause, QueueStep, Say, Set, SetValues, StepAction};
 use crate::center::reader::formats::{Duration, Map, SECOND, Scalar, TITLE, Text};
 use crate::center::reader::{Format as _, Input, Section, Table};
-use crate::center::templates::check_condition;
+use crate::center::templates::{arguments_of, check_condition};
 use crate::center::values::NAME;
 use crate::limits;
 
@@ -82,6 +82,12 @@ impl Step {
                 .at("step")
                 .error(format!("has no action: expected one of {}, or `next`", ACTIONS.join(", ")));
         }
+    }
+
+    /// Whether the step itself says when its wait ends, or what follows then.
+    #[must_use]
+    pub fn handles_timeout(&self) -> bool {
+        self.within.is_some() || self.on.contains_key("timeout")
     }
 
     /// Its condition and all its templates.
@@ -170,6 +176,26 @@ impl Flow {
     #[must_use]
     pub fn is_after(&self, index: usize) -> bool {
         self.find(CLOSED).is_some_and(|closed| index >= closed)
+    }
+
+    /// The steps that run after the chat.
+    #[must_use]
+    pub fn after_chat(&self) -> &[Step] {
+        self.find(CLOSED).map_or(&[], |closed| &self.steps[closed..])
+    }
+
+    /// Whether a step after the chat waits for staff or for time to pass.
+    #[must_use]
+    pub fn waits_after_chat(&self) -> bool {
+        self.after_chat().iter().any(|step| matches!(step.verb, StepAction::Wait(_) | StepAction::Queue(_)))
+    }
+
+    /// Whether a condition before the end of the chat uses `open(…)` with these opening hours.
+    #[must_use]
+    pub fn checks_hours(&self, hours: &str) -> bool {
+        let during_chat = self.steps.iter().take_while(|step| step.name != CLOSED);
+        let mut conditions = during_chat.filter_map(|step| step.condition.as_ref());
+        conditions.any(|condition| arguments_of("open", condition).iter().any(|name| *name == hours))
     }
 
     /// The next step after one has ended with a result; `None` at the end of the flow.

@@ -53,6 +53,13 @@ impl Hours {
         None
     }
 
+    /// The next opening in local time, in a form that needs no translation: `2026-12-29 09:00 (Europe/Paris)`.
+    #[must_use]
+    pub fn describe_next_open(&self, now: Time) -> Option<String> {
+        let local = self.local(self.next_open(now).filter(|at| *at > now)?)?;
+        Some(format!("{} ({})", local.strftime("%Y-%m-%d %H:%M"), self.zone))
+    }
+
     /// The moment at which it has been open for `millis` since `from`; `None` if that is over a year later.
     #[must_use]
     pub fn after_open_time(&self, from: Time, millis: u64) -> Option<Time> {

@@ -1,12 +1,14 @@
 //! `[service.NAME]`: an entry point for customers. Its larger nested tables have files of their own.
 
 pub mod asynchronous;
+pub mod features;
 pub mod files;
 pub mod form;
 pub mod texts;
 pub mod timers;
 
 use self::asynchronous::Asynchronous;
+use self::features::FeatureKeys;
 use self::files::Files;
 use self::form::{FORM, FormField};
 use self::texts::{ServiceText, Texts, message};
@@ -52,6 +54,9 @@ pub struct Service {
     /// A custom flow. Without one the service sends its greeting and queues the customer.
     #[key(Reference("flow"))]
     pub flow: Option<String>,
+    /// Leave a message, settings with a flow, and the built-in survey.
+    #[key(flatten)]
+    pub features: FeatureKeys,
     /// What happens to queued customers at closing time: `serve` keeps them in the queue, and `close` ends
     /// their chats.
     #[key(Choice(&[("serve", AtClosing::Serve), ("close", AtClosing::Close)]))]
@@ -187,6 +192,33 @@ impl Service {
             ServiceText::Closing => Some(&self.texts.closing),
             ServiceText::FileRejected => Some(&self.texts.file_rejected),
             ServiceText::Blocked => Some(&self.texts.blocked),
+            ServiceText::ClosedReply => Some(&self.texts.closed_reply),
+            ServiceText::NextOpening => Some(&self.texts.next_opening),
+            ServiceText::Unavailable => Some(&self.texts.unavailable),
+            ServiceText::LeaveMessage => Some(&self.texts.leave_message),
+            ServiceText::AskEmail => Some(&self.texts.ask_email),
+            ServiceText::EmailSaved => Some(&self.texts.email_saved),
+            ServiceText::Survey => Some(&self.texts.survey),
+            ServiceText::SurveyComment => Some(&self.texts.survey_comment),
+            ServiceText::SurveyThanks => Some(&self.texts.survey_thanks),
+            ServiceText::ResumeSubject => Some(&self.texts.resume_subject),
+            ServiceText::ResumeLink => Some(&self.texts.resume_link),
+            ServiceText::ResumeUnsubscribe => Some(&self.texts.resume_unsubscribe),
+        }
+    }
+
+    /// Whether a text differs from its default. An export contains some defaults, which are not customized.
+    #[must_use]
+    pub fn is_customized(&self, which: ServiceText) -> bool {
+        self.text(which) != which.default_label()
+    }
+
+    /// One of its texts in a language: as configured, or else the built-in translation.
+    #[must_use]
+    pub fn localized(&self, which: ServiceText, language: &str) -> &str {
+        match self.text(which).filter(|_| self.is_customized(which)) {
+            Some(label) => label.text([language]),
+            None => which.built_in(language),
         }
     }
 

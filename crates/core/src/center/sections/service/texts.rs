@@ -1,11 +1,27 @@
 //! `[service.NAME.texts]`: the messages that a service sends to customers. Each is a template, and may be
-//! given per language.
+//! given per language. The defaults are English, and `translations.toml` has the other languages.
 
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use super::Service;
 use crate::center::reader::formats::{Text, Translatable};
 use crate::center::reader::{Format, Section};
 use crate::center::templates::{Budget, TemplateError, Variables, check_text, is_template};
 use crate::center::values::Label;
 use crate::limits;
+
+/// The translations of each default text, by its key.
+pub(in crate::center) static TRANSLATIONS: LazyLock<BTreeMap<String, Label>> = LazyLock::new(|| {
+    let file = toml::de::DeTable::parse(include_str!("translations.toml")).expect("a test parses the file");
+    let label = |texts: &toml::de::DeValue<'_>| {
+        let texts = texts.as_table().into_iter().flatten();
+        let texts = texts
+            .filter_map(|(key, text)| Some((key.get_ref().to_string(), text.get_ref().as_str()?.into())));
+        Label(texts.collect())
+    };
+    file.get_ref().iter().map(|(name, texts)| (name.get_ref().to_string(), label(texts.get_ref()))).collect()
+});
 
 /// A service's standard messages.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -59,6 +75,36 @@ pub struct Texts {
     /// Sent to a blocked web visitor before the chat is closed.
     #[key(message(), default = "Chat is not available. Please contact us in another way.")]
     pub blocked: Label,
+    /// Sent instead of the default `closed` if the conversation waits until the service opens.
+    #[key(message(), default = "We are closed at the moment. We will reply as soon as we open again.")]
+    pub closed_reply: Label,
+    /// Follows that text, and precedes the date and time at which the service opens.
+    #[key(message(), default = "Next opening time:")]
+    pub next_opening: Label,
+    /// Sent with `leave_message` when no agent is signed in, or the queue is full or slow.
+    #[key(message(), default = "No agent is available at the moment. We will reply as soon as we can.")]
+    pub unavailable: Label,
+    /// Added with `leave_message` if the customer has not written yet.
+    #[key(message(), default = "Please leave us a message.")]
+    pub leave_message: Label,
+    /// Added with `leave_message` if the reply can be emailed and no address is known.
+    #[key(message(), default = "To get our reply by email too, please enter your email address.")]
+    pub ask_email: Label,
+    /// Sent when the customer has typed that address into the chat.
+    #[key(message(), default = "Thank you. We will also send our reply by email.")]
+    pub email_saved: Label,
+    /// The first question of the built-in survey.
+    #[key(message(), default = "How would you rate this chat, from 1 (poor) to 5 (excellent)?")]
+    pub survey: Label,
+    /// Its second question, after a rating.
+    #[key(message(), default = "Thank you. If you like, add a comment about your rating.")]
+    pub survey_comment: Label,
+    /// Sent after the comment.
+    #[key(
+        message(),
+        default = "Thank you for your feedback. If you need more help, please write to us again."
+    )]
+    pub survey_thanks: Label,
     /// The subject of a resume email.
     #[key(Translatable(Text(limits::SAID_MAX)), default = "You have a new message")]
     pub resume_subject: Label,
@@ -109,6 +155,30 @@ pub enum ServiceText {
     FileRejected,
     /// `texts.blocked`
     Blocked,
+    /// `texts.closed_reply`
+    ClosedReply,
+    /// `texts.next_opening`
+    NextOpening,
+    /// `texts.unavailable`
+    Unavailable,
+    /// `texts.leave_message`
+    LeaveMessage,
+    /// `texts.ask_email`
+    AskEmail,
+    /// `texts.email_saved`
+    EmailSaved,
+    /// `texts.survey`
+    Survey,
+    /// `texts.survey_comment`
+    SurveyComment,
+    /// `texts.survey_thanks`
+    SurveyThanks,
+    /// `texts.resume_subject`
+    ResumeSubject,
+    /// `texts.resume_link`
+    ResumeLink,
+    /// `texts.resume_unsubscribe`
+    ResumeUnsubscribe,
 }
 
 impl ServiceText {
@@ -126,7 +196,32 @@ impl ServiceText {
             Self::Closing => "texts.closing",
             Self::FileRejected => "texts.file_rejected",
             Self::Blocked => "texts.blocked",
+            Self::ClosedReply => "texts.closed_reply",
+            Self::NextOpening => "texts.next_opening",
+            Self::Unavailable => "texts.unavailable",
+            Self::LeaveMessage => "texts.leave_message",
+            Self::AskEmail => "texts.ask_email",
+            Self::EmailSaved => "texts.email_saved",
+            Self::Survey => "texts.survey",
+            Self::SurveyComment => "texts.survey_comment",
+            Self::SurveyThanks => "texts.survey_thanks",
+            Self::ResumeSubject => "texts.resume_subject",
+            Self::ResumeLink => "texts.resume_link",
+            Self::ResumeUnsubscribe => "texts.resume_unsubscribe",
         }
+    }
+
+    pub(super) fn default_label(self) -> Option<&'static Label> {
+        static DEFAULT: LazyLock<Service> = LazyLock::new(Service::default);
+        DEFAULT.text(self)
+    }
+
+    /// The default text in a language, or else in English. There is no default greeting.
+    #[must_use]
+    pub fn built_in(self, language: &str) -> &'static str {
+        let name = self.key().trim_start_matches("texts.");
+        let translated = TRANSLATIONS.get(name).and_then(|label| label.translation(language));
+        translated.or_else(|| Some(self.default_label()?.text([]))).unwrap_or_default()
     }
 
     /// Whether a text is rendered. Earlier releases sent all of them as written, so one with braces that are

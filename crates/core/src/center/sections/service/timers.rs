@@ -1,5 +1,6 @@
 //! `[service.NAME.timers]`. `docs/reference/endings.md` describes what each timer ends.
 
+use super::asynchronous::{IDLE_ALERT_AFTER, IDLE_CLOSE_AFTER};
 use crate::center::reader::formats::{Choice, Duration, HOUR, MINUTE, OrWord, SECOND};
 use crate::center::reader::{Section, Table};
 use crate::limits;
@@ -19,6 +20,10 @@ pub struct Timers {
     /// Maximum time in the queue. The chat is then closed with `texts.waited`.
     #[key(TIMER, default = 30 * MINUTE, always)]
     pub longest_wait: u64,
+    /// With `leave_message`: the time in the queue after which a message is taken, or `longest_wait` if that is
+    /// shorter.
+    #[key(TIMER, default = 5 * MINUTE)]
+    pub leave_message_after: u64,
     /// Inactivity after which `texts.idle` is sent. With `off`, which needs level 2, an idle chat stays open.
     #[key(OrWord(TIMER, "off", Timers::OFF), default = 10 * MINUTE, always)]
     pub idle_alert_after: u64,
@@ -53,6 +58,12 @@ pub enum OnUnanswered {
 impl Timers {
     /// The value of `idle_alert_after = "off"`.
     pub const OFF: u64 = u64::MAX;
+
+    /// `idle_alert_after` and `idle_close_after` of a left message: at least those of an asynchronous service.
+    #[must_use]
+    pub fn idle_of_message(&self) -> (u64, u64) {
+        (self.idle_alert_after.max(IDLE_ALERT_AFTER), self.idle_close_after.max(IDLE_CLOSE_AFTER))
+    }
 
     fn validate(&self, table: &mut Table<'_>) {
         if self.leave_after <= self.absent_after {

@@ -1,10 +1,12 @@
 //! Applies parking and waking, and follows a woken conversation until an agent has it.
 
+use crate::session::content::Rich;
 use crate::session::event::{
     Actor, Event, EventKind, Notice, Parked, Reaction, StepState, UnparkWhy, Unparked,
 };
 use crate::session::{ParkStage, Parking, Present, Session};
-use crate::types::Role;
+use crate::text::email::lone_address;
+use crate::types::{Role, Seq};
 
 impl Session {
     pub(super) fn apply_park(&mut self, event: &Event) {
@@ -13,9 +15,18 @@ impl Session {
         } else if let EventKind::Unparked(unparked) = &event.what {
             self.apply_unparked(event, unparked);
         } else if self.is_customer_writing(&event.by, &event.what) {
+            let is_first = self.park.customer_wrote == Seq(0) || self.park.lacks_message;
+            self.park.lacks_message = is_first && self.is_choice_or_address(&event.what);
             self.park.customer_wrote = event.seq;
         }
         self.advance_parking(event);
+    }
+
+    fn is_choice_or_address(&self, what: &EventKind) -> bool {
+        let EventKind::Message { text, rich, .. } = what else { return false };
+        rich.as_deref().and_then(Rich::answer).is_some_and(|answer| answer.values.is_empty())
+            || self.question().is_some_and(|question| question.understand(text).is_some())
+            || lone_address(text).is_some()
     }
 
     fn apply_parked(&mut self, event: &Event, parked: &Parked) {

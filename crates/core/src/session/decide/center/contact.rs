@@ -88,7 +88,11 @@ impl Session {
     fn depends_on_contact(&self, next: &Next<'_>, rules: &DecisionContext<'_>) -> bool {
         if let Some(position) = self.flow_position(rules) {
             let uses_contact = |step| step_uses_contact(step, rules);
-            return matches!(next, Next::Own(Move::On)) && position.flow.steps.iter().any(uses_contact);
+            let greets = position.place.is_none() && rules.features().with_flow;
+            let mut greetings = rules.service.greeting.iter().flat_map(|label| label.0.values());
+            return matches!(next, Next::Own(Move::On))
+                && (position.flow.steps.iter().any(uses_contact)
+                    || greets && greetings.any(|text| is_template(text) && mentions_contact(text)));
         }
         let labels = FIRST_TEXTS.iter().filter_map(|text| rules.service.text(*text));
         let mut texts = labels.flat_map(|label| label.0.values()).filter(|text| is_template(text));

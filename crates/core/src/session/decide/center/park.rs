@@ -1,6 +1,6 @@
 //! Parking a conversation, and who may resume it. `wake` brings it back.
 
-use crate::center::PARK_FOR_MAX;
+use crate::center::{PARK_FOR_MAX, Service};
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{Actor, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Park, Parked};
 use crate::session::{DecisionContext, Present, Refusal, Session};
@@ -24,13 +24,9 @@ impl Session {
     }
 
     /// Whether this party stays in the conversation however long it is away.
-    pub(in crate::session::decide) fn never_leaves(
-        &self,
-        here: &Present,
-        rules: &DecisionContext<'_>,
-    ) -> bool {
+    pub(in crate::session) fn never_leaves(&self, here: &Present, service: &Service) -> bool {
         here.party.role == Role::Customer
-            && (rules.service.asynchronous.enabled
+            && (self.is_asynchronous(service)
                 || self.park.current.is_some()
                 || self.can_be_notified(here.party.id))
     }
@@ -52,7 +48,7 @@ impl DecisionBuilder<'_> {
         if !caller.agent.is_some_and(has_access) {
             self.assignment_for(caller)?;
         }
-        if !self.rules.service.asynchronous.enabled {
+        if !self.state.is_asynchronous(self.rules.service) {
             return Err(Refusal::NotAsync);
         }
         if !self.state.has_customer() {

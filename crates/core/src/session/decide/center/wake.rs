@@ -1,6 +1,5 @@
 //! Wakes a parked conversation, alerts its agent, and sends it back to its flow or queue.
 
-use crate::center::ServiceText;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{Actor, CloseWhy, EventKind, OnDue, UnparkWhy, Unparked};
 use crate::session::{Decision, DecisionContext, Draft, ParkStage, Parking, Session};
@@ -128,8 +127,10 @@ impl DecisionBuilder<'_> {
         if self.enter_wake_step(if by_customer { "message" } else { "due" }) {
             return;
         }
-        if by_customer && !self.rules.open && self.state.flow_position(self.rules).is_none() {
-            self.say_service_text(ServiceText::Closed);
+        // The first time, a service that takes messages sends the notice with the deferral.
+        let will_defer = self.rules.features().leave_message && self.state.deferral().is_none();
+        if by_customer && !self.state.world(self.rules).open && !will_defer {
+            self.promise_reply();
         }
         let place = self.state.line.place.as_ref();
         let (queue, priority) =

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::FlowPosition;
+use crate::center::ServiceText;
 use crate::center::flow::steps::{Call, Mail, QueueStep, Say, Set, Step, StepAction};
+use crate::flow::Command;
 use crate::session::Phase;
 use crate::session::decide::{DecisionBuilder, validate};
 use crate::session::event::{Actor, CloseWhy, Entered, EventKind, Notice, TagChange, TagScope};
@@ -138,8 +140,24 @@ impl<'a> DecisionBuilder<'a> {
         self.rules.center.agent(name.trim()).map(|(agent, _)| agent.clone())
     }
 
-    /// Waits in line, unless the queue is full: who has waited before is never turned away.
+    /// Enters the queue, unless it is full or the service is closed. A customer who has waited before is never
+    /// turned away here.
     fn queue_up(&mut self, line: &QueueStep) {
+        let (is_new, world) = (self.state.line.place.is_none(), self.state.world(self.rules));
+        let is_async = self.state.is_asynchronous(self.rules.service);
+        if let Some(why) = self.state.deferral_due(self.rules) {
+            self.defer(why);
+        } else if !world.open && is_async && !self.state.is_back_by_due_time() {
+            self.promise_reply();
+        } else if !world.open && is_new && self.state.deferral().is_none() && !is_async {
+            return self.perform(Command::LetGo(ServiceText::Closed));
+        }
+        if self.state.deferral().is_some() && self.rules.center.queues.contains_key(&line.queue) {
+            if !is_new || !self.state.needs_message() {
+                self.line_up(line);
+            }
+            return;
+        }
         let full = self.rules.center.queues.get(&line.queue).is_none_or(|queue| {
             self.state.line.place.is_none()
                 && !self.rules.service.asynchronous.enabled
@@ -147,6 +165,13 @@ impl<'a> DecisionBuilder<'a> {
         });
         if full {
             return self.end_step("full");
+        }
+        if self.rules.features().with_flow
+            && world.open
+            && !world.staffed
+            && !self.state.is_back_by_due_time()
+        {
+            self.say_service_text(ServiceText::Nobody);
         }
         self.line_up(line);
         self.announce();

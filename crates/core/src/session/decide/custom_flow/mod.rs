@@ -2,6 +2,7 @@
 //! the state alone tells whether that step is over. Templates are rendered only when the flow moves.
 
 mod actions;
+mod after_chat;
 mod outbound;
 mod questions;
 mod render;
@@ -10,13 +11,11 @@ mod template_context;
 
 use super::DecisionBuilder;
 use crate::center::ServiceText;
-use crate::center::flow::steps::{CLOSED, Flow, Pause, Step, StepAction};
+use crate::center::flow::steps::{Flow, Pause, Step, StepAction};
 use crate::session::event::{CloseWhy, Entered, EventKind, StepState};
 use crate::session::{DecisionContext, Phase, Session};
 use crate::types::{Audience, PartyId, Role, Time};
 
-/// How long a question stands after the chat, unless it says otherwise.
-const SURVEY: u64 = 600_000;
 /// How long a system outside may take, unless the step says otherwise: while somebody waits, and after the chat.
 const CALL: (u64, u64) = (10_000, 43_200_000);
 
@@ -50,16 +49,14 @@ impl Session {
     /// The flow of one's own that the session goes through; `None` when it is the one that every service has, or the configuration has
     /// lost the step that it stood at.
     pub(super) fn flow_position<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
-        let name = match &self.flow {
-            None => rules.service.flow.as_ref()?,
-            Some(at) => &at.own.as_ref()?.flow,
+        let Some(at) = &self.flow else {
+            let (name, flow) = rules.center.flow_of(rules.service)?;
+            // The built-in flow runs the chat for one that has only steps after it.
+            let is_built_in = flow.is_after(0) && rules.features().with_flow;
+            return (!is_built_in).then_some(FlowPosition { name, flow, place: None });
         };
-        let (name, flow) = rules.center.flows.get_key_value(name)?;
-        let place = match &self.flow {
-            None => None,
-            Some(at) => Some(flow.find(&at.step)?),
-        };
-        Some(FlowPosition { name, flow, place })
+        let (name, flow) = rules.center.flow(&at.own.as_ref()?.flow)?;
+        Some(FlowPosition { name, flow, place: Some(flow.find(&at.step)?) })
     }
 
     /// The step that it stands at, entered and not left.
@@ -116,6 +113,7 @@ impl Session {
             (true, false) => flow.rest(place).map(Move::Rest),
             (true, true) if self.served_but(None) && self.flow_bot().is_some() => Some(Move::Relieve),
             (true, true) => self.is_queue_removed(rules).then_some(Move::Done("timeout")),
+            (false, true) if self.needs_message() && self.line.place.is_none() => None,
             (false, true) => Some(Move::Again),
             // Somebody has sent the bot away.
             (false, false) if begun && matches!(step.verb, StepAction::Bot(_)) => {
@@ -149,7 +147,7 @@ impl Session {
         let since = self.flow.as_ref()?.own.as_ref()?.since;
         match &step.verb {
             StepAction::Ask(_) => {
-                let usual = (self.phase == Phase::Offline).then_some(SURVEY);
+                let usual = (self.phase == Phase::Offline).then(|| self.survey_wait(rules));
                 step.within.or(usual).map(|millis| (since.plus(millis), "timeout"))
             }
             StepAction::Queue(_) if self.phase == Phase::Offline => {
@@ -158,10 +156,7 @@ impl Session {
             // An open offer is let run out first.
             StepAction::Queue(_) => {
                 let waits = self.line.waiting && self.line.offer.is_none() && !self.served_but(None);
-                let default =
-                    (!rules.service.asynchronous.enabled).then_some(rules.service.timers.longest_wait);
-                let within = step.within.or(default)?;
-                waits.then(|| (self.line.wait_from.plus(within), "timeout"))
+                self.wait_ends_at(step.within, rules).filter(|_| waits).map(|at| (at, "timeout"))
             }
             StepAction::Bot(_) => step.within.map(|millis| (since.plus(millis), "timeout")),
             StepAction::Call(_) | StepAction::Mail(_) => {
@@ -182,6 +177,9 @@ impl Session {
         let Some(Step { verb: StepAction::Queue(line), .. }) = self.custom_step(rules) else { return None };
         let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
         let at = self.flow.as_ref().filter(|_| waits && !self.is_on_paid_channel(rules))?;
+        if self.deferral().is_some() {
+            return None;
+        }
         let told = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
         Some(told.plus(line.every))
     }
@@ -202,7 +200,9 @@ impl<'a> DecisionBuilder<'a> {
                 }
             }
             Move::Again => {
-                self.say_service_text(ServiceText::Again);
+                if self.state.deferral().is_none() {
+                    self.say_service_text(ServiceText::Again);
+                }
                 if let Some(Step { verb: StepAction::Queue(line), .. }) = self.state.custom_step(self.rules) {
                     self.line_up(line);
                 }
@@ -220,11 +220,16 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Enters the next step whose condition holds. At the end the chat is closed, and once it is, the rest is as in every service.
     fn advance(&mut self) {
-        let Some(position) = self.state.flow_position(self.rules) else { return };
+        let Some(position) = self.state.flow_position(self.rules) else { return self.start_after_chat(None) };
         let (flow, is_online) = (position.flow, self.state.phase == Phase::Online);
         let next = match position.place {
-            place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => flow.find(CLOSED),
-            None => Some(0),
+            place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => {
+                return self.start_after_chat(Some(position));
+            }
+            None => {
+                self.greet(flow);
+                Some(0)
+            }
             Some(place) => {
                 let own = self.state.flow.as_ref().filter(|at| !at.begun).and_then(|at| at.own.as_ref());
                 let result = own.map_or("", |own| &own.result);
@@ -236,6 +241,15 @@ impl<'a> DecisionBuilder<'a> {
             }
         };
         self.enter_from(position, next);
+    }
+
+    /// Sends the service's greeting before the first step, unless the closed text follows at once.
+    fn greet(&mut self, flow: &Flow) {
+        let queues_at_once = flow.steps.first().is_some_and(|step| matches!(step.verb, StepAction::Queue(_)));
+        let is_closed = queues_at_once && !self.state.world(self.rules).open;
+        if self.rules.features().with_flow && !is_closed && self.state.flow_party().is_none() {
+            self.say_service_text(ServiceText::Greeting);
+        }
     }
 
     /// Ends the current step with `result`, and continues at the service's `wake_step`. Returns false if the
@@ -258,23 +272,21 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Enters the first step from `next` on whose condition holds.
-    fn enter_from(&mut self, position: FlowPosition<'a>, mut next: Option<usize>) {
-        let (flow, is_online) = (position.flow, self.state.phase == Phase::Online);
-        while let Some(place) = next {
-            if is_online && flow.is_after(place) {
-                next = None;
-                break;
-            }
-            if self.holds(&flow.steps[place]) {
-                break;
-            }
-            next = Some(place + 1).filter(|next| *next < flow.steps.len());
-        }
-        match next {
+    fn enter_from(&mut self, position: FlowPosition<'a>, next: Option<usize>) {
+        match self.first_that_holds(position.flow, next) {
             Some(place) => self.enter_step(position, place),
-            None if is_online => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow }),
-            None => self.at_step_for(Audience::Staff, "post-process".to_owned(), StepState::Begun),
+            None if self.state.phase == Phase::Online => {
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow });
+            }
+            None => self.continue_after_chat(position),
         }
+    }
+
+    /// The first step from `next` on whose condition holds. During the chat, those after it do not count.
+    fn first_that_holds(&mut self, flow: &Flow, next: Option<usize>) -> Option<usize> {
+        let is_online = self.state.phase == Phase::Online;
+        let mut places = (next?..flow.steps.len()).take_while(|place| !is_online || !flow.is_after(*place));
+        places.find(|place| self.holds(&flow.steps[*place]))
     }
 
     fn push_entered(&mut self, position: FlowPosition<'_>, place: usize, entered: Entered) {

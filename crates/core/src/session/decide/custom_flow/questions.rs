@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 use super::FlowPosition;
 use crate::center::Center;
 use crate::center::flow::steps::{ANSWERED, Ask, Flow, OTHER, Step, StepAction};
+use crate::center::flow::survey;
 use crate::session::content::{Content, Rich};
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{EventKind, StepState};
 use crate::session::{DecisionContext, Phase, Session};
-use crate::text::email::find_address;
+use crate::text::courtesy::has_question_mark;
+use crate::text::email::{find_address, is_attempt};
 use crate::text::matching::{Match, match_choice};
 use crate::types::Audience;
 
@@ -22,7 +24,7 @@ impl Session {
     #[must_use]
     pub fn asks(&self, center: &Center) -> bool {
         let step = self.flow.as_ref().filter(|at| at.begun).and_then(|at| {
-            let flow = center.flows.get(&at.own.as_ref()?.flow)?;
+            let flow = center.flow(&at.own.as_ref()?.flow)?.1;
             flow.steps.get(flow.find(&at.step)?)
         });
         let can_answer = match self.phase {
@@ -36,23 +38,32 @@ impl Session {
     /// Whether the flow is asking a question, and would accept this text as its answer.
     pub(in crate::session::decide) fn fits_question(&self, text: &str, rules: &DecisionContext<'_>) -> bool {
         let Some(Step { verb: StepAction::Ask(ask), .. }) = self.custom_step(rules) else { return false };
-        self.flow_position(rules).is_some_and(|position| understand(position.flow, ask, text).is_some())
+        self.flow_position(rules).is_some_and(|position| understand(position, ask, text).is_some())
     }
 }
 
 /// The step's result and the value to save, if the text answers the question.
-fn understand<'a>(flow: &Flow, ask: &'a Ask, text: &str) -> Option<(&'a str, String)> {
+fn understand<'a>(position: FlowPosition<'_>, ask: &'a Ask, text: &str) -> Option<(&'a str, String)> {
+    let is_survey = position.name == survey::NAME;
     let choices: Vec<&str> = ask.choices.iter().map(String::as_str).collect();
     if !choices.is_empty() {
-        match match_choice(text, &choices) {
+        let stars = survey::typed_stars(text).filter(|_| is_survey);
+        match match_choice(stars.as_deref().unwrap_or(text), &choices) {
             Match::One(at) => Some((choices[at], choices[at].to_owned())),
             Match::Ambiguous | Match::None => None,
         }
-    } else if flow.expects_email(ask) {
+    } else if position.flow.expects_email(ask) {
         find_address(text).map(|address| (ANSWERED, address))
     } else {
-        Some((ANSWERED, text.to_owned()))
+        // A question is a new request, not a comment.
+        (!is_survey || !has_question_mark(text)).then(|| (ANSWERED, text.to_owned()))
     }
+}
+
+/// Whether the customer declines to give an address, and nothing in the step insists on one.
+fn declines_address(flow: &Flow, step: &Step, ask: &Ask, text: &str) -> bool {
+    let insists = ask.expect.is_some() || !ask.retry.0.is_empty() || step.on.contains_key(OTHER);
+    flow.expects_email(ask) && !insists && !is_attempt(text)
 }
 
 impl<'a> DecisionBuilder<'a> {
@@ -77,17 +88,38 @@ impl<'a> DecisionBuilder<'a> {
         let Some(step @ Step { verb: StepAction::Ask(ask), .. }) = self.state.custom_step(self.rules) else {
             return;
         };
+        let is_on_channel = self.state.channel().is_some();
+        let is_ignored = (is_on_channel || !ask.choices.is_empty() && !step.on.contains_key(OTHER))
+            && self.state.is_courtesy(text, self.rules);
+        let declined =
+            || declines_address(position.flow, step, ask, text).then(|| (ANSWERED, text.to_owned()));
+        match understand(position, ask, text) {
+            None if is_ignored => {}
+            answer => self.conclude_question(position.flow, step, ask, answer.or_else(declined)),
+        }
+    }
+
+    /// Handles a customer's file. Its name answers a question that accepts any text.
+    pub(in crate::session::decide) fn on_file_answer(&mut self, name: &str) {
+        let Some(FlowPosition { flow, .. }) = self.state.flow_position(self.rules) else { return };
+        let Some(step @ Step { verb: StepAction::Ask(ask), .. }) = self.state.custom_step(self.rules) else {
+            return;
+        };
+        let accepts_any = ask.choices.is_empty() && !flow.expects_email(ask);
+        self.conclude_question(flow, step, ask, accepts_any.then(|| (ANSWERED, name.to_owned())));
+    }
+
+    /// Saves the answer and ends the step. Without one, the question may be repeated.
+    fn conclude_question(&mut self, flow: &Flow, step: &Step, ask: &Ask, answer: Option<(&str, String)>) {
         let repeats = self.state.flow.as_ref().and_then(|at| at.own.as_ref()).map_or(0, |own| own.repeats);
-        match understand(position.flow, ask, text) {
+        match answer {
             Some((result, answer)) => {
                 self.keep(
                     ask.save.iter().map(|key| (key.clone(), answer.clone())).collect::<BTreeMap<_, _>>(),
                 );
                 self.end_step(result);
             }
-            None if repeats < RETRIES_MAX && position.flow.requires_answer(step) => {
-                self.put_question(ask, true)
-            }
+            None if repeats < RETRIES_MAX && flow.requires_answer(step) => self.put_question(ask, true),
             None => self.end_step(OTHER),
         }
     }

@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 
 use crate::center::flow::steps::Step;
+use crate::center::flow::survey;
 use crate::center::flow::templates::{Context, TemplateError, is_template};
-use crate::center::{Label, SKILL_LEVEL_MAX, Service, ServiceText};
+use crate::center::{Label, SKILL_LEVEL_MAX, ServiceText};
 use crate::limits;
 use crate::session::TemplateFailure;
 use crate::session::decide::DecisionBuilder;
@@ -53,6 +54,9 @@ impl DecisionBuilder<'_> {
 
     /// Renders a message of the current step in the customer's language.
     pub(super) fn message(&mut self, label: &Label) -> String {
+        if let Some(which) = survey::text(&self.step_name()) {
+            return self.service_text(which);
+        }
         let text = self.text(label.text([self.state.language()]));
         self.or_report(&self.step_name(), sendable(text))
     }
@@ -62,9 +66,16 @@ impl DecisionBuilder<'_> {
         self.or_report(&self.step_name(), result)
     }
 
-    /// Sends a text of the service, or the default if it fails or is blank. Returns whether anything was sent.
+    /// Sends a text of the service. Returns whether anything was sent.
     pub(in crate::session::decide) fn say_service_text(&mut self, which: ServiceText) -> bool {
-        let source = self.rules.service.text(which).map_or("", |label| label.text([self.state.language()]));
+        let text = self.service_text(which);
+        self.say(&text);
+        !text.is_empty()
+    }
+
+    /// Renders a text of the service in the customer's language, or the default if it fails or is blank.
+    pub(in crate::session::decide) fn service_text(&mut self, which: ServiceText) -> String {
+        let source = self.rules.service.localized(which, self.state.language());
         let mut text = source.to_owned();
         if ServiceText::is_rendered(source) {
             text = self.context().render(source).and_then(sendable).unwrap_or_else(|error| {
@@ -74,10 +85,9 @@ impl DecisionBuilder<'_> {
             });
         }
         if text.trim().is_empty() {
-            text = Service::default().text(which).map_or("", |label| label.text([])).to_owned();
+            which.built_in(self.state.language()).clone_into(&mut text);
         }
-        self.say(&text);
-        !text.is_empty()
+        text
     }
 
     fn context(&self) -> Context {

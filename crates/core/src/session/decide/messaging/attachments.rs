@@ -33,7 +33,15 @@ impl DecisionBuilder<'_> {
         let notice = Notice::File { file, name, bytes, mime, meta: Some(Box::new(meta)) };
         validate::notice(&notice)?;
         match self.admit_attachment(&pending, stored) {
-            Ok(()) => self.push(pending.by, Audience::All, EventKind::Notice(notice)),
+            Ok(()) => {
+                self.push(pending.by, Audience::All, EventKind::Notice(notice));
+                // A file that was sent before the question, or with the previous answer, does not answer it.
+                let step = self.state.flow.as_ref().and_then(|at| at.own.as_ref());
+                let is_open = self.state.phase == Phase::Online && self.state.paused().is_none();
+                if is_open && !pending.external && step.is_some_and(|step| step.seq < pending.seq) {
+                    self.on_file_answer(&stored.name);
+                }
+            }
             Err(refusal) => self.fail_attachment(pending.seq, refusal.into()),
         }
         Ok(())

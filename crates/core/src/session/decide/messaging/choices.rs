@@ -39,11 +39,12 @@ impl Session {
         }
     }
 
-    /// Whether the conversation is closed, and the message fits the question that its flow is asking.
+    /// Whether the conversation is closed, and the message fits the question that its flow is asking or only
+    /// says thanks.
     pub(super) fn answers_survey(&self, reading: &Reading<'_>, rules: &DecisionContext<'_>) -> bool {
         self.channel_party().is_some_and(|party| self.is_surveyed(party, rules))
             && reading.files.is_empty()
-            && self.fits_question(&reading.meaning, rules)
+            && (self.fits_question(&reading.meaning, rules) || self.is_courtesy(&reading.meaning, rules))
     }
 
     /// The question that typed text may answer. A flow's question without choices replaces any earlier one.

@@ -50,8 +50,10 @@ impl Session {
     }
 
     pub(in crate::session::decide) fn email_move(&self, rules: &DecisionContext<'_>) -> Option<EmailMove> {
-        let (emails, is_enabled) =
-            (self.messaging.notify.email.as_deref(), rules.service.asynchronous.resume_email);
+        let emails = self.messaging.notify.email.as_deref();
+        // A node that cannot read the mail server's secret must not remove the target.
+        let is_enabled = rules.service.asynchronous.resume_email
+            || self.is_left_message() && (emails.is_some() || self.can_email_reply(rules.center));
         if self.phase != Phase::Online || !is_enabled && emails.is_none() || !rules.has_level(MESSAGING_LEVEL)
         {
             return None;
@@ -73,14 +75,14 @@ impl Session {
         }
     }
 
-    fn has_had_guest(&self) -> bool {
+    pub(in crate::session) fn has_had_guest(&self) -> bool {
         let present = self.present.iter().map(|here| here.party.role);
         let roles = present.chain(self.past.iter().map(|gone| gone.role));
         roles.filter(|role| *role == Role::Customer).count() > 1
     }
 
     /// The first usable address, preferring userdata because it is newer than the contact attributes.
-    fn email_address(&self) -> Option<&str> {
+    pub(in crate::session) fn email_address(&self) -> Option<&str> {
         let contact = &self.birth.as_ref()?.contact;
         let data = &self.data;
         let given = [

@@ -13,6 +13,9 @@ pub(crate) struct ParkState {
     /// The last event in which a customer wrote.
     #[store(2, default)]
     pub(crate) customer_wrote: Seq,
+    /// The customer has written, but only choices and an email address.
+    #[store(110)]
+    pub(crate) lacks_message: bool,
 }
 
 /// A conversation that is parked, or that has woken and has no agent yet.

@@ -1,7 +1,9 @@
 //! Flows of one's own, as they are written in the file, played against the clock.
 
 mod follow_up;
-mod questions;
+mod leave_message;
+pub(super) mod questions;
+mod survey;
 mod texts;
 
 use super::{Play, Start};

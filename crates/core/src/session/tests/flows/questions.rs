@@ -2,9 +2,10 @@
 
 use super::{Play, with};
 use crate::session::Phase;
-use crate::session::event::{Actor, EventKind};
+use crate::session::event::{Actor, EventKind, Notice};
+use crate::session::input::Act;
 use crate::store::codec::{decode_session, encode_session};
-use crate::types::PartyId;
+use crate::types::{Audience, PartyId};
 
 const CANCEL: &str = r#"
 [flow]
@@ -115,17 +116,45 @@ main = [
 #[test]
 fn an_email_address_is_taken_from_the_answer_or_asked_for_again() {
     let saved = |play: &Play, key: &str| play.session.data().get(key).cloned().unwrap_or_default();
-    let play = answered(EMAIL, &["why?", "cora@example", "it is cora@example.com."]);
+    let play = answered(EMAIL, &["cora.example.com", "cora@example", "it is cora@example.com."]);
     assert_eq!(
         (replies(&play), saved(&play, "customer.address")),
         (vec!["Where to?"; 3], "cora@example.com".into())
     );
 
-    let play = answered(EMAIL, &["a", "b", "c", "d"]);
+    let play = answered(&EMAIL.replace("save", "expect = \"email\", save"), &["a", "b", "c", "d"]);
     assert_eq!((replies(&play), play.session.queue()), (vec!["Where to?"; 4], Some("support")));
 
     let by_name = "[[flow.main]]\nstep = \"a\"\nask = \"Email?\"\nsave = \"customer.email\"\n";
     assert_eq!(saved(&answered(by_name, &["<a@example.com>"]), "customer.email"), "a@example.com");
     let any_text = format!("{by_name}expect = \"text\"\n");
     assert_eq!(saved(&answered(&any_text, &["none"]), "customer.email"), "none");
+}
+
+#[test]
+fn an_optional_email_address_can_be_declined() {
+    let flow = "[flow]\nmain = [{ step = \"a\", ask = \"Email?\", save = \"customer.email\" }, \
+                { step = \"b\", close = \"Bye.\" }]";
+    for answer in ["no", "No thanks.", "-"] {
+        assert_eq!(replies(&answered(flow, &[answer])), ["Email?", "Bye."], "{answer}");
+    }
+    let insists = flow.replace("save", "retry = \"Again?\", save");
+    assert_eq!(replies(&answered(&insists, &["no"])), ["Email?", "Again?"]);
+}
+
+pub(in crate::session::tests) fn send_file(play: &mut Play) {
+    let (file, name, mime) = ("https://example.com/1".into(), "receipt.pdf".into(), "application/pdf".into());
+    let notice = Notice::File { file, name, bytes: 9, mime, meta: None };
+    play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
+}
+
+#[test]
+fn a_file_answers_an_open_question_and_repeats_any_other() {
+    let flow = "[flow]\nmain = [{ step = \"a\", ask = \"Receipt?\", save = \"customer.receipt\" }, \
+                { step = \"b\", close = \"Got {{ customer.receipt }}.\" }]";
+    for (flow, expected) in [(flow, ["Receipt?", "Got receipt.pdf."]), (CANCEL, [QUESTION, QUESTION])] {
+        let mut play = answered(flow, &[]);
+        send_file(&mut play);
+        assert_eq!(replies(&play), expected);
+    }
 }

@@ -117,7 +117,7 @@ impl PeerRights {
         if self == Self::Node {
             return summary;
         }
-        let Summary { head, parties, seq, position, files, asks, .. } = summary;
+        let Summary { head, parties, seq, position, files, asks, reply, .. } = summary;
         let head = Head {
             unit: String::new(),
             contact: BTreeMap::new(),
@@ -144,6 +144,7 @@ impl PeerRights {
             data: BTreeMap::new(),
             files,
             asks,
+            reply,
         }
     }
 

@@ -13,7 +13,7 @@ use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
 use parking_lot::Mutex;
 
-use crate::center::{Asynchronous, Center, Service};
+use crate::center::{Asynchronous, Center, FeatureKeys, Service};
 use crate::limits;
 use crate::runtime::{Runtime, watch};
 use crate::shard::api::Wait;
@@ -277,6 +277,7 @@ impl Owners for Arc<EdgeView> {
 fn center(public: &PublicCenter) -> Center {
     let mut center = Center { version: public.version, gms: public.gms.clone(), ..Center::default() };
     center.relayed_push.clone_from(&public.push);
+    center.relayed_email = public.services.iter().any(|known| known.reply_by_email);
     for known in &public.services {
         let hours = known.hours.clone().map(|hours| {
             center.hours.insert(known.name.clone(), hours);
@@ -290,6 +291,10 @@ fn center(public: &PublicCenter) -> Center {
             identity_key: known.identity_key.clone(),
             fields: known.fields.clone(),
             gms: known.gms.clone(),
+            features: FeatureKeys {
+                leave_message: known.leave_message.then_some(true),
+                ..FeatureKeys::default()
+            },
             asynchronous: Asynchronous {
                 enabled: known.reopen_within.is_some(),
                 reopen_within: known.reopen_within.unwrap_or(0),

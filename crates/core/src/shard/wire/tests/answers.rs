@@ -77,6 +77,7 @@ fn summary() -> impl Strategy<Value = Summary> {
             data,
             files,
             asks,
+            reply: asks.then(|| crate::session::ReplyOutlook { leave_after: Some(9), ..Default::default() }),
         },
     )
 }
@@ -195,6 +196,7 @@ fn a_summary() -> Summary {
         data,
         files,
         asks: false,
+        reply: None,
     }
 }
 

@@ -332,6 +332,7 @@ impl Worker {
                             data,
                             files,
                             asks: false,
+                            reply: None,
                         };
                         let _ = reply.send(Ok(summary));
                     }
@@ -468,6 +469,7 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
         data,
         files,
         asks: session.asks(center),
+        reply: session.reply_outlook(center),
     })
 }
 

@@ -1,0 +1,110 @@
+//! Warnings about services that lose customers or ratings. Each names the better setting.
+
+use super::reader::{Findings, Problem, SourceLocation};
+use super::sections::Center;
+use super::sections::flow::steps::{Ask, Flow, StepAction};
+use super::sections::reports::Survey;
+use super::sections::service::Service;
+
+/// Parts of userdata names that suggest a rating.
+const RATING_NAMES: [&str; 6] = ["rating", "stars", "score", "csat", "nps", "satisf"];
+
+pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
+    let (mut problems, mut has_warned_of_email) = (Vec::new(), false);
+    for (name, at) in findings.references.tables("service") {
+        let Some(service) = center.services.get(name) else { continue };
+        let warnings = [
+            ("flow", ignored_settings(center, service)),
+            ("flow", uncounted_rating(center, service)),
+            ("hours", turned_away(center, service)),
+            ("leave_message", missing_email(center, service).filter(|_| !has_warned_of_email)),
+            ("ask_rating", unused_survey(center, service)),
+        ];
+        has_warned_of_email |= center.features(service).leave_message;
+        problems.extend(warnings.into_iter().filter_map(|(key, message)| {
+            Some(SourceLocation { key: format!("{}.{key}", at.key), ..at.clone() }.problem(message?))
+        }));
+    }
+    problems
+}
+
+fn ignored_settings(center: &Center, service: &Service) -> Option<String> {
+    let flow = center.flow_of(service)?.1;
+    if center.feature_keys(service).with_flow.is_some() || center.features(service).with_flow {
+        return None;
+    }
+    let ignores_hours = service.hours.as_ref().is_some_and(|hours| !flow.checks_hours(hours));
+    let ignored = [(ignores_hours, "`hours`"), (service.greeting.is_some(), "`greeting`")];
+    let ignored: Vec<&str> = ignored.iter().filter(|(is_set, _)| *is_set).map(|(_, key)| *key).collect();
+    (!ignored.is_empty()).then(|| {
+        format!(
+            "with a flow, the service ignores {}; set with_flow = true (or false to keep it so)",
+            ignored.join(" and ")
+        )
+    })
+}
+
+fn turned_away(center: &Center, service: &Service) -> Option<String> {
+    let is_closing = service.hours.is_some()
+        && !service.asynchronous.enabled
+        && (service.flow.is_none() || center.features(service).with_flow);
+    (is_closing && center.feature_keys(service).leave_message.is_none()).then(|| {
+        "outside these hours a chat ends without reaching an agent; set leave_message = true (or false to keep \
+         it so)"
+            .to_owned()
+    })
+}
+
+fn missing_email(center: &Center, service: &Service) -> Option<String> {
+    let needs = [
+        (center.mail.is_some(), "[mail]"),
+        (center.messaging.is_some(), "`public_url` in [messaging] (or the setting messaging.public_url)"),
+    ];
+    let missing: Vec<&str> = needs.iter().filter(|(present, _)| !present).map(|(_, what)| *what).collect();
+    (center.features(service).leave_message && !missing.is_empty()).then(|| {
+        format!(
+            "customers are not asked for an email address, and see the reply only in the chat; to email it, add {}",
+            missing.join(" and ")
+        )
+    })
+}
+
+fn unused_survey(center: &Center, service: &Service) -> Option<String> {
+    (service.features.ask_rating == Some(true) && !center.features(service).ask_rating).then(|| {
+        "has no effect, because the flow asks its own questions after the chat, or `survey` has another `key` or \
+         other `scores`"
+            .to_owned()
+    })
+}
+
+fn uncounted_rating(center: &Center, service: &Service) -> Option<String> {
+    let flow = center.flow_of(service)?.1;
+    let Survey { key, scores, .. } = service.survey.clone().unwrap_or_default();
+    if let Some((step, ask)) = questions(flow).find(|(_, ask)| ask.save.as_ref() == Some(&key)) {
+        let is_ignored = !ask.choices.is_empty() && !ask.choices.iter().any(|choice| scores.contains(choice));
+        return is_ignored.then(|| {
+            format!("reports ignore the answers to step `{step}`; list its choices in `survey.scores`, worst first")
+        });
+    }
+    let is_set =
+        |action: &StepAction| matches!(action, StepAction::Set(set) if set.values.data.contains_key(&key));
+    let (step, saved) = questions(flow).find_map(|(step, ask)| Some((step, rating_key(ask)?)))?;
+    (!flow.steps.iter().any(|step| is_set(&step.verb))).then(|| {
+        format!(
+            "step `{step}` saves a rating as `{saved}`, but reports read `{key}`; set `survey.key` and \
+             `survey.scores`, or replace the step with ask_rating = true"
+        )
+    })
+}
+
+fn questions(flow: &Flow) -> impl Iterator<Item = (&str, &Ask)> {
+    flow.steps.iter().filter_map(|step| match &step.verb {
+        StepAction::Ask(ask) => Some((step.name.as_str(), ask)),
+        _ => None,
+    })
+}
+
+fn rating_key(ask: &Ask) -> Option<&String> {
+    let is_scale = ask.choices.len() >= 5 && ask.choices.iter().all(|choice| choice.parse::<u8>().is_ok());
+    ask.save.as_ref().filter(|key| is_scale || RATING_NAMES.iter().any(|name| key.contains(name)))
+}

@@ -1,0 +1,46 @@
+//! The switches that a service and `[service_defaults]` share. They are off in a configuration that was
+//! written for an earlier release, and on in a new one.
+
+use crate::center::reader::Section;
+use crate::center::reader::formats::Flag;
+
+/// The switches as written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Section)]
+pub struct FeatureKeys {
+    /// Takes a message when the service is closed, no agent is signed in, or the queue is full or slow. The
+    /// conversation then waits for an agent, and the reply is also sent by email. A service's default is the
+    /// value in `[service_defaults]`, or else `false`.
+    #[key(Flag, on_for_new)]
+    pub leave_message: Option<bool>,
+    /// Applies the opening hours, the greeting, `texts.nobody` and `leave_message` with a custom flow too. A
+    /// service's default is the value in `[service_defaults]`, or else that of `leave_message`.
+    #[key(Flag, on_for_new)]
+    pub with_flow: Option<bool>,
+    /// Asks a customer who was served for 1 to 5 stars and a comment after the chat. A service's default is
+    /// the value in `[service_defaults]`, or else `false`.
+    #[key(Flag, on_for_new)]
+    pub ask_rating: Option<bool>,
+}
+
+impl FeatureKeys {
+    /// Fills the unset switches from `defaults`.
+    #[must_use]
+    pub fn or(self, defaults: Self) -> Self {
+        Self {
+            leave_message: self.leave_message.or(defaults.leave_message),
+            with_flow: self.with_flow.or(defaults.with_flow),
+            ask_rating: self.ask_rating.or(defaults.ask_rating),
+        }
+    }
+}
+
+/// The switches that are in effect for a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Features {
+    /// Whether it takes a message when nobody can reply soon.
+    pub leave_message: bool,
+    /// Whether its settings apply with its custom flow.
+    pub with_flow: bool,
+    /// Whether it runs the built-in survey.
+    pub ask_rating: bool,
+}

@@ -1,0 +1,67 @@
+//! The switches of a service, their warnings, and the built-in texts.
+
+use super::good;
+use crate::center::sections::service::texts::TRANSLATIONS;
+use crate::center::{Features, Source, Texts, export, read, reader::Section as _};
+
+const BASE: &str = "[unit.main]\ntitle = \"Main\"\n[queue.q]\nunit = \"main\"\n\
+                    [hours.office]\nzone = \"UTC\"\nopen = [\"mon-fri 09:00-17:00\"]\n\
+                    [service.s]\nunit = \"main\"\nqueue = \"q\"\n";
+
+fn warnings(more: &str) -> String {
+    let text = format!("{BASE}{more}");
+    let parsed = read(&[Source { name: "c.toml", text: &text }], crate::center::Origin::New).unwrap();
+    parsed.warnings.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn a_service_overrides_the_defaults() {
+    let center = good(&format!(
+        "{BASE}ask_rating = false\n[service_defaults]\nleave_message = true\nask_rating = true"
+    ));
+    let expected = Features { leave_message: true, with_flow: true, ask_rating: false };
+    assert_eq!(center.features(&center.services["s"]), expected);
+    assert_eq!(good(&export(&center)), center);
+}
+
+#[test]
+fn warnings_name_the_better_setting() {
+    let flow = |step: &str| format!("flow = \"f\"\n[flow]\nf = [{{ step = \"a\", {step} }}]");
+    let hours = "hours = \"office\"\n";
+    for (more, expected) in [
+        (hours.to_owned(), "set leave_message = true"),
+        (format!("{hours}leave_message = false"), ""),
+        (format!("{hours}{}", flow("queue = \"q\"")), "ignores `hours`; set with_flow = true"),
+        (format!("{hours}{}", flow("if = \"open('office')\", queue = \"q\"")), ""),
+        ("leave_message = true".to_owned(), "add [mail] and `public_url`"),
+        (
+            flow("ask = \"Good?\", choices = [\"Yes\"], save = \"customer.rating\""),
+            "reports read `customer.stars`",
+        ),
+        (flow("ask = \"Good?\", choices = [\"Yes\"], save = \"customer.stars\""), "`survey.scores`"),
+        (flow("ask = \"Good?\", choices = [\"1\", \"5\"], save = \"customer.stars\""), ""),
+        (flow("url = \"https://example.com/{{ system.path }}\""), "add `| safe`"),
+        (flow("url = \"https://example.com/{{ system.path | safe }}?q={{ nick }}\""), ""),
+    ] {
+        let found = warnings(&more);
+        assert!(found.contains(expected) && found.is_empty() == expected.is_empty(), "{more}\n{found}");
+    }
+}
+
+#[test]
+fn every_text_has_every_language_of_the_widget() {
+    let languages = ["ar", "de", "es", "fr", "it", "ja", "nl", "pl", "pt", "tr", "zh"];
+    let keys = Texts::info().keys;
+    for key in &keys {
+        assert!(TRANSLATIONS[key.name].0.keys().eq(languages), "{}", key.name);
+    }
+    assert_eq!(TRANSLATIONS.len(), keys.len());
+}
+
+#[test]
+fn an_exported_default_is_still_translated() {
+    let center = good(&export(&good(BASE)));
+    assert!(
+        center.services["s"].localized(crate::center::ServiceText::Idle, "de-AT").starts_with("Sind Sie")
+    );
+}

@@ -1,0 +1,126 @@
+//! What runs after the chat: the flow's steps from `closed` on, and the built-in survey.
+
+use super::FlowPosition;
+use crate::center::flow::steps::{CLOSED, Flow};
+use crate::center::flow::survey;
+use crate::flow;
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::{CloseWhy, StepState};
+use crate::session::{DecisionContext, Phase, Session};
+use crate::text::courtesy::is_courtesy_to;
+use crate::types::{Audience, Role, Seq};
+
+const MINUTE: u64 = 60_000;
+/// How long a question stays open after the chat, unless its step has a limit.
+const SURVEY_WAIT: u64 = 10 * MINUTE;
+/// The same on a channel, where customers read their messages later.
+const CHANNEL_SURVEY_WAIT: u64 = 24 * 60 * MINUTE;
+/// The same for a customer who returns by a resume link, which works this long.
+const ABSENT_SURVEY_WAIT: u64 = 7 * 24 * 60 * MINUTE;
+/// Events after a question within which a courtesy is ignored. It bounds what a closed chat accepts.
+const COURTESY_EVENTS: u64 = 40;
+
+impl Session {
+    /// The flows that run after the chat, in order. `own` is the one that has run so far. The survey may stay
+    /// open for days, so it is last, unless the customer would have to wait for it.
+    fn after_chat<'a>(
+        &self,
+        own: Option<FlowPosition<'a>>,
+        rules: &DecisionContext<'a>,
+    ) -> Vec<FlowPosition<'a>> {
+        let at_start = |(name, flow): (&'a str, &'a Flow)| FlowPosition { name, flow, place: None };
+        let has_run = own.is_some();
+        let of_service =
+            || rules.center.flow_of(rules.service).filter(|_| has_run || rules.features().with_flow);
+        let own =
+            own.filter(|own| own.name != survey::NAME).map(|own| (own.name, own.flow)).or_else(of_service);
+        let own = own.filter(|(_, flow)| flow.find(CLOSED).is_some()).map(at_start);
+        let survey = self.deserves_survey(rules).then(|| at_start((survey::NAME, survey::flow())));
+        let order =
+            if own.is_some_and(|own| own.flow.waits_after_chat()) { [survey, own] } else { [own, survey] };
+        order.into_iter().flatten().collect()
+    }
+
+    /// Whether the chat has ended in the built-in flow, and another flow is about to continue.
+    pub(in crate::session::decide) fn starts_after_chat(&self, rules: &DecisionContext<'_>) -> bool {
+        self.phase == Phase::Offline
+            && self.flow.as_ref().is_none_or(|at| at.own.is_none() && !flow::is_after_chat(&at.step))
+            && self.flow_position(rules).is_none()
+            && !self.after_chat(None, rules).is_empty()
+    }
+
+    fn deserves_survey(&self, rules: &DecisionContext<'_>) -> bool {
+        let is_blocked = self.contact.link.as_ref().is_some_and(|link| link.blocked);
+        rules.features().ask_rating && self.surveyed().is_some() && !is_blocked && self.was_served()
+    }
+
+    /// Whether an agent or a bot has dealt with the customer.
+    fn was_served(&self) -> bool {
+        let why = self.closed.map(|closed| closed.why);
+        let result = self.flow.as_ref().and_then(|at| at.own.as_ref()).map(|own| own.result.as_str());
+        let has_failed =
+            why == Some(CloseWhy::LongestWait) || matches!(result, Some("failed" | "timeout" | "full"));
+        let present = self.present.iter().map(|here| (here.party.role, here.party.agent.is_some()));
+        let mut parties = present.chain(self.past.iter().map(|gone| (gone.role, gone.agent.is_some())));
+        // A flow's bot that handed over to a queue has not dealt with anything.
+        let had_bot =
+            parties.any(|(role, is_agent)| role == Role::Bot && (is_agent || self.line.place.is_none()));
+        self.deadlines.replied
+            || self.last_human_agent().is_some()
+                && (why == Some(CloseWhy::Asked) || self.line.sent && !has_failed)
+            || had_bot && self.park.customer_wrote > Seq(0) && !has_failed
+    }
+
+    /// How long a question stays open after the chat, unless its step has a limit.
+    pub(super) fn survey_wait(&self, rules: &DecisionContext<'_>) -> u64 {
+        self.long_survey_wait(rules).unwrap_or(SURVEY_WAIT)
+    }
+
+    /// The longer time that a customer gets who is not looking at the chat. `post_max` is extended by it.
+    pub(in crate::session::decide) fn long_survey_wait(&self, rules: &DecisionContext<'_>) -> Option<u64> {
+        let is_built_in = rules.features().ask_rating;
+        if self.channel().is_some() {
+            return is_built_in.then_some(CHANNEL_SURVEY_WAIT);
+        }
+        let is_notified = self.messaging.notify.customers.iter().any(|customer| customer.is_away);
+        (self.is_left_message() || is_built_in && is_notified).then_some(ABSENT_SURVEY_WAIT)
+    }
+
+    /// Whether a message after the chat only thanks or says goodbye, and so leaves the question open.
+    pub(in crate::session::decide) fn is_courtesy(&self, text: &str, rules: &DecisionContext<'_>) -> bool {
+        let own = self.flow.as_ref().and_then(|at| at.own.as_ref());
+        let agents = self.tally.agents.iter().filter_map(|agent| rules.center.agents.get(agent));
+        self.phase == Phase::Offline
+            && own.is_some_and(|own| self.seq.0 < own.seq.0.saturating_add(COURTESY_EVENTS))
+            && is_courtesy_to(text, agents.map(|agent| agent.nick.as_str()))
+    }
+}
+
+impl<'a> DecisionBuilder<'a> {
+    /// Enters the first flow that runs after the chat.
+    pub(super) fn start_after_chat(&mut self, own: Option<FlowPosition<'a>>) {
+        let flows = self.state.after_chat(own, self.rules);
+        self.enter_first(&flows);
+    }
+
+    /// Enters the flow that follows the one that has ended.
+    pub(super) fn continue_after_chat(&mut self, ended: FlowPosition<'a>) {
+        let flows = self.state.after_chat(Some(ended), self.rules);
+        let rest = match flows.iter().position(|flow| flow.name == ended.name) {
+            Some(at) => &flows[at + 1..],
+            // The survey was cut short. The flow's steps have run, unless they follow it.
+            None if flows.first().is_some_and(|own| own.flow.waits_after_chat()) => &flows[..],
+            None => &[],
+        };
+        self.enter_first(rest);
+    }
+
+    fn enter_first(&mut self, flows: &[FlowPosition<'a>]) {
+        for position in flows {
+            if let Some(place) = self.first_that_holds(position.flow, position.flow.find(CLOSED)) {
+                return self.enter_step(*position, place);
+            }
+        }
+        self.at_step_for(Audience::Staff, "post-process".to_owned(), StepState::Begun);
+    }
+}

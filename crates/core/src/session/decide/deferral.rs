@@ -1,0 +1,176 @@
+//! Leave a message: when a conversation's reply is deferred, and what the customer is sent. The rules are the
+//! same in the built-in flow and in a `queue` step of a custom one.
+
+use std::collections::BTreeMap;
+
+use super::DecisionBuilder;
+use crate::center::flow::steps::{Step, StepAction};
+use crate::center::{AtClosing, ServiceText};
+use crate::flow;
+use crate::session::event::{Actor, EventKind};
+use crate::session::{DEFERRED, Decision, DecisionContext, Deferral, Draft, Phase, Session};
+use crate::text::email::lone_address;
+use crate::types::{Audience, Role, Seq, Time};
+
+/// Milliseconds by which the longest wait is extended for a customer who was asked for a message.
+const WRITING_TIME: u64 = 5 * 60_000;
+
+impl Session {
+    /// Why the reply must be deferred now, if it must.
+    pub(super) fn deferral_due(&self, rules: &DecisionContext<'_>) -> Option<Deferral> {
+        if !self.may_defer(rules) {
+            return None;
+        }
+        let (step, world) = (self.custom_step(rules), self.world(rules));
+        let (is_new, is_async) = (self.line.place.is_none(), rules.service.asynchronous.enabled);
+        let is_served_late = !is_new
+            && !is_async
+            && rules.service.at_closing == AtClosing::Serve
+            && (self.line.waiting || world.staffed);
+        if !world.open && !is_served_late {
+            Some(Deferral::Closed)
+        } else if self.line.waiting {
+            None
+        } else if is_new && !is_async && world.waiting >= world.queue.limit {
+            (!step.is_some_and(|step| step.on.contains_key("full"))).then_some(Deferral::Full)
+        } else {
+            (!world.staffed && !step.is_some_and(Step::handles_timeout)).then_some(Deferral::Unstaffed)
+        }
+    }
+
+    /// When the wait in the queue becomes too slow.
+    pub(super) fn slow_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        let timers = &rules.service.timers;
+        let applies = self.line.waiting
+            && self.may_defer(rules)
+            && !self.custom_step(rules).is_some_and(Step::handles_timeout);
+        applies.then(|| self.line.wait_from.plus(timers.leave_message_after.min(timers.longest_wait)))
+    }
+
+    /// When the wait in the queue ends. `within` is the limit of the flow's step.
+    pub(super) fn wait_ends_at(&self, within: Option<u64>, rules: &DecisionContext<'_>) -> Option<Time> {
+        let default = (!rules.service.asynchronous.enabled).then_some(rules.service.timers.longest_wait);
+        let limit = within.or(default).filter(|_| !self.is_left_message())?;
+        Some(self.line.wait_from.plus(limit).plus(if self.needs_message() { WRITING_TIME } else { 0 }))
+    }
+
+    /// Whether the service takes messages, and the customer is in a queue or about to enter one.
+    fn may_defer(&self, rules: &DecisionContext<'_>) -> bool {
+        let is_at_queue = || match self.custom_step(rules) {
+            Some(step) => {
+                matches!(&step.verb, StepAction::Queue(line) if rules.center.queues.contains_key(&line.queue))
+            }
+            None => {
+                self.has_queue(rules)
+                    && self
+                        .flow
+                        .as_ref()
+                        .is_some_and(|at| at.begun && at.own.is_none() && flow::is_queue(&at.step))
+            }
+        };
+        rules.features().leave_message
+            && self.phase == Phase::Online
+            && self.deferral().is_none()
+            && self.has_customer()
+            && self.line.offer.is_none()
+            && self.line.work.is_none()
+            && !self.served_but(None)
+            && self.paused().is_none()
+            && !self.is_back_by_due_time()
+            && is_at_queue()
+    }
+
+    /// Whether a decision of the fast path may queue a deferred conversation, or give it an email address.
+    pub(super) fn completes_message(&self, decision: &Decision, rules: &DecisionContext<'_>) -> bool {
+        !decision.drafts.is_empty() && (self.needs_message() || self.asks_email(rules.center))
+    }
+
+    /// Extends such a decision with its consequences.
+    pub(super) fn with_message(
+        &self,
+        decision: Decision,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Decision {
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        let mut typed = None;
+        for Draft { by, audience, what, .. } in decision.drafts {
+            if let EventKind::Message { text, .. } = &what
+                && self.is_customer_writing(&by, &what)
+            {
+                typed = lone_address(text).filter(|_| self.asks_email(rules.center));
+            }
+            builder.push(by, audience, what);
+        }
+        if let Some(address) = typed {
+            builder.keep(BTreeMap::from([("customer.email".to_owned(), address)]));
+            if builder.state.needs_message() {
+                builder.say_service_text(ServiceText::LeaveMessage);
+            } else if builder.state.email_address().is_some() {
+                builder.say_service_text(ServiceText::EmailSaved);
+            }
+        }
+        builder.finish()
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// Marks the conversation, and sends one message: why, until when, and what the customer should provide.
+    pub(super) fn defer(&mut self, why: Deferral) {
+        self.mark_deferred(why);
+        let mut parts = match why {
+            Deferral::Closed => vec![self.closed_text()],
+            Deferral::Unstaffed if self.rules.service.is_customized(ServiceText::Nobody) => {
+                vec![self.service_text(ServiceText::Nobody)]
+            }
+            Deferral::Unstaffed | Deferral::Full | Deferral::Slow | Deferral::Reply => {
+                vec![self.service_text(ServiceText::Unavailable)]
+            }
+        };
+        if self.state.needs_message() {
+            parts.push(self.service_text(ServiceText::LeaveMessage));
+        }
+        if self.state.asks_email(self.rules.center) {
+            parts.push(self.service_text(ServiceText::AskEmail));
+        }
+        self.say(&parts.join("\n"));
+    }
+
+    /// Defers a conversation whose wait has become too slow.
+    pub(super) fn defer_slow(&mut self) {
+        self.defer(if self.state.world(self.rules).open { Deferral::Slow } else { Deferral::Closed });
+    }
+
+    /// Makes a new conversation wait for its absent customer, and emails them the messages that follow.
+    #[expect(dead_code, reason = "for replies that staff start")]
+    pub(crate) fn await_absent_customer(&mut self) {
+        self.mark_deferred(Deferral::Reply);
+        if let Some(next) = self.state.email_move(self.rules) {
+            self.move_email(next);
+        }
+        let customer = self.state.present.iter().find(|here| here.party.role == Role::Customer);
+        if let Some(party) = customer.map(|here| here.party.id) {
+            self.mark_away(party, Seq(0));
+        }
+    }
+
+    /// The closed text for a conversation that waits: it promises a reply.
+    pub(super) fn closed_text(&mut self) -> String {
+        let (service, center) = (self.rules.service, self.rules.center);
+        let is_customized =
+            service.is_customized(ServiceText::Closed) && !service.texts.closed.text([]).trim().is_empty();
+        let text =
+            self.service_text(if is_customized { ServiceText::Closed } else { ServiceText::ClosedReply });
+        let hours =
+            center.hours_of(service).filter(|_| !is_customized || self.rules.features().leave_message);
+        match hours.and_then(|hours| hours.describe_next_open(self.now)) {
+            Some(time) => format!("{text}\n{} {time}", self.service_text(ServiceText::NextOpening)),
+            None => text,
+        }
+    }
+
+    fn mark_deferred(&mut self, why: Deferral) {
+        let set = BTreeMap::from([(DEFERRED.to_owned(), why.name().to_owned())]);
+        self.push(Actor::System, Audience::All, EventKind::Data { set, removed: Vec::new() });
+    }
+}

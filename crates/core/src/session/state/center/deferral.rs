@@ -1,0 +1,122 @@
+//! Conversations whose reply comes later: a left message, or a reply to a customer who is away.
+//!
+//! The mark is userdata, so that flows, webhooks and staff see it without an event of its own.
+
+use crate::center::{Center, Service};
+use crate::codec::Row;
+use crate::session::{Phase, Session};
+use crate::types::{Role, Seq};
+
+/// The userdata key that holds the name of a [`Deferral`]. It stays for the rest of the conversation.
+pub const DEFERRED: &str = "system.deferred";
+
+/// Why the reply comes later.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum Deferral {
+    /// The service was outside its opening hours.
+    #[peer(0)] Closed,
+    /// No agent was signed in for the queue.
+    #[peer(1)] Unstaffed,
+    /// The queue was full.
+    #[peer(2)] Full,
+    /// The customer waited for `leave_message_after`.
+    #[peer(3)] Slow,
+    /// Staff wrote to a customer who was not there.
+    #[peer(4)] Reply,
+}
+
+impl Deferral {
+    const ALL: [Self; 5] = [Self::Closed, Self::Unstaffed, Self::Full, Self::Slow, Self::Reply];
+
+    /// Its value in the userdata.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Closed => "closed",
+            Self::Unstaffed => "unstaffed",
+            Self::Full => "full",
+            Self::Slow => "slow",
+            Self::Reply => "reply",
+        }
+    }
+}
+
+/// How the customer of an open chat gets a reply. Durations are milliseconds.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct ReplyOutlook {
+    #[peer(1)]
+    pub deferred: Option<Deferral>,
+    /// The conversation is kept only once the customer has written.
+    #[peer(2)]
+    pub needs_message: bool,
+    /// The reply could be emailed, but no address is known.
+    #[peer(3)]
+    pub asks_email: bool,
+    /// Unread messages are emailed.
+    #[peer(4)]
+    pub by_email: bool,
+    #[peer(5)]
+    pub is_parked: bool,
+    /// The configured deadline of the next reply.
+    #[peer(6)]
+    pub within: Option<u64>,
+    /// How long the customer may be away; `None` is without limit.
+    #[peer(7)]
+    pub leave_after: Option<u64>,
+}
+
+impl Session {
+    pub(crate) fn deferral(&self) -> Option<Deferral> {
+        let name = self.data.get(DEFERRED)?;
+        Deferral::ALL.into_iter().find(|deferral| deferral.name() == name)
+    }
+
+    /// Whether it is deferred, and the customer has written nothing that an agent could answer.
+    pub(crate) fn needs_message(&self) -> bool {
+        let has_message = self.park.customer_wrote > Seq(0) && !self.park.lacks_message;
+        self.deferral().is_some_and(|why| why != Deferral::Reply) && !has_message && self.channel().is_none()
+    }
+
+    /// Whether it is deferred and kept, whether or not the customer stays.
+    pub(crate) fn is_left_message(&self) -> bool {
+        self.deferral().is_some() && !self.needs_message()
+    }
+
+    /// Whether the rules of asynchronous chat apply, because of the service or of this conversation.
+    #[must_use]
+    pub fn is_asynchronous(&self, service: &Service) -> bool {
+        service.asynchronous.enabled || self.is_left_message()
+    }
+
+    /// Whether a deferred reply can be emailed, given an address.
+    pub(crate) fn can_email_reply(&self, center: &Center) -> bool {
+        self.deferral().is_some() && self.channel().is_none() && center.can_email()
+    }
+
+    pub(crate) fn asks_email(&self, center: &Center) -> bool {
+        self.can_email_reply(center)
+            && self.messaging.notify.email.is_none()
+            && self.email_address().is_none()
+            && !self.has_had_guest()
+    }
+
+    /// `None` unless the chat is open.
+    #[must_use]
+    pub fn reply_outlook(&self, center: &Center) -> Option<ReplyOutlook> {
+        let service = center.services.get(self.service()).filter(|_| self.phase == Phase::Online)?;
+        let customer = self.present.iter().find(|here| here.party.role == Role::Customer)?;
+        let deadlines = center.reply_deadlines(service, self.place().unwrap_or(&service.queue));
+        let emails = self.messaging.notify.email.as_deref();
+        let stays = self.channel().is_some() || self.never_leaves(customer, service);
+        Some(ReplyOutlook {
+            deferred: self.deferral(),
+            needs_message: self.needs_message() && !self.served_but(None),
+            asks_email: self.asks_email(center),
+            by_email: center.can_email() && emails.is_some_and(|emails| self.target(emails.target).is_some()),
+            is_parked: self.paused().is_some(),
+            within: if self.deadlines.replied { deadlines.next_reply } else { deadlines.first_reply },
+            leave_after: (!stays).then_some(service.timers.leave_after),
+        })
+    }
+}

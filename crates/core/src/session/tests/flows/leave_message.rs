@@ -1,0 +1,204 @@
+//! Leave a message, and a service's settings with a custom flow.
+
+use super::questions::replies;
+use super::{Play, with};
+use crate::center::{AtClosing, Label, Source, parse};
+use crate::session::event::{Actor, Park, TargetKind};
+use crate::session::input::Act;
+use crate::session::{Deferral, Phase, ReplyOutlook};
+
+const CLOSED: &str = "We are closed at the moment. We will reply as soon as we open again.\n\
+                      Next opening time: 1970-01-01 09:00 (UTC)";
+const UNAVAILABLE: &str = "No agent is available at the moment. We will reply as soon as we can.";
+const QUEUE_FLOW: &str = "[flow]\nmain = [{ step = \"agent\", queue = \"support\" }]";
+const MAIL: &str = "[mail]\nsmtp = \"smtp://127.0.0.1:25\"\nfrom = \"chat@example.com\"\n\
+                    [messaging]\npublic_url = \"https://chat.example.com\"";
+
+/// A service with opening hours, a greeting and `with_flow`. Its flow is `main`, if there is one.
+pub(super) fn service(flow: &str) -> Play {
+    let mut play = with(flow);
+    play.center.level = 4;
+    play.service.flow.take_if(|_| flow.is_empty());
+    (play.service.hours, play.service.greeting) = (Some("office".into()), Some("Welcome".into()));
+    play.service.features.with_flow = Some(true);
+    play
+}
+
+pub(super) fn taking_messages(flow: &str) -> Play {
+    let mut play = service(flow);
+    play.service.features.leave_message = Some(true);
+    play
+}
+
+fn add_mail(play: &mut Play) {
+    let center = parse(&[Source { name: "mail.toml", text: MAIL }]).unwrap();
+    (play.center.mail, play.center.messaging) = (center.mail, center.messaging);
+}
+
+fn outlook(play: &Play) -> ReplyOutlook {
+    play.session.reply_outlook(&play.center).expect("the chat is open")
+}
+
+#[test]
+fn a_message_waits_over_a_weekend_for_every_reason_with_or_without_a_flow() {
+    for flow in ["", QUEUE_FLOW] {
+        for why in [Deferral::Closed, Deferral::Unstaffed, Deferral::Full, Deferral::Slow] {
+            let mut play = taking_messages(flow);
+            (play.open, play.staffed) = (why != Deferral::Closed, why != Deferral::Unstaffed);
+            play.waiting = if why == Deferral::Full { 100 } else { 0 };
+            play.center.queues.get_mut("support").unwrap().limit = 100;
+            play.script(
+                "0:00 customer creates Where is my parcel?\n6:00 customer disconnects\n30:00:00 clock",
+            );
+            play.take_over();
+            play.script("72:00:00 clock");
+            let expected = if why == Deferral::Closed { vec![CLOSED] } else { vec!["Welcome", UNAVAILABLE] };
+            assert_eq!(replies(&play), expected, "{why:?} {flow}");
+            assert_eq!(outlook(&play), ReplyOutlook { deferred: Some(why), ..ReplyOutlook::default() });
+            assert_eq!(play.session.queue(), Some("support"));
+            play.script("+1s eve reserved\n+1s eve accepts\n+1s eve says Tomorrow\n+3600s clock");
+            assert!(play.session.assigned().is_some() && play.session.phase() == Phase::Online);
+            play.ask(play.by("eve"), Act::Park(Park::default()));
+            assert!(outlook(&play).is_parked, "{}", play.said);
+        }
+    }
+}
+
+#[test]
+fn a_visitor_is_queued_only_with_a_message() {
+    let menu = "[flow]\nmain = [{ step = \"topic\", ask = \"Topic?\", choices = [\"Order\"] }, \
+                { step = \"agent\", queue = \"support\" }]";
+    for (flow, script) in [("", ""), (QUEUE_FLOW, ""), (menu, "+1s customer says order")] {
+        let silent = || {
+            let mut play = taking_messages(flow);
+            add_mail(&mut play);
+            play.open = false;
+            play.script("0:00 customer creates").script(script).script("+1s customer says ann@example.com");
+            assert_eq!(play.session.queue(), None, "{flow}");
+            assert_eq!((outlook(&play).needs_message, outlook(&play).leave_after), (true, Some(300_000)));
+            play
+        };
+        let mut play = silent();
+        play.script("+1s customer disconnects\n10:00 clock");
+        assert_eq!(play.session.phase(), Phase::Stopped, "{flow}");
+        let mut play = silent();
+        play.script("+1s customer says Call me");
+        assert!(play.session.queue().is_some() && outlook(&play).by_email, "{flow}");
+    }
+}
+
+#[test]
+fn a_silent_visitor_in_a_slow_queue_is_let_go() {
+    let mut play = taking_messages("");
+    play.script("0:00 customer creates\n34:00 clock");
+    assert_eq!(replies(&play), ["Welcome", &format!("{UNAVAILABLE}\nPlease leave us a message.")]);
+    play.script("35:00 clock");
+    assert_eq!(play.session.phase(), Phase::Stopped);
+}
+
+#[test]
+fn an_address_is_asked_for_only_if_the_reply_can_be_emailed() {
+    let mut play = taking_messages("");
+    add_mail(&mut play);
+    play.staffed = false;
+    play.script("0:00 customer creates Hi\n+1s customer says My order went to bob@example.com by mistake");
+    assert!(outlook(&play).asks_email && replies(&play)[1].ends_with("please enter your email address."));
+    play.script("+1s customer says It is ann@example.com");
+    assert!(!outlook(&play).asks_email && outlook(&play).by_email);
+    assert_eq!(replies(&play)[2], "Thank you. We will also send our reply by email.");
+    play.script("+1s customer disconnects\n+60s eve reserved\n+1s eve accepts\n+1s eve says Hello");
+    let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email).unwrap();
+    assert_eq!(target.target.address, "ann@example.com");
+    assert!(play.session.notification_due(target).is_some());
+}
+
+#[test]
+fn closing_time_keeps_a_queued_message() {
+    for flow in ["", QUEUE_FLOW] {
+        let mut play = taking_messages(flow);
+        play.service.at_closing = AtClosing::Close;
+        play.script("0:00 customer creates Hi\n1:00 clock");
+        (play.open, play.closed_at) = (false, play.now);
+        play.script("8:00:00 clock");
+        assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome", CLOSED], Some("support")));
+    }
+}
+
+#[test]
+fn a_step_that_handles_its_timeout_keeps_it() {
+    let flow = "[flow]\nmain = [{ step = \"first\", queue = \"support\", within = \"10m\" }, \
+                { step = \"second\", queue = \"billing\" }]";
+    let mut play = taking_messages(flow);
+    play.script("0:00 customer creates Hi\n10:00 clock");
+    assert_eq!((outlook(&play).deferred, play.session.queue()), (None, Some("billing")));
+    play.script("15:00 clock");
+    assert_eq!(outlook(&play).deferred, Some(Deferral::Slow));
+}
+
+#[test]
+fn hours_greeting_and_the_no_agent_text_apply_with_a_flow() {
+    let only_after = "[flow]\nmain = [{ step = \"closed\", say = \"Bye\" }]";
+    for flow in [QUEUE_FLOW, only_after] {
+        let mut play = service(flow);
+        play.staffed = false;
+        play.script("0:00 customer creates Hi");
+        assert!(
+            matches!(replies(&play)[..], ["Welcome", nobody] if nobody.starts_with("No agent is signed in"))
+        );
+        play.script("1:00 clock");
+        (play.open, play.closed_at) = (false, play.now);
+        play.script("+1s clock");
+        assert!(replies(&play)[2].starts_with("We are closing now."), "{flow}");
+        play.script("+1s customer closes");
+        assert_eq!(replies(&play).last() == Some(&"Bye"), flow == only_after);
+
+        let mut play = service(flow);
+        play.open = false;
+        play.script("0:00 customer creates Hi");
+        assert!(replies(&play)[0].contains("Please come back") && play.session.phase() == Phase::Stopped);
+    }
+    let mut play = service(QUEUE_FLOW);
+    (play.open, play.service.features.with_flow) = (false, None);
+    play.script("0:00 customer creates Hi");
+    assert_eq!((replies(&play), play.session.queue()), (vec![], Some("support")));
+}
+
+#[test]
+fn a_bot_and_a_flow_that_checks_the_hours_work_outside_them() {
+    let bot = "[bot.faq]\nurl = \"https://example.com\"\nsecret = \"whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA\"\n\
+               [flow]\nmain = [{ step = \"faq\", bot = \"faq\" }, { step = \"agent\", queue = \"support\" }]";
+    let mut play = taking_messages(bot);
+    play.open = false;
+    play.script("0:00 customer creates Hi");
+    assert_eq!(replies(&play), ["Welcome"]);
+    let (party, seq) = (play.session.flow_bot().unwrap(), play.session.seq());
+    play.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: Some("agent".into()) });
+    assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome", CLOSED], Some("support")));
+
+    let on_call = "[flow]\nmain = [{ step = \"night\", if = \"not open('office')\", queue = \"billing\" }]";
+    let mut play = taking_messages(on_call);
+    play.open = false;
+    play.script("0:00 customer creates Hi");
+    assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome"], Some("billing")));
+}
+
+#[test]
+fn built_in_texts_follow_the_customer_and_configured_ones_win() {
+    for (language, own, expected) in [
+        ("fr-CA", None, "Nous sommes actuellement fermés. Nous vous répondrons dès notre réouverture."),
+        ("he", None, "We are closed at the moment. We will reply"),
+        ("fr", Some("Back soon"), "Back soon"),
+    ] {
+        let mut play = service("");
+        (play.open, play.service.asynchronous.enabled) = (true, true);
+        if let Some(own) = own {
+            play.service.texts.closed = Label::from(own);
+        }
+        play.script(&format!(
+            "0:00 customer creates Hi\n0:01 customer sets customer.language {language}\n1:00 clock"
+        ));
+        (play.open, play.closed_at) = (false, play.now);
+        play.script("+1s clock");
+        assert!(replies(&play)[1].starts_with(expected), "{:?}", replies(&play));
+    }
+}

@@ -1,0 +1,94 @@
+//! The built-in survey, and messages that only say thanks.
+
+use super::Play;
+use super::leave_message::{service, taking_messages};
+use super::questions::replies;
+use crate::session::Phase;
+use crate::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, SessionInit,
+};
+use crate::session::input::Act;
+use crate::session::tests::play::birth;
+
+const STARS: &str = "How would you rate this chat, from 1 (poor) to 5 (excellent)?\n1\n2\n3\n4\n5";
+const COMMENT: &str = "Thank you. If you like, add a comment about your rating.";
+const THANKS: &str = "Thank you for your feedback. If you need more help, please write to us again.";
+const SERVE: &str =
+    "+1s eve reserved\n+1s eve accepts\n+1s eve says Done\n+1s eve concludes solved\n+0s journals answer";
+
+fn surveying(mut play: Play) -> Play {
+    (play.service.features.ask_rating, play.service.greeting) = (Some(true), None);
+    play
+}
+
+fn saved(play: &Play) -> [Option<&str>; 2] {
+    ["customer.stars", "customer.comment"].map(|key| play.session.data().get(key).map(String::as_str))
+}
+
+/// Whether this conversation takes a message from the channel.
+fn takes(play: &mut Play, text: &str) -> bool {
+    let origin = ChannelOrigin { name: "sms".into(), address: "+4915155501234".into(), ..Default::default() };
+    let birth = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() }));
+    let kind = ChannelEventKind::Message(ChannelMessage { text: text.into(), ..ChannelMessage::default() });
+    let event = ChannelEvent { address: "+4915155501234".into(), birth, ..ChannelEvent::new("sms", kind) };
+    let before = play.session.seq();
+    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    play.session.seq() > before
+}
+
+#[test]
+fn a_served_customer_gives_stars_and_a_comment_with_any_flow() {
+    let flow = |after: &str| format!("[flow]\nmain = [{{ step = \"agent\", queue = \"support\" }}, {after}]");
+    let waits = "{ step = \"closed\", wait = \"wrap-up\" }, { step = \"bye\", say = \"Bye\" }";
+    for (flow, expected) in [
+        (String::new(), vec!["Done", STARS, COMMENT, THANKS]),
+        (flow(""), vec!["Done", STARS, COMMENT, THANKS]),
+        (flow("{ step = \"closed\", say = \"Bye\" }"), vec!["Done", "Bye", STARS, COMMENT, THANKS]),
+        (flow(waits), vec!["Done", STARS, COMMENT, THANKS, "Bye"]),
+    ] {
+        let mut play = surveying(service(&flow));
+        play.service.features.with_flow = None;
+        play.script("0:00 customer creates Hi").script(SERVE);
+        play.take_over();
+        play.script("+1s customer says Thanks, Eve!\n+1s customer says 4\n+1s customer says Quick help");
+        assert_eq!((replies(&play), saved(&play)), (expected, [Some("4"), Some("Quick help")]), "{flow}");
+        assert_eq!(play.session.phase(), Phase::Stopped);
+    }
+}
+
+#[test]
+fn nobody_is_surveyed_without_service_or_twice() {
+    for script in ["+1s customer closes", "30:00 clock"] {
+        let mut play = surveying(service(""));
+        play.script("0:00 customer creates Hi").script(script);
+        assert!(!replies(&play).contains(&STARS) && play.session.phase() == Phase::Stopped);
+    }
+    let own = "[flow]\nmain = [{ step = \"closed\", ask = \"Good?\" }]";
+    let mut play = surveying(service(own));
+    play.script("0:00 customer creates Hi").script(SERVE).script("+1s customer says Yes");
+    assert_eq!((replies(&play), play.session.phase()), (vec!["Done", "Good?"], Phase::Stopped));
+}
+
+#[test]
+fn the_survey_waits_a_week_for_a_customer_who_left_a_message() {
+    for (is_staffed, phase) in [(true, Phase::Stopped), (false, Phase::Offline)] {
+        let mut play = surveying(taking_messages(""));
+        play.staffed = is_staffed;
+        play.script("0:00 customer creates Hi").script(SERVE).script("160:00:00 clock");
+        assert_eq!(play.session.phase(), phase);
+        play.script("+1s customer says 5\n+600s clock");
+        assert_eq!((saved(&play)[0].is_some(), play.session.phase()), (!is_staffed, Phase::Stopped));
+    }
+}
+
+#[test]
+fn on_a_channel_thanks_keep_the_survey_open_and_a_request_goes_to_the_next_conversation() {
+    let mut play = surveying(service(""));
+    takes(&mut play, "Hi");
+    play.script(SERVE).script("5:00:00 clock");
+    assert!(takes(&mut play, "Great, thank you") && takes(&mut play, "👍"));
+    assert!(!takes(&mut play, "Thanks, and I need an invoice"));
+    assert!(takes(&mut play, "⭐⭐⭐⭐"));
+    assert!(!takes(&mut play, "Where is my other parcel?"));
+    assert_eq!((replies(&play), saved(&play)), (vec!["Done", STARS, COMMENT], [Some("4"), None]));
+}

@@ -1,0 +1,107 @@
+//! Recognizes messages that only thank or say goodbye, and so need no reply.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use super::matching::{COURTESIES, is_unspaced, search_key};
+
+/// A longer message says more than thanks.
+const BYTES_MAX: usize = 200;
+
+/// Thanks and goodbyes besides those that may accompany a choice.
+const FAREWELLS: &str = "thank,thankyou,ty,cheers,appreciated,appreciate,ok,okay,alright,great,perfect,\
+    awesome,excellent,brilliant,wonderful,lovely,cool,super,top,bye,goodbye,helpful,dank,prima,perfekt,\
+    klasse,tschüss,wiedersehen,ciao,parfait,génial,d'accord,revoir,perfecto,genial,vale,adiós,perfetto,\
+    ottimo,arrivederci,perfeito,ótimo,valeu,tchau,doei,świetnie,pa,widzenia,tamam,harika,görüşürüz,حسنا,\
+    تمام,ممتاز,السلامة,好的,再见,再見,感谢,感謝,了解,わかりました,助かりました,さようなら,thanx,tnx,thks,tysm,amazing,fantastic,\
+    sounds good,will do,see you,have a nice day,have a good day,dankje";
+
+/// Words that may accompany them, but mean nothing alone.
+const FILLERS: &str = "you,u,so,much,very,a,lot,many,again,for,your,the,all,help,support,it,that,s,is,\
+    was,really,good,nice,day,evening,weekend,have,too,and,i,got,take,care,vielen,lieben,herzlichen,\
+    schön,sehr,gut,für,die,ihre,deine,hilfe,alles,klar,schönen,tag,noch,und,auf,beaucoup,bien,très,pour,\
+    votre,aide,bonne,journée,soirée,au,et,muchas,muchísimas,mil,muy,por,su,tu,la,ayuda,buen,día,y,mille,\
+    tante,per,l,aiuto,buona,giornata,e,muito,pela,ajuda,bom,hartelijk,heel,erg,voor,de,hulp,fijne,dag,\
+    bardzo,za,pomoc,do,çok,جزيلا,لك,مع,非常,どうも,です,were,been,ve,re,this,oh,yes,quick,fast,kind,service,\
+    answer,reply,response,info,information,time,today,everything,helped,helps,works,worked,now,solved,\
+    sorted,best,night,das,war,hat,geholfen,schnelle,antwort,ihnen,dir,c,est,à,vous,réponse,rapide,tout,\
+    infiniment,todo,amable,respuesta,di,tutto,tudo";
+
+/// Words of [`COURTESIES`] that make a request.
+const REQUESTS: &str = "please,pls,bitte,svp,s'il vous plaît,s'il te plaît,por favor,per favore,\
+    per piacere,se faz favor,graag,alstublieft,alsjeblieft,proszę,poproszę,lütfen,пожалуйста,будь ласка,\
+    παρακαλώ,من فضلك,لو سمحت,رجاء,בבקשה,कृपया,的,お願いします,おねがいします,お願いいたします,でお願いします,\
+    をお願いします,부탁합니다,부탁드립니다";
+
+/// Phrases as search keys, the longest first, each with whether it is a courtesy by itself.
+static PHRASES: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
+    let keys = |list: &'static str| list.split(',').map(search_key).filter(|key| !key.is_empty());
+    let requests: BTreeSet<String> = keys(REQUESTS).collect();
+    let courtesies = keys(COURTESIES).filter(|key| !requests.contains(key)).chain(keys(FAREWELLS));
+    let mut phrases: Vec<_> =
+        courtesies.map(|key| (key, true)).chain(keys(FILLERS).map(|key| (key, false))).collect();
+    phrases.sort_by_key(|(key, _)| std::cmp::Reverse(key.len()));
+    phrases
+});
+
+/// Whether a text has a question mark, in any script.
+#[must_use]
+pub fn has_question_mark(text: &str) -> bool {
+    text.contains(['?', '？', '؟', '¿', '❓', '❔'])
+}
+
+/// Whether a message consists only of thanks, a goodbye or emoji. It may address one of `names`. In doubt it
+/// is not, so that a request is never taken for one.
+#[must_use]
+pub fn is_courtesy_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
+    if text.len() > BYTES_MAX || has_question_mark(text) {
+        return false;
+    }
+    if !text.chars().any(char::is_alphanumeric) {
+        return true;
+    }
+    let names = names.into_iter().flat_map(str::split_whitespace).map(|name| (search_key(name), false));
+    let names: Vec<_> = names.filter(|(name, _)| !name.is_empty()).collect();
+    let key = search_key(text);
+    let (mut rest, mut has_courtesy) = (key.as_str(), false);
+    while !rest.is_empty() {
+        let found = PHRASES.iter().chain(&names).find_map(|(phrase, is_courtesy)| {
+            let after = rest.strip_prefix(phrase.as_str())?;
+            let ends_word = after.is_empty() || after.starts_with(' ') || phrase.ends_with(is_unspaced);
+            ends_word.then_some((after.trim_start(), *is_courtesy))
+        });
+        let Some((after, is_courtesy)) = found else { return false };
+        (rest, has_courtesy) = (after, has_courtesy || is_courtesy);
+    }
+    has_courtesy
+}
+
+/// [`is_courtesy_to`] nobody in particular.
+#[must_use]
+pub fn is_courtesy(text: &str) -> bool {
+    is_courtesy_to(text, [])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn thanks_and_goodbyes_are_courtesies() {
+        let texts = "Great, thank you|ok thx bye!|Thanks so much for your help 🙏|👍|Merci beaucoup, bonne journée|\
+                     Vielen Dank für Ihre Hilfe|Muchas gracias|\
+                     Thank you, you were very helpful|Perfect, that worked|شكرا جزيلا|好的，谢谢|どうもありがとうございました";
+        for text in texts.split('|') {
+            assert!(is_courtesy(text), "{text}");
+        }
+        assert!(is_courtesy_to("Thanks, Ann!", ["Ann Lee"]));
+    }
+
+    #[test]
+    fn requests_are_not_courtesies() {
+        for text in ["Thanks, and my refund", "ok?", "help", "help please", "?", "thanks, it is not ok", "5"]
+        {
+            assert!(!is_courtesy(text), "{text}");
+        }
+    }
+}
