@@ -30,3 +30,21 @@ def tour(documents):
         public.request(f"POST {path}/reopen", token, 201)
         thread = f"GET /v1/threads/{created['session']}"
         until("the thread", lambda: len(staff.request(thread, KEY).json()["records"]) == 2)
+        follow_up(public, staff)
+
+
+def follow_up(public, staff):
+    """Replies to one abandoned question, and dismisses another."""
+    body = {"service": "support", "text": "Where is my parcel?"}
+    customers = [public.request("POST /v1/sessions", status=201, json=body).json() for _ in range(2)]
+    for customer in customers:
+        public.request(f"POST /v1/sessions/{customer['session']}/leave", customer["token"], json={})
+    first, second = (customer["session"] for customer in customers)
+    until("the follow-ups", lambda: second in staff.request("GET /v1/follow-ups", KEY).text)
+    staff.request(f"GET /v1/follow-ups/{first}", KEY)
+    credentials = {"agent": "ann", "password": "holdfast-demo", "device": "tour"}
+    agent = staff.request("POST /v1/sign-in", json=credentials).json()["token"]
+    staff.request(f"POST /v1/follow-ups/{first}/reply", agent, 201, json={"text": "It arrives today."})
+    public.request(f"POST /v1/sessions/{first}/follow-up", customers[0]["token"], 201)
+    staff.request(f"POST /v1/follow-ups/{second}/dismiss", KEY, 204)
+    staff.request(f"GET /v1/sessions/{second}/events?from=0", KEY)

@@ -179,6 +179,7 @@ fn texts(event: &EventKind) -> Vec<&str> {
         | EventKind::Unparked(_)
         | EventKind::TagsChanged(_)
         | EventKind::ReplyDeadlineMissed(_)
+        | EventKind::FollowUpResolved(_)
         | EventKind::DeliveryTargetAdded(_)
         | EventKind::DeliveryTargetRemoved(_)
         | EventKind::DeliveryRecorded(_)

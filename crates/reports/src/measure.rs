@@ -181,6 +181,9 @@ measures! {
     85 MissedNextReply "missed_next_reply" Sum,
     86 MissedIdle "missed_idle" Sum,
 
+    /// Conversations that were listed as needing a follow-up.
+    100 FollowUps "follow_ups" Sum,
+
     /// The part of `Closed` in which no survey was offered or answered. Rows of definition version 1 lack it,
     /// so they keep their response rate per closed conversation.
     135 ClosedWithoutSurvey "closed_without_survey" Sum,

@@ -28,7 +28,7 @@ use crate::text::normalize::{line, lines};
 use crate::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 
 pub(super) fn routes() -> Routes {
-    handlers![create, join, show, renew, reopen]
+    handlers![create, join, show, renew, reopen, follow_up]
 }
 
 /// Create a session and join it as the customer
@@ -289,5 +289,21 @@ async fn reopen(
     }
     shared.creations.count(address)?;
     let (session, receipt) = shared.sessions().reopen(&caller).await?;
+    Ok(entered(&shared, session, &receipt, true))
+}
+
+/// Get the conversation in which staff replied to a closed one
+///
+/// Call it when the customer returns to a chat that has ended. The response has a token for the later
+/// conversation, which may have ended too. The token of a resume link never finds one.
+#[utoipa::path(post, path = "/v1/sessions/{session}/follow-up", tag = "sessions",
+    responses((status = 201, body = Entered), (status = 204, description = "Nobody has replied")))]
+async fn follow_up(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
+    let head = shared.sessions().summary(caller.who(), caller.session).await?.head;
+    let own = head.follow_up.filter(|entry| entry.customer == Some(caller.party) && !caller.is_resumed);
+    let Some(session) = own.and_then(|entry| entry.replied_in) else {
+        return Ok(StatusCode::NO_CONTENT.into_response());
+    };
+    let receipt = Receipt { seq: Seq(1), at: shared.runtime.now(), repeated: true, party: None, masked: 0 };
     Ok(entered(&shared, session, &receipt, true))
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::agent::event::Stage;
 use crate::edge::auth::callers::actor_name;
-use crate::edge::policy::{Permission, Rights};
+use crate::edge::policy::{Permission, Rights, latest_follow_up_count};
 use crate::edge::staff;
 use crate::edge::staff::admin::audit::{Event, Outcome};
 use crate::edge::staff::statistics::today::{self, DayFigures};
@@ -41,6 +41,7 @@ struct Board {
     number: u64,
     shown: Option<(Arc<Overview>, u64)>,
     today: Option<Arc<DayFigures>>,
+    follow_ups: Option<u32>,
 }
 
 /// An agent, and their conversations.
@@ -98,7 +99,7 @@ impl Connection {
             What::Board => {
                 let event = Event::new(actor_name(&self.peer.who.by), "record_list").object("board");
                 self.shared.audit_hourly(&event, Outcome::Done);
-                at.follows.board = Some(Board { number, shown: None, today: None });
+                at.follows.board = Some(Board { number, shown: None, today: None, follow_ups: None });
                 jobs::board(&self.jobs, number, at.router.overview(), true);
             }
             What::Agent(agent) => {
@@ -147,11 +148,14 @@ impl Connection {
             .is_some_and(|(shown, version)| Arc::ptr_eq(shown, &now.overview) && *version == center.version);
         let today = today::latest(&self.shared, &*at.router, &self.peer.who);
         let is_same_today = board.today.as_ref().map(Arc::as_ptr) == today.as_ref().map(Arc::as_ptr);
-        if !is_same || !is_same_today {
+        let follow_ups = latest_follow_up_count(&*at.router, &self.peer.who);
+        if !is_same || !is_same_today || follow_ups != board.follow_ups {
+            board.follow_ups = follow_ups;
             board.today.clone_from(&today);
             board.shown = Some((Arc::clone(&now.overview), center.version));
-            let board =
+            let mut board =
                 staff::board::board(&center, &self.peer.who, &now, &at.router.queues(), today.as_deref());
+            board.follow_ups = follow_ups;
             self.out.push_staff(&StaffServerFrame::Board { board });
         }
         jobs::board(&self.jobs, number, seen, false);

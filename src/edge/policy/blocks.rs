@@ -60,6 +60,7 @@ async fn change_block(
     let block = current_block(caller, &head).await?;
     if until.is_some() {
         close(caller, session).await?;
+        caller.dismiss_blocked(session).await?;
     }
     Ok(block)
 }

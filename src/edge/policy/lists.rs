@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
 
-use super::{Caller, Conversation, Permission, orphans};
+use super::{Caller, Conversation, Permission, latest_follow_up_count, orphans};
 use crate::center::{Agent, StaffRole};
 use crate::edge::live::agent_side::AgentSide;
 use crate::edge::live::connection::{AtWork, Peer};
@@ -14,6 +14,7 @@ use crate::edge::staff::admin::audit::Outcome;
 use crate::edge::staff::board::{board, recent_overview};
 use crate::edge::staff::statistics::today;
 use crate::json::errors::{Code, Problem};
+use crate::json::responses::board::Board;
 use crate::shard::api::RecordPage;
 use crate::shard::api::parking::Paging;
 use crate::types::{AgentId, WorkbinId};
@@ -27,10 +28,15 @@ impl Caller {
     /// The part of the live board that the caller may see.
     pub async fn board(&self) -> Response {
         let (shared, router) = (&self.shared, &*self.router);
-        let (seen, today) =
-            tokio::join!(recent_overview(shared, router), today::recent(shared, router, &self.who));
+        let (seen, today, ()) = tokio::join!(
+            recent_overview(shared, router),
+            today::recent(shared, router, &self.who),
+            self.refresh_follow_up_count(),
+        );
         self.audit_list("board");
-        Json(board(&router.center(), &self.who, &seen, &router.queues(), today.as_deref())).into_response()
+        let (center, follow_ups) = (router.center(), latest_follow_up_count(router, &self.who));
+        let board = board(&center, &self.who, &seen, &router.queues(), today.as_deref());
+        Json(Board { follow_ups, ..board }).into_response()
     }
 
     /// The caller's end of the staff socket, which applies the policy to each frame.

@@ -11,6 +11,7 @@ mod blocks;
 mod caller;
 pub(crate) mod contacts;
 mod conversation;
+mod follow_ups;
 mod lists;
 mod orphans;
 mod records;
@@ -22,6 +23,7 @@ pub mod through;
 
 pub(crate) use caller::{AdminAccess, Backend, Caller, permits};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
+pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub use orphans::OrphanCache;
 pub(crate) use records::{ListUse, Records, ScopedSearch};
 pub(crate) use reports::Contributor;

@@ -159,6 +159,9 @@ pub(super) async fn related_summary(
         let is_covered = access.covers(router, &summary.head).await?;
         return if is_covered { Ok(Some((summary, access.who))) } else { Err(Code::NoSession.into()) };
     }
+    if let Some(listed) = super::follow_ups::listed_summary(shared, router, caller, session).await? {
+        return Ok(Some(listed));
+    }
     // A supervisor also reads the linked conversations of units that `reads` lists.
     let (who, own) = (history_reader(&shared.center(), caller), &caller.who.units);
     let rights = Rights::new(&shared.center(), &caller.who);

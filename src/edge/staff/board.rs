@@ -85,6 +85,7 @@ pub fn board<'a>(
         agents,
         open: open.into_iter().map(open_row).collect(),
         partial: !all.silent.is_empty(),
+        follow_ups: None,
         today: today.map(|figures| figures.json(center, who)),
     }
 }

@@ -5,6 +5,7 @@ pub mod admin;
 mod agents;
 pub mod board;
 pub(super) mod contacts;
+mod follow_ups;
 pub mod lookup;
 pub mod records;
 mod responses;
@@ -36,6 +37,7 @@ pub fn routes() -> Routes {
         .merge(super::channels::status::routes())
         .merge(sessions::routes())
         .merge(contacts::routes())
+        .merge(follow_ups::routes())
         .merge(records::routes())
         .merge(statistics::routes())
         .merge(threads::routes())

@@ -117,6 +117,7 @@ impl Xml {
             | EventKind::Unparked(_)
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
+            | EventKind::FollowUpResolved(_)
             | crate::session::event::messaging_event!()
             | EventKind::Unknown(_) => Ok(()),
         }

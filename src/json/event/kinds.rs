@@ -48,7 +48,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::Disposition { code } => Self::Disposition { code },
             EventKind::Note { text } => Self::Note { text },
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
-            EventKind::Closed { why } => Self::Closed { why: (*why).into() },
+            EventKind::Closed { why, .. } => Self::Closed { why: (*why).into() },
             EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
             EventKind::FileGone { file, why } => Self::FileGone { of: file.0, why: (*why).into() },
             EventKind::Identified(it) => it.into(),
@@ -61,6 +61,9 @@ impl<'a> EventKindJson<'a> {
             EventKind::Unparked(it) => it.into(),
             EventKind::TagsChanged(it) => it.into(),
             EventKind::ReplyDeadlineMissed(it) => it.into(),
+            EventKind::FollowUpResolved(it) => {
+                Self::FollowUpResolved { replied_in: it.replied_in.map(|session| session.to_string()) }
+            }
             EventKind::DeliveryTargetAdded(it) => Self::delivery_target_added(it, staff),
             EventKind::DeliveryTargetRemoved(it) => it.into(),
             EventKind::DeliveryRecorded(it) => Self::delivery_recorded(it, staff),

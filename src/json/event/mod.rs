@@ -288,6 +288,13 @@ enum EventKindJson<'a> {
         #[schema(nullable = false)]
         agent: Option<&'a str>,
     },
+    /// The conversation was taken off the list of follow-ups.
+    FollowUpResolved {
+        /// The later conversation in which a person replied; absent if it was dismissed.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        replied_in: Option<String>,
+    },
     DeliveryTargetAdded(#[schema(inline)] messaging::DeliveryTargetAddedJson<'a>),
     DeliveryTargetRemoved(#[schema(inline)] messaging::DeliveryTargetRemovedJson),
     DeliveryRecorded(#[schema(inline)] messaging::DeliveryRecordedJson<'a>),

@@ -192,7 +192,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         EventKind::FileGone { .. } => ("FileDeleted", None, None),
         // The flow sends the text as a separate message.
         EventKind::IdleAlert { .. } => ("IdleAlert", None, Some("")),
-        EventKind::Closed { why: CloseWhy::Idle } => ("IdleClose", None, Some("")),
+        EventKind::Closed { why: CloseWhy::Idle, .. } => ("IdleClose", None, Some("")),
         EventKind::Notice(Notice::Read(_))
         | EventKind::Created(_)
         | EventKind::Away { .. }
@@ -220,6 +220,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::Unparked(_)
         | EventKind::TagsChanged(_)
         | EventKind::ReplyDeadlineMissed(_)
+        | EventKind::FollowUpResolved(_)
         | crate::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })

@@ -22,6 +22,11 @@ pub struct Board<'a> {
     pub more: More,
     /// Whether data is missing from a node that runs an earlier release or is shutting down.
     pub partial: bool,
+    /// The conversations of the caller's units that need a follow-up, from storage level 4. It may be a few
+    /// seconds old, and is absent until the node has counted them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub follow_ups: Option<u32>,
     /// For supervisors, from storage level 3. It is also absent until the node has read the figures.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -6,6 +6,8 @@ use std::time::Duration;
 
 use crate::cassandra::stats::{Fault, Kind, Requests, Stats as OfCassandra};
 use crate::metrics;
+use crate::session::event::FOLLOW_UP_LEVEL;
+use crate::shard::api::StaffRouter;
 use crate::store::rows::embedded::Stats;
 
 fn signed(value: u64) -> i64 {
@@ -31,6 +33,20 @@ pub(super) fn embedded(stats: &Stats) {
     store.queue_depth.set(signed(stats.queue_depth.load(Relaxed)));
     store.free_bytes.set(signed(stats.free_bytes.load(Relaxed)));
     store.full.set(i64::from(stats.full.load(Relaxed)));
+}
+
+/// Copies the number of follow-ups of each unit, and has them counted again for the next scrape.
+pub(super) fn follow_ups(router: &dyn StaffRouter) {
+    let (gauge, center) = (&metrics::shard().follow_ups, router.center());
+    gauge.reset();
+    if !router.keeps_house() || center.level < FOLLOW_UP_LEVEL {
+        return;
+    }
+    for unit in center.units.keys() {
+        if let Some(count) = router.latest_follow_up_count(std::slice::from_ref(unit)) {
+            gauge.with_label_values(&[unit]).set(count.into());
+        }
+    }
 }
 
 /// Copies the figures of a store on Cassandra.

@@ -110,6 +110,8 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     privacy::start(&*router, statistics.finalizer(), audit_log.clone());
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
+    let scraped = Arc::downgrade(&router);
+    crate::metrics::before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it)));
     export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());

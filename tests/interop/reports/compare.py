@@ -48,6 +48,7 @@ COUNTS = [
     "missed_first_reply",
     "missed_next_reply",
     "missed_idle",
+    "follow_ups",
 ]
 
 # `{b}` becomes `business_` in business time.

@@ -4,6 +4,7 @@ mod attachments;
 mod channels;
 mod customers;
 mod delivery;
+mod follow_ups;
 mod gateway;
 mod inbound;
 mod leave_message;

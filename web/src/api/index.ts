@@ -19,6 +19,7 @@ export type CenterEvent =
   | "parked"
   | "unparked"
   | "tags_changed"
+  | "follow_up_resolved"
   | "reply_deadline_missed";
 
 /** Events of messaging channels and deliveries, and changes to a message. `src/channels` shows them to staff. */

@@ -3,7 +3,7 @@
 export { ChannelBadge, ChannelIcon } from "./Badge.tsx";
 export { fallbackOf } from "./composer/fallback.ts";
 export { ChannelNotice, ChannelStatus, FallbackPreview } from "./composer/Hints.tsx";
-export { TemplateDialog } from "./composer/Templates.tsx";
+export { filledTemplate, TemplateDialog, TemplateFields } from "./composer/Templates.tsx";
 export { BlockControl } from "./contact/Block.tsx";
 export { NewMessageButton, NewMessageDialog } from "./contact/NewMessage.tsx";
 export { type Recipient, startableChannels } from "./contact/recipient.ts";

@@ -15,6 +15,7 @@ import {
   customerData,
   enter,
   entryError,
+  findReply,
   isCreated,
   isUsable,
   only,
@@ -26,6 +27,8 @@ import {
 import { calms, Idle, Place } from "./waiting.ts";
 
 const store = new Store("localStorage", "holdfast.");
+/** How often an ended chat that is shown asks whether staff have replied since. */
+const REPLY_CHECK_MS = 60_000;
 
 export class Chat {
   /** The form, the time until the server has answered it, then the conversation until a new one is begun. */
@@ -89,6 +92,17 @@ export class Chat {
     });
     document.addEventListener("visibilitychange", () => this.looked());
     window.addEventListener("focus", () => this.looked());
+    effect(() => {
+      if (this.ended.value !== "over") return;
+      const check = () => void this.openReply();
+      const timer = setInterval(() => isShown.peek() && check(), REPLY_CHECK_MS);
+      document.addEventListener("visibilitychange", check);
+      check();
+      return () => {
+        clearInterval(timer);
+        document.removeEventListener("visibilitychange", check);
+      };
+    });
   }
 
   /** Begins a conversation with what the form holds. */
@@ -135,6 +149,14 @@ export class Chat {
     this.question.value = kept.join("\n\n");
     this.visit = this.visits.get();
     if (isCreated(this.visit)) this.open(this.visit);
+  }
+
+  private async openReply(): Promise<void> {
+    const ended = this.visit;
+    const next = isCreated(ended) && !document.hidden ? await findReply(ended) : null;
+    if (!next || this.visit !== ended) return;
+    this.visits.keep(next);
+    this.open(next);
   }
 
   private leaveLink(): void {

@@ -12,6 +12,7 @@ import { KeyList } from "./commands/KeyList.tsx";
 import { commandOf } from "./commands/keys.ts";
 import { Palette } from "./commands/Palette.tsx";
 import { Embedded, embeddedSession } from "./embedded/Embedded.tsx";
+import { FollowUpSheet } from "./followUps/FollowUpSheet.tsx";
 import { customerName } from "./i18n.ts";
 import { Lines } from "./list/Lines.tsx";
 import { Status } from "./list/Status.tsx";
@@ -94,6 +95,8 @@ function Work({ desk }: { desk: Desk }) {
             <Sheet desk={desk} one={one} onList={() => (isList.value = true)} onPerson={() => page.showPerson()} />
             <Side desk={desk} one={one} isOpen={isPerson.value} onClose={() => (isPerson.value = false)} />
           </div>
+        ) : preview && "reason" in preview ? (
+          <FollowUpSheet key={preview.session} desk={desk} entry={preview} />
         ) : preview ? (
           <Preview key={preview.session} desk={desk} entry={preview} />
         ) : (

@@ -69,6 +69,7 @@ const tabs = {
           "timed_out",
           "flow_out",
           "turned_away",
+          "follow_ups",
           "service_level",
           "asa",
           "longest_wait",

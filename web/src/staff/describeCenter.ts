@@ -37,6 +37,8 @@ export function describeCenter(event: Event, model: ConversationModel): string |
     }
     case "reply_deadline_missed":
       return tStaff(event.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+    case "follow_up_resolved":
+      return event.replied_in ? tStaff("event.followedUp") : tStaff("event.followUpDismissed", { name: actorName(event, model) });
     default:
       event.type satisfies Exclude<Event["type"], CenterEvent>;
       return describeRelated(event, model);

@@ -52,6 +52,7 @@ pub struct Shard {
     pub timers_fired_total: IntCounter,
     pub parked: IntCounter,
     pub unparked: IntCounterVec,
+    pub follow_ups: IntGaugeVec,
     /// Offers by outcome.
     pub offers_total: Offers,
     /// Invitations of colleagues, by mode and result.
@@ -222,6 +223,7 @@ impl Shard {
             timers_fired_total: counter(registry, table::TIMERS_FIRED),
             parked: counter(registry, table::PARKED),
             unparked,
+            follow_ups: gauges(registry, table::FOLLOW_UPS),
             offers_total: Offers::register(registry),
             consults_total: counters(registry, table::CONSULTS),
             queue_waiting: gauges(registry, table::QUEUE_WAITING),

@@ -213,6 +213,8 @@ metrics! {
         "Times that a conversation was parked.";
     UNPARKED = Counter "holdfast_unparked_total" ["why"] "conversations"
         "Parked conversations that woke, by cause: message, due, pull, staff.";
+    FOLLOW_UPS = Gauge "holdfast_follow_ups" ["unit"] "conversations"
+        "Conversations that need a follow-up, as of the previous scrape. Only the matchmaker's node reports it.";
     FILES = Counter "holdfast_files_total" ["result"] "files"
         "File uploads by result: taken (accepted), or the error code (docs/reference/errors.md).";
     FILES_SWEPT = Counter "holdfast_files_swept_total" ["why"] "files"

@@ -7,8 +7,8 @@ use crate::codec::{Redacted, Row};
 use crate::session::content::Rich;
 use crate::session::event::{
     Actor, AfterLeave, AttachmentFailed, AttachmentStored, ChannelEvent, Consult, DeliveryRecorded,
-    DeliveryTarget, Event, Identified, MessageRedacted, Notice, Park, Pull, RemoveDeliveryTarget,
-    ReservationCommand, SessionInit, StartOnChannel, TagChange, Target,
+    DeliveryTarget, Event, FollowUpResolved, Identified, MessageRedacted, Notice, Park, Pull,
+    RemoveDeliveryTarget, ReservationCommand, SessionInit, StartOnChannel, TagChange, Target,
 };
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Terms, Time};
 
@@ -167,6 +167,9 @@ pub enum Act {
     /// The first input of a session that staff start on a channel.
     #[peer(78)]
     StartOnChannel(#[peer(78)] Box<StartOnChannel>),
+    /// Takes a closed conversation off the list "Needs follow-up".
+    #[peer(100)]
+    ResolveFollowUp(#[peer(100)] FollowUpResolved),
     /// Ends the conversation at once, because it is about to be erased.
     #[peer(244)]
     StopForErasure,

@@ -12,6 +12,7 @@
 //! | `decide` | Decides an input |
 //! | `state`, `apply` | The state, and how each event changes it |
 //! | `effects` | What the state needs from the matchmaker, agents' journals and external systems |
+//! | `follow_up` | Whether a closed conversation still needs a reply |
 //! | `view` | Who may see what |
 //!
 //! **Torn decisions.** The journal adopts and publishes the events of a decision together or not at all, but
@@ -27,6 +28,8 @@ mod decide;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod effects;
 pub mod event;
+#[deny(clippy::wildcard_enum_match_arm)]
+mod follow_up;
 pub mod input;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod properties;
@@ -44,6 +47,7 @@ pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, R
 pub use decide::presence::Presence;
 pub use decide::routing::request::requirements;
 pub use effects::{Effect, OutboundId, PendingEffect, outbound};
+pub use follow_up::{FollowUp, FollowUpReason};
 pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub use state::center::consult::{Colleague, OpenConsult};

@@ -1,7 +1,8 @@
 //! What other modules need to know about each kind of act and event. The matches are exhaustive, so a new
 //! kind does not compile until it has a row here.
 
-use crate::session::event::{DeliveryOutcome, EventKind, ReceiptStatus};
+use crate::center::flow::steps::OTHER;
+use crate::session::event::{DeliveryOutcome, EventKind, ReceiptStatus, StepState};
 use crate::session::input::Act;
 use crate::session::sanitize::TextField;
 
@@ -59,6 +60,7 @@ impl Act {
             | Self::AttachmentStored(_)
             | Self::AttachmentFailed(_)
             | Self::Redact { .. }
+            | Self::ResolveFollowUp(_)
             | Self::StopForErasure
             | Self::RemoveFile { .. } => (AfterClose::Allowed, None),
             Self::Create { .. }
@@ -92,7 +94,10 @@ impl EventKind {
             | Self::Unparked(_)
             | Self::TagsChanged(_)
             | Self::ResendRequested(_)
+            | Self::FollowUpResolved(_)
             | Self::ReplyDeadlineMissed(_) => (true, None),
+            // A question in place of a survey answer lists the conversation for a follow-up.
+            Self::Step { state, .. } => (matches!(state, StepState::Done(result) if result == OTHER), None),
             // The change row follows the head, so the search index drops the text promptly.
             Self::MessageRedacted(_) => (true, None),
             Self::DeliveryRecorded(record) => (record.outcome == DeliveryOutcome::Failed, None),
@@ -106,7 +111,6 @@ impl EventKind {
             Self::Left { .. }
             | Self::Away { .. }
             | Self::Back(_)
-            | Self::Step { .. }
             | Self::Offered { .. }
             | Self::OfferEnded { .. }
             | Self::Concluded { .. }

@@ -318,7 +318,7 @@ impl Builder<'_> {
     }
 
     fn finish(mut self) -> Conversation {
-        self.push(Actor::System, Audience::All, EventKind::Closed { why: self.close });
+        self.push(Actor::System, Audience::All, EventKind::Closed { why: self.close, verdict: None });
         for (party, audience) in std::mem::take(&mut self.present) {
             let left = EventKind::Left { party, reason: LeaveReason::Closed, then: AfterLeave::Keep };
             self.push(Actor::System, audience, left);

@@ -195,6 +195,8 @@ pub static METRICS: &[Metric] = &[
         "Missed deadlines for a later reply."),
     total("missed_idle", "Missed idle deadlines", Count, &[MissedIdle],
         "Times that the assigned agent sent the customer nothing for longer than the idle limit."),
+    total("follow_ups", "Needed follow-up", Count, &[FollowUps],
+        "Conversations that ended with an unanswered question or an undelivered reply."),
 ];
 
 #[rustfmt::skip]

@@ -82,7 +82,7 @@ fn count_features(all: &[(Head, Vec<Event>)]) -> BTreeMap<String, usize> {
             EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => Some("missed offer".to_owned()),
             EventKind::Identified(link) if link.previous.is_some() => Some("returning".to_owned()),
             EventKind::Data { set, .. } => set.get("customer.stars").map(|stars| format!("stars {stars}")),
-            EventKind::Closed { why: CloseWhy::AfterLeave } if head.agents.is_empty() => {
+            EventKind::Closed { why: CloseWhy::AfterLeave, .. } if head.agents.is_empty() => {
                 Some("abandon".to_owned())
             }
             _ => None,

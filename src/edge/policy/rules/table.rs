@@ -57,6 +57,7 @@ permissions! {
     ReadHistory      [Held Held Unit No    No   Unit No  ] "Read a customer's other conversations"
     ListRecords      [Own  Own  Unit No    No   Unit No  ] "List, search and export records"
     OpenWorkbins     [Own  Own  Unit No    Own  Unit No  ] "Open workbins and threads"
+    FollowUp         [Unit No   Unit No    No   Unit No  ] "List, read and resolve follow-ups"
     SeeAgents        [Own  Own  Unit Own   No   Unit No  ] "See agents' work on the board and in routing"
     Connect          [Own  Own  Own  Own   Own  Own  Own ] "Open the socket and respond to offers"
     Create           [Unit Unit Unit Unit  Unit Unit Unit] "Create a web chat"

@@ -71,7 +71,10 @@ fn is_human(center: &Center, by: &Actor) -> bool {
 }
 
 /// The templates, with the defaults that the summary's variables can fill in.
-fn templates<'a>(channel: &'a Channel, summary: &Summary) -> Vec<OfferedTemplate<'a>> {
+pub(in crate::edge::staff) fn templates<'a>(
+    channel: &'a Channel,
+    summary: &Summary,
+) -> Vec<OfferedTemplate<'a>> {
     let context = Known::of(summary, "").into_context();
     let render = |default: &String| Some(Template::collapse(&context.render(default).ok()?));
     let offered = channel.templates.iter().map(|(key, template)| {

@@ -1,11 +1,11 @@
 //! Sessions for staff: creating one, inviting a customer, joining, and the status.
 
-mod channel;
+pub(super) mod channel;
 mod events;
 mod files;
 mod redact;
 mod routing;
-mod start;
+pub(super) mod start;
 
 use axum::Json;
 use axum::http::StatusCode;

@@ -16,9 +16,9 @@ use crate::json::acts::{messaging, required};
 use crate::json::bodies::StaffCreate;
 use crate::json::errors::{Code, Problem};
 use crate::session::Refusal;
-use crate::session::event::{MESSAGING_LEVEL, SessionInit, StartOnChannel};
+use crate::session::event::{ChannelOrigin, MESSAGING_LEVEL, Reopened, SessionInit, StartOnChannel};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::messaging::inbound::{ChannelInbox, NextConversation, ThreadState};
+use crate::shard::api::messaging::inbound::{ChannelInbox, ThreadState};
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::text::normalize::fold;
 use crate::text::phone;
@@ -46,24 +46,8 @@ pub(super) async fn on_channel(
     let (channel, unit) = find_channel(&center, &who, &name)?;
     let address = address(&center, channel, &required("to", body.to.clone())?)?;
     let start = parse(body, channel, unit, &who)?;
-    let inbox = caller.inbox(unit)?;
-    let request = Request { shared, inbox, who, id: key.id(shared, None)?, start };
-    match inbox.prepare_conversation(&name, &address).await? {
-        ThreadState::Open(session) => request.find_in(session).await?.map_or_else(|| Ok(open(session)), Ok),
-        ThreadState::Next(next) => {
-            let previous = next.birth.reopened.as_ref().map(|reopened| reopened.reopens);
-            if let Some(previous) = previous.filter(|_| key.0.is_some())
-                && let Some(response) = request.find_in(previous).await?
-            {
-                return Ok(response);
-            }
-            if previous.is_none() && !channel.kind().can_start() {
-                return Err(Problem::malformed("to", "On this channel, the customer must write first."));
-            }
-            require_consent(inbox, &name, &address).await?;
-            request.create(&next).await
-        }
-    }
+    let request = Request { shared, who, id: key.id(shared, None)?, may_be_retry: key.0.is_some(), start };
+    Ok(request.on_channel(caller.inbox(unit)?, (&name, channel), &address).await?.response(shared))
 }
 
 /// The channel and its unit. A channel of another unit does not exist for the caller.
@@ -130,7 +114,8 @@ fn parse(
         channel: None,
     });
     let nick = body.nick.filter(|nick| !nick.trim().is_empty()).unwrap_or_else(|| "Customer".to_owned());
-    let start = StartOnChannel { birth, nick, text: body.text.unwrap_or_default(), rich, reservation: None };
+    let text = body.text.unwrap_or_default();
+    let start = StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: false };
     Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
     Ok(start)
 }
@@ -148,43 +133,95 @@ async fn require_consent(
     flags.block.map_or(Ok(()), |_| Err(Problem::field(Code::NotAllowed, "to", detail)))
 }
 
-/// The error that names the thread's open conversation.
-fn open(session: SessionId) -> Response {
-    let detail = "This customer already has an open conversation on this channel.";
-    let problem = Problem::field(Code::SessionOpen, "to", detail);
+/// The result of a request to start a conversation.
+pub(in crate::edge::staff) enum Started {
+    New(SessionId, Receipt),
+    /// The thread already has this open conversation.
+    Open(SessionId),
+}
+
+impl Started {
+    pub(in crate::edge::staff) fn response(&self, shared: &ApiState) -> Response {
+        match self {
+            Self::New(session, receipt) => invited(shared, *session, None, Some(receipt)),
+            Self::Open(session) => {
+                let detail = "This customer already has an open conversation on this channel.";
+                located(*session, Problem::field(Code::SessionOpen, "to", detail))
+            }
+        }
+    }
+}
+
+/// An error that names a conversation.
+pub(in crate::edge::staff) fn located(session: SessionId, problem: Problem) -> Response {
     ([(LOCATION, format!("/v1/sessions/{session}"))], problem).into_response()
 }
 
 /// A valid request to start a conversation.
-struct Request<'a> {
-    shared: &'a ApiState,
-    inbox: &'a (dyn ChannelInbox + Sync),
-    who: Principal,
-    id: MessageId,
-    start: StartOnChannel,
+pub(in crate::edge::staff) struct Request<'a> {
+    pub shared: &'a ApiState,
+    pub who: Principal,
+    pub id: MessageId,
+    /// Whether the client chose the id.
+    pub may_be_retry: bool,
+    pub start: StartOnChannel,
 }
 
 impl Request<'_> {
-    /// The original response, if an earlier attempt of this request started that conversation.
-    async fn find_in(&self, session: SessionId) -> Result<Option<Response>, Problem> {
+    /// Starts the next conversation in the thread of an address.
+    pub async fn on_channel(
+        &self,
+        inbox: &(dyn ChannelInbox + Sync),
+        (name, channel): (&str, &Channel),
+        address: &str,
+    ) -> Result<Started, Problem> {
+        let next = match inbox.prepare_conversation(name, address).await? {
+            ThreadState::Open(session) => {
+                return Ok(self.find_in(session).await?.unwrap_or(Started::Open(session)));
+            }
+            ThreadState::Next(next) => next,
+        };
+        let previous = next.birth.reopened.as_ref().map(|reopened| reopened.reopens);
+        if let Some(previous) = previous.filter(|_| self.may_be_retry)
+            && let Some(started) = self.find_in(previous).await?
+        {
+            return Ok(started);
+        }
+        if previous.is_none() && !channel.kind().can_start() {
+            return Err(Problem::malformed("to", "On this channel, the customer must write first."));
+        }
+        require_consent(inbox, name, address).await?;
+        let started =
+            self.create(next.session, next.birth.reopened.clone(), next.birth.channel.clone()).await?;
+        if matches!(started, Started::New(..)) {
+            // The row is only a shortcut: without it, the conversation is found from its predecessor.
+            let _ = inbox.record_conversation(&next).await;
+        }
+        Ok(started)
+    }
+
+    /// The original result, if an earlier attempt of this request started that conversation.
+    pub async fn find_in(&self, session: SessionId) -> Result<Option<Started>, Problem> {
         match self.ask(session, self.start.clone()).await {
-            Ok(receipt) => Ok(Some(invited(self.shared, session, None, Some(&receipt)))),
+            Ok(receipt) => Ok(Some(Started::New(session, receipt))),
             Err(RequestError::Refused(refusal)) if refusal != Refusal::IdReused => Ok(None),
             Err(error) => Err(error.into()),
         }
     }
 
-    async fn create(&self, next: &NextConversation) -> Result<Response, Problem> {
+    /// Creates the conversation at this place of its thread.
+    pub async fn create(
+        &self,
+        session: SessionId,
+        reopened: Option<Box<Reopened>>,
+        channel: Option<Box<ChannelOrigin>>,
+    ) -> Result<Started, Problem> {
         let mut start = self.start.clone();
-        start.birth.reopened.clone_from(&next.birth.reopened);
-        start.birth.channel.clone_from(&next.birth.channel);
-        let receipt = match self.ask(next.session, start).await {
-            Err(RequestError::Refused(Refusal::SessionOpen)) => return Ok(open(next.session)),
-            result => result?,
-        };
-        // The row is only a shortcut: without it, the conversation is found from its predecessor.
-        let _ = self.inbox.record_conversation(next).await;
-        Ok(invited(self.shared, next.session, None, Some(&receipt)))
+        (start.birth.reopened, start.birth.channel) = (reopened, channel);
+        match self.ask(session, start).await {
+            Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(Started::Open(session)),
+            result => Ok(Started::New(session, result?)),
+        }
     }
 
     async fn ask(&self, session: SessionId, start: StartOnChannel) -> Result<Receipt, RequestError> {

@@ -31,7 +31,10 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> Conversation {
         reopened: None,
         channel: None,
     });
-    let end = [EventKind::Closed { why: CloseWhy::Asked }, EventKind::Stopped { why: StopWhy::Done }];
+    let end = [
+        EventKind::Closed { why: CloseWhy::Asked, verdict: None },
+        EventKind::Stopped { why: StopWhy::Done },
+    ];
     let kinds = [created].into_iter().chain(texts.iter().copied().map(EventKind::message)).chain(end);
     let event = |(what, seq)| Event {
         seq: Seq(seq),

@@ -47,7 +47,7 @@ fn enum_values() -> Vec<(String, EventKind)> {
         each("then", &thens, |then| EventKind::Left { party, reason: L::Own, then }),
         each("offer-ended", &offers, |why| EventKind::OfferEnded { reservation, why }),
         each("concluded", &concludes, |why| EventKind::Concluded { reservation, agent: agent(), why }),
-        each("closed", &closes, |why| EventKind::Closed { why }),
+        each("closed", &closes, |why| EventKind::Closed { why, verdict: None }),
         each("stopped", &[StopWhy::Done, StopWhy::TooLong], |why| EventKind::Stopped { why }),
         each("file-gone", &deletions, |why| EventKind::FileGone { file: Seq(4), why }),
     ]

@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
+import { FollowUpList } from "../followUps/FollowUpList.tsx";
 import { customerName, tDesk } from "../i18n.ts";
 import { WorkbinLists } from "../parking/WorkbinLists.tsx";
 import type { Desk } from "../state/desk.ts";
@@ -64,6 +65,7 @@ export function Lines({ desk, onCommands, onOpen }: LinesProps) {
             ),
         )}
         <PullQueues desk={desk} />
+        <FollowUpList desk={desk} />
         <WorkbinLists desk={desk} />
       </div>
     </aside>

@@ -53,6 +53,8 @@ export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, m
       if (event.of === "contact") return {};
       return { tags: [...new Set([...facts.tags, ...event.added])].filter((tag) => !event.removed.includes(tag)) };
     }
+    case "follow_up_resolved":
+      return {};
     case "reply_deadline_missed":
       return { overdue: event.kind };
   }

@@ -1,13 +1,14 @@
 /** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
-import type { AgentState, Board, Frame, OfferDetails, WorkbinItem } from "../../api/index.ts";
+import type { AgentState, Board, FollowUpItem, Frame, OfferDetails, WorkbinItem } from "../../api/index.ts";
 import type { Recipient } from "../../channels/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { learnChoices } from "../../staff/choices.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
+import { FollowUps } from "../followUps/followUps.ts";
 import { Workbins } from "../parking/workbins.ts";
 import { followBoard } from "./board.ts";
 import { Conversation } from "./conversation.ts";
@@ -43,8 +44,9 @@ export class Desk {
   readonly offered = new Offers();
   readonly offers = this.offered.all;
   readonly workbins = new Workbins();
-  /** A parked conversation that is shown in place of the chosen one. */
-  readonly preview = signal<WorkbinItem | null>(null);
+  readonly followUps = new FollowUps(this.board);
+  /** A parked or listed conversation that is shown in place of the chosen one. */
+  readonly preview = signal<WorkbinItem | FollowUpItem | null>(null);
   /** The recipient in the "New message" dialog, while that is open. */
   readonly newMessage = signal<Recipient | null>(null);
   /** Conversations whose pull is under way. */
@@ -85,6 +87,7 @@ export class Desk {
   start(): void {
     this.socket.start();
     this.workbins.start();
+    if (!this.only) this.followUps.start();
     // The configuration may have changed since the connection opened, so each conversation reloads it.
     this.ends.push(this.chosen.subscribe((session) => void (session && learnChoices())));
     sweep(this.store, () => this.conversations.value.keys());
@@ -94,6 +97,7 @@ export class Desk {
     clearTimeout(this.reading);
     for (const end of this.ends) end();
     this.workbins.stop();
+    this.followUps.stop();
     this.socket.stop();
   }
 
@@ -122,7 +126,7 @@ export class Desk {
     if (before && before.session !== session) this.closeIfParked(before);
   }
 
-  showPreview(entry: WorkbinItem): void {
+  showPreview(entry: WorkbinItem | FollowUpItem): void {
     batch(() => {
       this.choose(null, false);
       this.preview.value = entry;

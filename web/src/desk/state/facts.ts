@@ -140,6 +140,7 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "parked":
     case "unparked":
     case "tags_changed":
+    case "follow_up_resolved":
     case "reply_deadline_missed":
       return center(facts, event, agent);
     default:

@@ -38,6 +38,8 @@ const de: StaffTexts = {
   "event.unparked.due": "Nicht mehr zurückgestellt: Das Gespräch ist fällig",
   "event.tags": "Tags: {changes}",
   "event.contactTags": "Tags des Kontakts: {changes}",
+  "event.followedUp": "In einem späteren Gespräch beantwortet",
+  "event.followUpDismissed": "{name} hat die Nachverfolgung verworfen",
   "event.missedFirstReply": "Die Frist für die erste Antwort wurde überschritten",
   "event.missedNextReply": "Die Frist für die nächste Antwort wurde überschritten",
 

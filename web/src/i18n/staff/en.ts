@@ -36,6 +36,8 @@ const en = {
   "event.unparked.due": "No longer parked: the due time was reached",
   "event.tags": "Tags: {changes}",
   "event.contactTags": "Contact tags: {changes}",
+  "event.followedUp": "Followed up in a later conversation",
+  "event.followUpDismissed": "{name} dismissed the follow-up",
   "event.missedFirstReply": "The deadline for the first reply was missed",
   "event.missedNextReply": "The deadline for the next reply was missed",
 

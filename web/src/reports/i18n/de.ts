@@ -161,6 +161,7 @@ const de: ReportTexts = {
 
   "metric.started": "Gespräche",
   "metric.closed": "Beendet",
+  "metric.follow_ups": "Nachzuverfolgen",
   "metric.turned_away": "Abgewiesen",
   "metric.offered": "Eingereiht",
   "metric.answered": "Angenommen",

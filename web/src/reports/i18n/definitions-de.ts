@@ -5,6 +5,7 @@ import type { Metric } from "../i18n.ts";
 const de: Record<Metric, string> = {
   started: "Gespräche, die im Zeitraum begonnen haben.",
   closed: "Gespräche, die im Zeitraum beendet wurden.",
+  follow_ups: "Gespräche, die mit einer unbeantworteten Frage oder einer nicht zugestellten Antwort endeten.",
   turned_away:
     "Gespräche, die der Ablauf vor jeder Warteschlange, jedem Agenten, jedem Bot und jeder Frage beendet hat, etwa außerhalb der Öffnungszeiten.",
   offered:

@@ -159,6 +159,7 @@ const en = {
 
   "metric.started": "Conversations",
   "metric.closed": "Closed",
+  "metric.follow_ups": "Needed follow-up",
   "metric.turned_away": "Turned away",
   "metric.offered": "Offered",
   "metric.answered": "Answered",

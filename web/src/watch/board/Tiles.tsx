@@ -1,4 +1,4 @@
-/** The four figures that say how the hour goes; the same on the page and on the wall. */
+/** The figures that say how the hour goes; the same on the page and on the wall. */
 
 import type { Board } from "../../api/index.ts";
 import { duration } from "../../i18n/index.ts";
@@ -45,6 +45,7 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
         heat={waiting > 0 && ready.length === 0 ? "hot" : ""}
       />
       <Tile name={tWatch("tile.open")} value={String(open.length + more.open)} more={tWatch("tile.more", { count: room })} />
+      {!!board.follow_ups && <Tile name={tWatch("tile.followUps")} value={String(board.follow_ups)} more={tWatch("tile.allUnits")} />}
     </dl>
   );
 }

@@ -20,6 +20,8 @@ const de: WatchTexts = {
   "tile.where": "{queue}, Grenze {time}",
   "tile.room": "Haben Platz",
   "tile.signedIn": "von {count} Angemeldeten",
+  "tile.followUps": "Nachzuverfolgen",
+  "tile.allUnits": "in allen Ihren Bereichen",
   "tile.open": "Offene Gespräche",
   "tile.more": "Platz für {count} mehr",
 

@@ -17,6 +17,8 @@ const en = {
   "tile.where": "{queue}, target {time}",
   "tile.room": "Available agents",
   "tile.signedIn": "of {count} signed in",
+  "tile.followUps": "Needs follow-up",
+  "tile.allUnits": "in all your units",
   "tile.open": "Active conversations",
   "tile.more": "capacity for {count} more",
 

@@ -137,6 +137,11 @@ pub const BOARD: Board = Board {
                 )
                 .quiet("no agent has invited a colleague"),
                 lines(
+                    ("Needs follow-up", "short"),
+                    "Closed conversations with an unanswered question or an undelivered reply, by unit.",
+                    &[("max by (unit) (holdfast_follow_ups)", "{{unit}}")],
+                ),
+                lines(
                     ("Parked and woken", "cpm"),
                     "Conversations parked per minute, and those that woke, by cause.",
                     &[

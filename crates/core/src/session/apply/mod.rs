@@ -19,6 +19,7 @@ impl Session {
         self.apply_kind(event);
         self.apply_center(event);
         self.apply_messaging(event);
+        self.apply_follow_up(event);
     }
 
     fn apply_kind(&mut self, event: &Event) {
@@ -64,13 +65,14 @@ impl Session {
             | EventKind::Unparked(_)
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
+            | EventKind::FollowUpResolved(_)
             | messaging_event!()
             | EventKind::Unknown(_) => {}
             EventKind::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),
             EventKind::IdleAlert { closes_at } => {
                 self.idle.alerted_twice = self.idle_closes.replace(*closes_at).is_some()
             }
-            EventKind::Closed { why } => {
+            EventKind::Closed { why, .. } => {
                 self.phase = self.phase.max(Phase::Offline);
                 self.closed = Some(Ended { at: event.at, why: *why });
                 self.line.waiting = false;

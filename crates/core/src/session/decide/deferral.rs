@@ -142,7 +142,6 @@ impl DecisionBuilder<'_> {
     }
 
     /// Makes a new conversation wait for its absent customer, and emails them the messages that follow.
-    #[expect(dead_code, reason = "for replies that staff start")]
     pub(crate) fn await_absent_customer(&mut self) {
         self.mark_deferred(Deferral::Reply);
         if let Some(next) = self.state.email_move(self.rules) {

@@ -272,6 +272,7 @@ impl Session {
             | Act::ReceiveChannelEvent(_)
             | Act::RecordDelivery(_)
             | Act::Redact { .. }
+            | Act::ResolveFollowUp(_)
             | Act::StopForErasure
             | Act::RemoveDeliveryTarget(_)
             | Act::StartOnChannel(_) => {}
@@ -387,7 +388,7 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Adds an event, and applies it to the copy of the state.
     fn push(&mut self, by: Actor, audience: Audience, what: EventKind) {
-        let what = self.fit_to_channel(&by, audience, what);
+        let what = self.with_verdict(&by, self.fit_to_channel(&by, audience, what));
         let state = self.state.to_mut();
         let event = Event { seq: state.seq.next(), at: self.now, by, audience, id: None, masked: 0, what };
         state.apply(&event);

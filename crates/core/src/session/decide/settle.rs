@@ -197,7 +197,7 @@ impl DecisionBuilder<'_> {
         while self.drafts.len() < limits::DECISION_EVENTS {
             let Some(next) = self.state.next_move(self.rules) else { return };
             match next {
-                Next::Close(why) => self.system(Audience::All, EventKind::Closed { why }),
+                Next::Close(why) => self.system(Audience::All, EventKind::Closed { why, verdict: None }),
                 Next::Lose(Work { reservation, agent }) => {
                     let why = ConcludeWhy::Left;
                     self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
@@ -250,10 +250,12 @@ impl DecisionBuilder<'_> {
             }
             Command::PromiseReply => self.promise_reply(),
             Command::Queue { queue, priority } => self.queue(queue, priority),
-            Command::Close => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow }),
+            Command::Close => {
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None })
+            }
             Command::LetGo(text) => {
                 self.say_service_text(text);
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow });
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None });
             }
             Command::Stop => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::Done }),
         }

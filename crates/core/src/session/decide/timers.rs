@@ -258,9 +258,11 @@ impl DecisionBuilder<'_> {
             Due::Slow => self.defer_slow(),
             Due::LongestWait => {
                 self.say_service_text(ServiceText::Waited);
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait });
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait, verdict: None });
             }
-            Due::Invitation => self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait }),
+            Due::Invitation => {
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait, verdict: None })
+            }
             Due::IdleAlert => {
                 let timers = &self.rules.service.timers;
                 let second = timers.idle_alert2_after.filter(|_| self.state.idle_closes.is_none());
@@ -273,7 +275,9 @@ impl DecisionBuilder<'_> {
                 self.system(Audience::All, EventKind::IdleAlert { closes_at });
                 self.say_service_text(ServiceText::Idle);
             }
-            Due::IdleClose => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle }),
+            Due::IdleClose => {
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle, verdict: None })
+            }
             Due::WrapUp => self.conclude_late(),
             Due::Step(result) => self.end_step(result),
             Due::Receipts => self.state.to_mut().last_at = self.now,

@@ -7,6 +7,7 @@
 mod consult;
 mod contact;
 mod deadlines;
+mod follow_up;
 mod messaging;
 mod park;
 mod pull;
@@ -21,6 +22,7 @@ use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, S
 pub use consult::*;
 pub use contact::*;
 pub use deadlines::*;
+pub use follow_up::*;
 pub use messaging::*;
 pub use park::*;
 pub use pull::*;
@@ -141,7 +143,11 @@ pub enum EventKind {
     IdleAlert { #[store(31)] closes_at: Time },
     /// The chat ended; the interaction continues offline.
     #[store(19)]
-    Closed { #[store(12)] why: CloseWhy },
+    Closed {
+        #[store(12)] why: CloseWhy,
+        /// The decision fills it in.
+        #[store(100, level = 4)] verdict: Option<Verdict>,
+    },
     /// The interaction ended and is archived.
     #[store(20)]
     Stopped { #[store(12)] why: StopWhy },
@@ -196,6 +202,8 @@ pub enum EventKind {
     Superseded,
     #[store(81, level = 3)]
     OptOutChanged(#[store(60)] OptOutChanged),
+    #[store(100, level = 4)]
+    FollowUpResolved(#[store(60)] FollowUpResolved),
     #[store(249, level = 3)]
     MessageRedacted(#[store(60)] MessageRedacted),
     /// An event of a newer release. It does not affect the state.

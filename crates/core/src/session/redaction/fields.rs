@@ -80,6 +80,7 @@ impl EventKind {
             | Self::Unparked(_)
             | Self::TagsChanged(_)
             | Self::ReplyDeadlineMissed(_)
+            | Self::FollowUpResolved(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)
             | Self::DeliveryStatus(_)
@@ -117,6 +118,8 @@ impl Session {
             fields.push((format!("nick.{}", here.party.id.0), &mut here.party.nick));
         }
         fields.extend(self.park.current.iter_mut().map(|parking| one("nick.parked", &mut parking.nick)));
+        fields.push(one("nick.customer", &mut self.follow_up.nick));
+        fields.extend(self.follow_up.entry.iter_mut().map(|entry| one("nick.listed", &mut entry.nick)));
         fields.extend(self.tally.disposition.iter_mut().map(|code| one("code", code)));
         fields.extend(
             self.messaging.delivery.targets.iter_mut().filter_map(|state| address(&mut state.target)),

@@ -52,6 +52,7 @@ impl EventKind {
             | Self::Unparked(_)
             | Self::TagsChanged(_)
             | Self::ReplyDeadlineMissed(_)
+            | Self::FollowUpResolved(_)
             | Self::DeliveryTargetAdded(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)

@@ -48,7 +48,7 @@ impl ChannelEvent {
 
 impl StartOnChannel {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        let Self { birth, nick, text, rich, reservation: _ } = self;
+        let Self { birth, nick, text, rich, reservation: _, is_follow_up: _ } = self;
         birth.texts_mut(visit);
         visit(TextField::Party, Text::Line(nick));
         visit(TextField::Message, Text::Lines(text));

@@ -119,6 +119,7 @@ impl Act {
             | Self::Resend { seq: _ }
             | Self::AttachmentFailed(_)
             | Self::Retract { seq: _ }
+            | Self::ResolveFollowUp(_)
             | Self::StopForErasure
             | Self::Redact { redaction: _, audience: _ }
             | Self::Leave { then: _ }

@@ -107,6 +107,7 @@ impl Sizes {
             | Act::AttachmentFailed(_)
             | Act::Retract { .. }
             | Act::Redact { .. }
+            | Act::ResolveFollowUp(_)
             | Act::StopForErasure
             | Act::Leave { .. }
             | Act::Remove { .. }

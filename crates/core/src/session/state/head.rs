@@ -6,6 +6,7 @@ use super::center::park::Parking;
 use super::messaging::delivery::Undelivered;
 use super::{Phase, Session};
 use crate::codec::{Redacted, Row};
+use crate::session::FollowUp;
 use crate::types::{AgentId, ContactId, Seq, SessionId, Time};
 
 /// The state of a record.
@@ -91,6 +92,9 @@ pub struct Head {
     #[store(70)]
     #[show]
     pub channel: Option<String>,
+    /// Its entry in the list "Needs follow-up", also after it is resolved.
+    #[store(100)]
+    pub follow_up: Option<Box<FollowUp>>,
     /// The channels and webhooks to which a delivery has failed.
     #[store(240)]
     #[show]
@@ -98,6 +102,14 @@ pub struct Head {
     /// Whether this is the stub of an erased conversation.
     #[store(244)]
     pub erased: bool,
+}
+
+impl Head {
+    /// Its entry, if it is listed as needing a follow-up.
+    #[must_use]
+    pub fn open_follow_up(&self) -> Option<&FollowUp> {
+        self.follow_up.as_deref().filter(|entry| entry.is_open)
+    }
 }
 
 impl Session {
@@ -135,6 +147,7 @@ impl Session {
             undelivered: self.messaging.delivery.undelivered.clone(),
             missed_deadlines: self.deadlines.missed,
             channel: self.channel().map(|channel| channel.name.clone()),
+            follow_up: self.follow_up.entry.clone(),
             erased: false,
         }
     }

@@ -17,6 +17,7 @@ use crate::center::FilesSent;
 use crate::codec::{Redacted, Row};
 use crate::session::content::Question;
 use crate::session::event::{Actor, AfterLeave, CloseWhy, Party, SessionInit};
+use crate::session::follow_up::FollowUpState;
 use crate::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time};
 
 /// The phase of an interaction.
@@ -117,6 +118,9 @@ pub struct Session {
     #[store(70, default)]
     #[show]
     pub(crate) messaging: messaging::MessagingState,
+    #[store(100, default)]
+    #[show]
+    pub(crate) follow_up: FollowUpState,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -229,6 +233,7 @@ impl Session {
             tags: center::tags::TagState::default(),
             deadlines: center::deadlines::DeadlineState::default(),
             messaging: messaging::MessagingState::default(),
+            follow_up: FollowUpState::default(),
         }
     }
 

@@ -7,6 +7,7 @@ mod endings;
 mod endings_in_line;
 mod files;
 mod flows;
+mod follow_up;
 mod masked;
 mod messaging;
 pub(crate) mod play;

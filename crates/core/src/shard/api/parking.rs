@@ -1,10 +1,13 @@
-//! What staff read about asynchronous conversations: workbins and threads. Any node serves both from the
-//! store, so they may lag by a moment.
+//! What staff read about conversations that no agent has: workbins, follow-ups and threads. Any node serves
+//! them from the store, so they may lag by a moment.
 
 use std::collections::BTreeSet;
 
 use super::{RecordPage, RequestError, Wait};
 use crate::types::{SessionId, WorkbinId};
+
+/// The most follow-ups of one unit that are counted.
+pub const FOLLOW_UPS_COUNTED: u32 = 10_000;
 
 /// One page of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,4 +32,19 @@ pub trait ParkingLists {
 
     /// The conversations of the thread that begins with `first`, oldest first.
     fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;
+
+    /// The id that the conversation after this one in its thread has, or would have.
+    fn successor(&self, session: SessionId) -> SessionId;
+
+    /// The conversations of these units that need a follow-up, oldest first.
+    fn follow_ups(&self, units: Vec<String>, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;
+
+    /// Their number, which may be a few seconds old.
+    fn follow_up_count(&self, units: Vec<String>) -> Wait<Result<u32, RequestError>>;
+
+    /// The number that this node has read last, if any. It starts a new read in the background.
+    fn latest_follow_up_count(&self, units: &[String]) -> Option<u32>;
+
+    /// Makes this node read the unit's follow-ups again, after it has changed one.
+    fn forget_follow_ups(&self, unit: &str);
 }

@@ -187,6 +187,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
         Act::Retract { seq } => matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq),
         Act::Redact { redaction, .. } => same_redaction(redaction, kind),
+        Act::ResolveFollowUp(resolved) => *kind == Kind::FollowUpResolved(*resolved),
         // It has no content.
         Act::StopForErasure => true,
         Act::StartOnChannel(start) => same_start(start, event),

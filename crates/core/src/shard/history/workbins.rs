@@ -1,26 +1,35 @@
-//! The rows that list parked conversations, ordered by due time. A row is only a hint, and counts if the
-//! conversation's head agrees. Keys are never reused, so timestamps are constant.
+//! Workbins and follow-up lists: the rows that a head needs, and pages of the conversations whose heads agree
+//! with their rows. Desks poll these lists, so the callers on a node share first pages and counts.
 
-use bytes::Bytes;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
 use futures_util::future::try_join_all;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use parking_lot::Mutex;
 
+use super::list_rows::{DAYS_LEVEL, Key, List, delete_outdated, first};
+use super::recent_reads::RecentReads;
 use crate::limits;
-use crate::session::{Head, Refusal};
-use crate::shard::api::parking::Paging;
+use crate::runtime::Runtime;
+use crate::session::{FollowUp, Head, Refusal};
+use crate::shard::api::parking::{FOLLOW_UPS_COUNTED, Paging};
 use crate::shard::api::{RecordPage, RequestError};
 use crate::store::contacts::ContactReader;
-use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
-use crate::types::{Seq, SessionId, Time, WorkbinEntry, WorkbinId};
+use crate::store::rows::{Mutation, ReadError, Rows};
+use crate::types::{SessionId, Time, WorkbinEntry};
 
-/// The partitions of a group's workbin, which may hold every parked conversation. Part of the storage format.
-const GROUP_PARTS: u8 = 16;
-const PUT: i64 = 1;
-const DELETE: i64 = 2;
-/// Reads start this many milliseconds in the past. Older entries have woken, and only their tombstones remain.
+/// A workbin is read from this many milliseconds in the past. Older entries have woken, and only their
+/// tombstones remain.
 const LOOK_BACK: u64 = 2 * 3_600_000;
 /// The number of heads that are read at once.
 const CONCURRENT_HEADS: usize = 16;
+/// Milliseconds for which a first page is shared.
+const PAGE_AGE: u64 = 1_000;
+/// The same for a count.
+const COUNT_AGE: u64 = 5_000;
+/// The same for the finding that a workbin has no rows from before level 4.
+const UNDATED_AGE: u64 = 60_000;
 
 /// The rejection of a cursor that no page returned.
 pub(super) const BAD_CURSOR: Refusal = Refusal::Malformed {
@@ -28,204 +37,204 @@ pub(super) const BAD_CURSOR: Refusal = Refusal::Malformed {
     wants: "is invalid: use the value returned with the previous page",
 };
 
-/// A clustering key. The fields are in sort order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Key {
-    due: Time,
-    session: SessionId,
-    seq: Seq,
+/// Rows in order, each with its head if that agrees.
+type Found = Vec<(Key, Option<Head>)>;
+
+fn workbin_row(session: SessionId, entry: &WorkbinEntry) -> (List, Key) {
+    (List::Workbin(entry.workbin.clone()), Key { at: entry.due, session, seq: entry.seq })
 }
 
-impl Key {
-    const fn of(session: SessionId, entry: &WorkbinEntry) -> Self {
-        Self { due: entry.due, session, seq: entry.seq }
-    }
-
-    fn bytes(self) -> Bytes {
-        [&self.due.0.to_be_bytes()[..], &self.session.0, &self.seq.0.to_be_bytes()].concat().into()
-    }
-
-    fn parse(bytes: &[u8]) -> Option<Self> {
-        let (due, rest) = bytes.split_first_chunk::<8>()?;
-        let (session, seq) = rest.split_first_chunk::<16>()?;
-        let seq = Seq(u64::from_be_bytes(seq.try_into().ok()?));
-        Some(Self { due: Time(u64::from_be_bytes(*due)), session: SessionId(*session), seq })
-    }
-
-    fn cursor(self) -> String {
-        format!("{}.{}.{}", self.due.0, self.session, self.seq.0)
-    }
-
-    fn from_cursor(text: &str) -> Option<Self> {
-        let (due, rest) = text.split_once('.')?;
-        let (session, seq) = rest.split_once('.')?;
-        let (due, seq) = (Time(due.parse().ok()?), Seq(seq.parse().ok()?));
-        Some(Self { due, session: SessionId::parse(session)?, seq })
-    }
-
-    /// The smallest key after this one.
-    fn successor(self) -> Bytes {
-        [&self.bytes()[..], &[0]].concat().into()
-    }
-
-    fn delete(self, workbin: &WorkbinId) -> Mutation {
-        let (partition, clustering) = (partition(workbin, self.session.0[15]), self.bytes());
-        Mutation::Delete { table: Table::Workbins, partition, clustering, timestamp: DELETE }
-    }
+fn follow_up_row(head: &Head, entry: &FollowUp) -> (List, Key) {
+    (List::FollowUps(head.unit.clone()), Key { at: entry.since, session: head.id, seq: entry.seq })
 }
 
-const fn parts(workbin: &WorkbinId) -> u8 {
-    match workbin {
-        WorkbinId::Agent(_) => 1,
-        WorkbinId::Group(_) => GROUP_PARTS,
-    }
+/// The row that a head needs.
+fn row_of(head: &Head) -> Option<(List, Key)> {
+    let parked = head.parking.as_ref().and_then(|parking| parking.entry());
+    let follow_up = || head.open_follow_up().map(|entry| follow_up_row(head, entry));
+    parked.map(|entry| workbin_row(head.id, &entry)).or_else(follow_up)
 }
 
-/// The partition of the sessions whose id ends with this byte.
-fn partition(workbin: &WorkbinId, last_byte: u8) -> Bytes {
-    match parts(workbin) {
-        1 => workbin.to_string().into(),
-        parts => format!("{workbin}\0{:x}", last_byte % parts).into(),
-    }
-}
-
-/// The writes that store a session's current entry, and delete the one that it replaces.
+/// The writes that store a session's current entry, and delete the one that it replaces. `now` is the
+/// writer's time from level 4 on.
 #[must_use]
-pub fn rows(session: SessionId, before: Option<&WorkbinEntry>, now: Option<&WorkbinEntry>) -> Vec<Mutation> {
-    let put = now.map(|entry| Mutation::Put {
-        table: Table::Workbins,
-        partition: partition(&entry.workbin, session.0[15]),
-        clustering: Key::of(session, entry).bytes(),
-        value: Bytes::from_static(&[1]),
-        timestamp: PUT,
-    });
-    let replaced = before.filter(|before| Some(*before) != now);
-    put.into_iter().chain(replaced.map(|entry| Key::of(session, entry).delete(&entry.workbin))).collect()
+pub fn rows(
+    session: SessionId,
+    (before, current): (Option<&WorkbinEntry>, Option<&WorkbinEntry>),
+    now: Option<Time>,
+) -> Vec<Mutation> {
+    let row = |entry| workbin_row(session, entry);
+    let puts = current.map(row).map(|(list, key)| list.put(key, now)).unwrap_or_default();
+    let replaced = before.filter(|before| Some(*before) != current).map(row);
+    puts.into_iter().chain(replaced.map(|(list, key)| list.delete(key, now.is_some()))).collect()
 }
 
-/// Reads one page of a workbin, and deletes the outdated rows that it finds.
-///
-/// # Errors
-/// The cursor is invalid, or the store does not respond.
-pub async fn list(
-    (rows, reader): (&dyn Rows, &ContactReader),
-    (workbin, units): (&WorkbinId, &[String]),
-    paging: &Paging,
-    now: Time,
-) -> Result<RecordPage, RequestError> {
-    let mut from = Bytes::copy_from_slice(&now.0.saturating_sub(LOOK_BACK).to_be_bytes());
-    if let Some(cursor) = &paging.cursor {
-        from = from.max(Key::from_cursor(cursor).ok_or(BAD_CURSOR)?.successor());
+/// The writes that make the follow-up list agree with a head.
+#[must_use]
+pub fn follow_up_rows(head: &Head, now: Time) -> Vec<Mutation> {
+    let Some(entry) = &head.follow_up else { return Vec::new() };
+    let (list, key) = follow_up_row(head, entry);
+    if entry.is_open { list.put(key, Some(now)) } else { vec![list.delete(key, true)] }
+}
+
+/// An erasure's deletes of a head's row, in either layout.
+#[must_use]
+pub fn erase_rows(head: &Head) -> Vec<Mutation> {
+    let follow_up = || head.follow_up.as_ref().map(|entry| follow_up_row(head, entry));
+    let Some((list, key)) = row_of(head).or_else(follow_up) else { return Vec::new() };
+    let mut deletes = vec![list.delete(key, false), list.delete(key, true)];
+    deletes.dedup();
+    deletes
+}
+
+/// What the readers on one node share.
+#[derive(Default)]
+pub struct SharedLists {
+    /// By list and number of rows.
+    first_pages: RecentReads<(List, usize), Arc<Found>>,
+    has_undated: RecentReads<List, bool>,
+    counts: RecentReads<List, u32>,
+    /// The latest count of each unit's follow-ups.
+    latest_counts: Mutex<BTreeMap<String, u32>>,
+}
+
+impl SharedLists {
+    /// Makes the next reader of this list go to the store.
+    pub fn forget(&self, outdated: &List) {
+        self.first_pages.forget(|(list, _)| list == outdated);
+        self.counts.forget(|list| list == outdated);
     }
-    let limit = paging.limit.clamp(1, limits::RECORDS_PAGE);
-    let (mut page, mut examined) = (RecordPage::default(), 0);
-    loop {
-        // One more than fits tells whether another page follows.
-        let wanted = limit - page.heads.len() + 1;
-        let found = read((rows, reader), workbin, from, wanted).await.map_err(|_| RequestError::Unknown)?;
-        let Some(last) = found.last().map(|(key, _)| *key) else {
-            return Ok(RecordPage { cursor: None, ..page });
-        };
-        examined += found.len();
-        for (key, head) in found {
-            if page.heads.len() >= limit {
+
+    /// The sum of the units' counts as they were read last; `None` until all have been read.
+    pub fn latest_count(&self, units: &[String]) -> Option<u32> {
+        let counts = self.latest_counts.lock();
+        units.iter().map(|unit| counts.get(unit).copied()).sum()
+    }
+}
+
+/// Reads lists, and deletes the outdated rows that it finds.
+pub struct ListReader {
+    pub rows: Arc<dyn Rows>,
+    pub heads: ContactReader,
+    pub runtime: Arc<dyn Runtime>,
+    pub shared: Arc<SharedLists>,
+    pub level: u32,
+}
+
+impl ListReader {
+    /// One page of the conversations of `units` in these lists, merged by time.
+    ///
+    /// # Errors
+    /// The cursor is invalid, or the store does not respond.
+    pub async fn page(
+        &self,
+        lists: &[List],
+        units: &[String],
+        paging: &Paging,
+    ) -> Result<RecordPage, RequestError> {
+        let cursor = paging.cursor.as_deref().map(|cursor| Key::from_cursor(cursor).ok_or(BAD_CURSOR));
+        let (mut after, limit) = (cursor.transpose()?, paging.limit.clamp(1, limits::RECORDS_PAGE));
+        let (mut page, mut examined) = (RecordPage::default(), 0);
+        loop {
+            // One more than fits tells whether another page follows.
+            let wanted = limit - page.heads.len() + 1;
+            let reads = try_join_all(lists.iter().map(|list| self.rows_after(list, after, wanted)));
+            let reads = reads.await.map_err(|_| RequestError::Unknown)?;
+            let mut found: Vec<_> = reads.iter().flat_map(|found| found.iter()).collect();
+            found.sort_by_key(|(key, _)| *key);
+            found.truncate(wanted);
+            for (key, head) in &found {
+                if page.heads.len() >= limit {
+                    return Ok(page);
+                }
+                (after, page.cursor) = (Some(*key), Some(key.cursor()));
+                let head = head.as_ref().filter(|head| units.contains(&head.unit));
+                page.heads.extend(head.map(|head| (key.session, head.clone())));
+            }
+            if found.len() < wanted {
+                return Ok(RecordPage { cursor: None, ..page });
+            }
+            examined += found.len();
+            if examined >= limits::RECORDS_LOOKED {
                 return Ok(page);
             }
-            page.cursor = Some(key.cursor());
-            page.heads.extend(head.filter(|head| units.contains(&head.unit)).map(|head| (key.session, head)));
         }
-        if examined >= limits::RECORDS_LOOKED {
-            return Ok(page);
-        }
-        from = last.successor();
     }
-}
 
-/// The next rows, each with its head if that agrees.
-async fn read(
-    (rows, reader): (&dyn Rows, &ContactReader),
-    workbin: &WorkbinId,
-    from: Bytes,
-    limit: usize,
-) -> Result<Vec<(Key, Option<Head>)>, ReadError> {
-    let (table, bytes) = (Table::Workbins, limits::PAGE_BYTES);
-    let slice =
-        |partition| Slice { table, partition, from: from.clone(), to: None, limit, bytes, reverse: false };
-    let pages =
-        try_join_all((0..parts(workbin)).map(|part| rows.read(slice(partition(workbin, part))))).await?;
-    let mut keys: Vec<Key> =
-        pages.iter().flat_map(|page| &page.rows).filter_map(|row| Key::parse(&row.clustering)).collect();
-    keys.sort_by_cached_key(|key| key.bytes());
-    keys.truncate(limit);
-    let reads: Vec<_> = keys.iter().map(|key| reader.head(key.session)).collect();
-    let heads: Vec<Option<Head>> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
-    let (mut found, mut mutations) = (Vec::new(), Vec::new());
-    for (key, head) in keys.into_iter().zip(heads) {
-        let entry = head.as_ref().and_then(|head| head.parking.as_ref()?.entry());
-        let agrees =
-            entry.is_some_and(|entry| entry.workbin == *workbin && Key::of(key.session, &entry) == key);
-        // A head that is older than the row may still be on its way.
-        if !agrees && head.as_ref().is_some_and(|head| head.seq > key.seq) {
-            mutations.push(key.delete(workbin));
+    /// The number of rows in a unit's follow-up list, up to [`FOLLOW_UPS_COUNTED`]. It reads no heads.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn count(&self, unit: &str) -> Result<u32, ReadError> {
+        let list = List::FollowUps(unit.to_owned());
+        let read = async {
+            let keys = self.keys(&list, self.start(&list), FOLLOW_UPS_COUNTED as usize).await?;
+            let count = u32::try_from(keys.len()).unwrap_or(FOLLOW_UPS_COUNTED);
+            self.shared.latest_counts.lock().insert(unit.to_owned(), count);
+            Ok(count)
+        };
+        self.shared.counts.get(list.clone(), (self.runtime.monotonic(), COUNT_AGE), read).await
+    }
+
+    fn start(&self, list: &List) -> Key {
+        Key::first_at(match list {
+            List::Workbin(_) => Time(self.runtime.now().0.saturating_sub(LOOK_BACK)),
+            List::FollowUps(_) => Time(0),
+        })
+    }
+
+    async fn rows_after(
+        &self,
+        list: &List,
+        after: Option<Key>,
+        limit: usize,
+    ) -> Result<Arc<Found>, ReadError> {
+        let from = after.map_or(self.start(list), |after| after.successor().max(self.start(list)));
+        let read = async { self.verify(list, self.keys(list, from, limit).await?).await.map(Arc::new) };
+        if after.is_some() || list.is_personal() {
+            return read.await;
         }
-        found.push((key, head.filter(|_| agrees)));
+        self.shared.first_pages.get((list.clone(), limit), (self.runtime.monotonic(), PAGE_AGE), read).await
     }
-    if !mutations.is_empty() {
-        // If this fails, the next reader deletes them.
-        let _ = rows.write(Batch { mutations }).await;
+
+    async fn keys(&self, list: &List, from: Key, limit: usize) -> Result<Vec<Key>, ReadError> {
+        let rows = &*self.rows;
+        if list.is_personal() || self.level < DAYS_LEVEL {
+            return list.read_undated(rows, from, limit).await;
+        }
+        let mut keys = list.read_by_day(rows, (from, limit), self.runtime.now()).await?;
+        let probe = async { Ok(!list.read_undated(rows, self.start(list), 1).await?.is_empty()) };
+        if matches!(list, List::Workbin(_))
+            && self
+                .shared
+                .has_undated
+                .get(list.clone(), (self.runtime.monotonic(), UNDATED_AGE), probe)
+                .await?
+        {
+            keys.extend(list.read_undated(rows, from, limit).await?);
+        }
+        Ok(first(keys, limit))
     }
-    Ok(found)
+
+    async fn verify(&self, list: &List, keys: Vec<Key>) -> Result<Found, ReadError> {
+        let reads: Vec<_> = keys.iter().map(|key| self.heads.stored_head_and_link(key.session)).collect();
+        let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
+        let (mut found, mut deletes) = (Vec::new(), Vec::new());
+        for (key, (head, _)) in keys.into_iter().zip(stored) {
+            let agrees = head.as_ref().and_then(row_of) == Some((list.clone(), key));
+            // A head that is older than the row may still be on its way.
+            if !agrees && head.as_ref().is_some_and(|head| head.erased || head.seq > key.seq) {
+                deletes.push(list.delete(key, false));
+                deletes.extend((self.level >= DAYS_LEVEL).then(|| list.delete(key, true)));
+            }
+            found.push((key, head.filter(|_| agrees)));
+        }
+        deletes.dedup();
+        delete_outdated(&*self.rows, deletes).await;
+        Ok(found)
+    }
 }
 
 #[cfg(test)]
-mod tests {
-    use std::sync::Arc;
-
-    use super::*;
-    use crate::center::Center;
-    use crate::session::{ParkStage, Parking, Session};
-    use crate::store::codec::encode_head;
-    use crate::store::contacts::Hasher;
-    use crate::store::journal::record::put_head;
-    use crate::store::rows::embedded::tests::disk::Disk;
-    use crate::store::rows::embedded::{Options, open_at};
-    use crate::types::JournalId;
-
-    #[tokio::test]
-    async fn the_partitions_of_a_group_are_listed_as_one_by_due_time() {
-        let options = Options { reserve_bytes: 0, die: Arc::new(|_| ()), ..Options::new("unused") };
-        let (store, workbin) =
-            (open_at(Box::new(Disk::new()), options).unwrap(), WorkbinId::Group("g".into()));
-        let sessions: Vec<SessionId> =
-            (0..40_u8).map(|number| SessionId([number.wrapping_mul(37); 16])).collect();
-        let mut mutations = Vec::new();
-        for (session, due) in sessions.iter().zip(1..) {
-            let parking = Parking {
-                stage: ParkStage::Parked,
-                workbin: Some(workbin.clone()),
-                due: Time(due),
-                on_due: Default::default(),
-                seq: Seq(1),
-                nick: String::new(),
-                unread: false,
-                alert_until: None,
-            };
-            mutations.extend(rows(*session, None, parking.entry().as_ref()));
-            let head = Head { parking: Some(Box::new(parking)), ..Session::new(*session).head() };
-            mutations.push(put_head(&JournalId::Session(*session), encode_head(&head), 1));
-        }
-        store.write(Batch { mutations }).await.unwrap();
-        let reader = ContactReader::new(store.clone(), Arc::new(Center::default()), Hasher::new(&[7; 32]));
-        let (mut listed, mut paging) = (Vec::new(), Paging { limit: 3, cursor: None });
-        loop {
-            let page =
-                list((&*store, &reader), (&workbin, &[String::new()]), &paging, Time(0)).await.unwrap();
-            listed.extend(page.heads.iter().map(|(session, _)| *session));
-            paging.cursor = page.cursor;
-            if paging.cursor.is_none() {
-                break;
-            }
-        }
-        assert_eq!(listed, sessions);
-    }
-}
+#[path = "workbins_tests.rs"]
+mod tests;

@@ -6,12 +6,11 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 
-use crate::contact::{ContactRequest, Outcome};
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::nodes::{Method, Owner, Owners, Peers};
-use crate::shard::api::request::Request;
+use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{RequestError, Wait, place};
 use crate::shard::services::local::RemoteShards;
 use crate::shard::wire::{Answer, PeerError, PeerNote};
@@ -67,22 +66,21 @@ impl RemoteShards for PeerShards {
         }
     }
 
-    fn directory(&self, request: ContactRequest) -> Wait<Result<Outcome, RequestError>> {
-        let shard = place::shard_of_directory(self.shards);
+    fn call(&self, request: Request) -> Wait<Result<Response, RequestError>> {
+        let shard = request.shard(self.shards);
         let owner = self.owners.owner(shard);
         let Owner::There(node, _) = &owner else {
             return Box::pin(std::future::ready(Err(RequestError::Unknown)));
         };
         let within = Duration::from_millis(limits::REQUEST_WAIT);
-        let answer =
-            self.peers.call(node, Method::Call, Request::Contact(Box::new(request)).encode(), within);
+        let answer = self.peers.call(node, Method::Call, request.encode(), within);
         let moved = self.owners.changed(shard, owner);
         Box::pin(async move {
             let Either::Left((Ok(answer), _)) = select(answer, moved).await else {
                 return Err(RequestError::Unknown);
             };
             match Answer::decode(&answer) {
-                Ok(Answer(Ok(response))) => response.into_contact(),
+                Ok(Answer(Ok(response))) => Ok(response),
                 Ok(Answer(Err(PeerError::Refused(error)))) => Err(error),
                 Ok(Answer(Err(PeerError::NotOwner { .. } | PeerError::Stale { .. }))) | Err(_) => {
                     Err(RequestError::Unknown)

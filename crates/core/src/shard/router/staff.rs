@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use futures_util::future::try_join_all;
+
 use super::OwnerSearch;
 use super::background::{NodeEraser, NodeSource};
 use crate::agent::event::AgentEvent;
@@ -21,7 +23,8 @@ use crate::shard::api::{
 };
 use crate::shard::config::former::Wanted;
 use crate::shard::config::versions;
-use crate::shard::history::{agent_days, threads, workbins};
+use crate::shard::history::list_rows::List;
+use crate::shard::history::{agent_days, threads};
 use crate::shard::services::NodeServices;
 use crate::store::contacts::ContactReader;
 use crate::types::{AgentId, SessionId, Time, WorkbinId};
@@ -169,9 +172,37 @@ impl<R: NodeRouter> ParkingLists for R {
         units: Vec<String>,
         paging: Paging,
     ) -> Wait<Result<RecordPage, RequestError>> {
-        let (rows, now) = (self.services().rows.clone(), self.services().runtime.now());
-        let reader = self.services().contacts();
-        Box::pin(async move { workbins::list((&*rows, &reader), (&workbin, &units), &paging, now).await })
+        let reader = self.services().lists();
+        Box::pin(async move { reader.page(&[List::Workbin(workbin)], &units, &paging).await })
+    }
+
+    fn follow_ups(&self, units: Vec<String>, paging: Paging) -> Wait<Result<RecordPage, RequestError>> {
+        let reader = self.services().lists();
+        let lists: Vec<_> = units.iter().cloned().map(List::FollowUps).collect();
+        Box::pin(async move { reader.page(&lists, &units, &paging).await })
+    }
+
+    fn follow_up_count(&self, units: Vec<String>) -> Wait<Result<u32, RequestError>> {
+        let reader = self.services().lists();
+        Box::pin(async move {
+            let counts = try_join_all(units.iter().map(|unit| reader.count(unit))).await;
+            Ok(counts.map_err(|_| RequestError::Unknown)?.into_iter().sum())
+        })
+    }
+
+    fn latest_follow_up_count(&self, units: &[String]) -> Option<u32> {
+        let count = self.follow_up_count(units.to_vec());
+        // After a failure, the next caller tries again.
+        self.services().runtime.spawn(Box::pin(async move { drop(count.await) }));
+        self.services().shared_lists.latest_count(units)
+    }
+
+    fn forget_follow_ups(&self, unit: &str) {
+        self.services().shared_lists.forget(&List::FollowUps(unit.to_owned()));
+    }
+
+    fn successor(&self, session: SessionId) -> SessionId {
+        threads::successor(&self.services().hasher, session)
     }
 
     fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>> {

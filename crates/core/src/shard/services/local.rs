@@ -8,9 +8,13 @@ use parking_lot::RwLock;
 use crate::contact::{ContactRequest, Identification, Identify, Outcome};
 use crate::limits;
 use crate::runtime::{mpsc, oneshot, watch};
+use crate::session::input::ActRequest;
 use crate::shard::api::background::import::ToImporter;
 use crate::shard::api::contacts::{DirectoryError, ToDirectory, identification};
+use crate::shard::api::messages::Reply;
 use crate::shard::api::messages::{ErasureOrder, Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession};
+use crate::shard::api::request::{Request, Response};
+use crate::shard::api::{Principal, Receipt};
 use crate::shard::api::{RequestError, Wait, place};
 use crate::types::routing::Estimate;
 use crate::types::{AgentId, SessionId};
@@ -34,8 +38,8 @@ pub trait RemoteShards: Send + Sync + 'static {
     /// To the owner of an agent's journal.
     fn agent(&self, id: &AgentId, what: ToAgent);
 
-    /// Asks the contact directory once, with a deadline.
-    fn directory(&self, request: ContactRequest) -> Wait<Result<Outcome, RequestError>>;
+    /// Asks the owner of the request's shard once, with a deadline.
+    fn call(&self, request: Request) -> Wait<Result<Response, RequestError>>;
 
     /// To the matchmaker; whether it was sent.
     fn matchmaker(&self, what: ToMatchmaker) -> bool;
@@ -53,7 +57,7 @@ impl RemoteShards for NoRemoteShards {
 
     fn agent(&self, _: &AgentId, _: ToAgent) {}
 
-    fn directory(&self, _: ContactRequest) -> Wait<Result<Outcome, RequestError>> {
+    fn call(&self, _: Request) -> Wait<Result<Response, RequestError>> {
         Box::pin(std::future::ready(Err(RequestError::Closing)))
     }
 
@@ -180,7 +184,10 @@ impl LocalShards {
                 crate::metrics::shed("shard_queue");
                 Box::pin(std::future::ready(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER })))
             }
-            Err(Unsent::NotHere(request)) => self.away.directory(*request),
+            Err(Unsent::NotHere(request)) => {
+                let response = self.away.call(Request::Contact(request));
+                Box::pin(async move { response.await?.into_contact() })
+            }
         };
         Box::pin(async move { identification(outcome.await?) })
     }
@@ -226,6 +233,20 @@ impl LocalShards {
                 _ => unreachable!("the message that was sent comes back"),
             })
         })
+    }
+
+    /// Sends an act of the system to a session once, wherever it is. The caller retries after an error.
+    pub fn ask_session(&self, session: SessionId, ask: ActRequest) -> Wait<Result<Receipt, RequestError>> {
+        let who = Principal { by: ask.by.clone(), roles: Vec::new(), units: Vec::new() };
+        let (reply, receipt) = oneshot::channel();
+        match self.session(session, ToSession::Act(who.clone(), ask.clone(), Reply::Once(reply))) {
+            Ok(()) => Box::pin(async move { receipt.await.unwrap_or(Err(RequestError::Unknown)) }),
+            Err(Unsent::Full(_)) => Box::pin(std::future::ready(Err(RequestError::Unknown))),
+            Err(Unsent::NotHere(_)) => {
+                let response = self.away.call(Request::Change { session, who, ask });
+                Box::pin(async move { response.await?.into_receipt() })
+            }
+        }
     }
 
     /// Says something to a session, wherever it is.

@@ -25,6 +25,7 @@ use crate::shard::config::levels::Levels;
 use crate::shard::config::{people, responses, versions};
 use crate::shard::history::records;
 use crate::shard::history::threads::Reopener;
+use crate::shard::history::workbins::{ListReader, SharedLists};
 use crate::shard::services::local::LocalShards;
 use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::takeovers::TakeoverLog;
@@ -65,6 +66,8 @@ pub struct NodeServices {
     /// Places the entries of monthly lists, from level 3 on.
     pub list_writer: Arc<ListWriter>,
     pub page_reads: Arc<page_reads::PageReads>,
+    /// Recent reads of workbins and follow-up lists.
+    pub shared_lists: Arc<SharedLists>,
     /// The jobs that run beside the contact directory.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
     /// The node's files and search index; set soon after it starts.
@@ -91,6 +94,12 @@ impl NodeServices {
     #[must_use]
     pub fn contacts(&self) -> ContactReader {
         ContactReader::new(self.rows.clone(), self.centers.current(), self.hasher.clone())
+    }
+
+    /// Reads workbins and follow-up lists.
+    pub fn lists(&self) -> ListReader {
+        let (rows, runtime, shared) = (self.rows.clone(), self.runtime.clone(), self.shared_lists.clone());
+        ListReader { rows, heads: self.contacts(), runtime, shared, level: self.centers.current().level }
     }
 
     /// Serves [`Request::Reopen`]. `send` takes a request to its owner.

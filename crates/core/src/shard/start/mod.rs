@@ -195,6 +195,7 @@ pub async fn services(
         hasher: Hasher::new(&secret),
         list_writer: Arc::default(),
         page_reads: Arc::default(),
+        shared_lists: Arc::default(),
         secret,
         maintenance_jobs: Default::default(),
         erasure_ports: Arc::default(),

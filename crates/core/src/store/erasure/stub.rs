@@ -80,6 +80,7 @@ impl Stub {
             missed_deadlines: 0,
             channel,
             undelivered: Vec::new(),
+            follow_up: None,
             erased: true,
         }
     }

@@ -134,6 +134,7 @@ impl<'a> Tracker<'a> {
         self.session.apply(event);
         let by = self.names.author(event);
         self.count_volume(event, by);
+        self.count_follow_up();
         match self.names.event(event.seq) {
             Some(kept) => self.dispatch_kept(kept),
             None => self.dispatch(event, by),
@@ -172,7 +173,7 @@ impl<'a> Tracker<'a> {
             EventKind::OfferEnded { why, .. } => self.on_offer_ended(*why),
             EventKind::Concluded { reservation, why, .. } => self.on_concluded(*reservation, *why),
             EventKind::Transferred(_) => self.waits.requeue = Some(Requeue::Transfer),
-            EventKind::Closed { why } => self.on_closed(&event.by, *why),
+            EventKind::Closed { why, .. } => self.on_closed(&event.by, *why),
             EventKind::Identified(link) => self.waits.is_blocked = link.blocked,
             EventKind::ConsultEnded(ended) => self.on_consult_ended(ended.consult),
             EventKind::Parked(_) => self.on_parked(),
@@ -188,6 +189,7 @@ impl<'a> Tracker<'a> {
             | EventKind::ConsultOffered(_)
             | EventKind::ConsultOfferEnded(_)
             | EventKind::TagsChanged(_)
+            | EventKind::FollowUpResolved(_)
             | EventKind::Unknown(_) => {}
         }
     }

@@ -18,6 +18,8 @@ const WEB: &str = "web";
 
 #[derive(Default)]
 pub(super) struct Outcomes<'a> {
+    /// Whether it has been listed as needing a follow-up.
+    was_listed: bool,
     pub disposition: Option<&'a str>,
     /// Whether the flow asked a question before the close.
     pub was_asked: bool,
@@ -72,6 +74,15 @@ impl<'a> Tracker<'a> {
         let cell = self.cell_of(missed.agent.as_ref());
         self.ledger.at(self.now, cell).add(measure, 1);
         self.outcomes.missed_deadlines.insert(name);
+    }
+
+    /// A conversation counts once, when it is first listed.
+    pub(super) fn count_follow_up(&mut self) {
+        if self.session.open_follow_up().is_some() && !std::mem::replace(&mut self.outcomes.was_listed, true)
+        {
+            let cell = self.cell_of(self.engagements.last_agent);
+            self.ledger.at(self.now, cell).add(Measure::FollowUps, 1);
+        }
     }
 
     pub(super) fn on_parked(&mut self) {

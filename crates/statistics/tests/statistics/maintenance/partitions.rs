@@ -159,7 +159,9 @@ fn contacts() -> (u64, u64) {
 fn workbin() -> u64 {
     let entry =
         WorkbinEntry { workbin: WorkbinId::Group("all".into()), due: MARCH, seq: Seq(9), unread: false };
-    largest(ids(PARKED).map(|(id, count)| (workbin_rows(SessionId(id), None, Some(&entry)).remove(0), count)))
+    largest(ids(PARKED).map(|(id, count)| {
+        (workbin_rows(SessionId(id), (None, Some(&entry)), Some(entry.due)).remove(0), count)
+    }))
 }
 
 /// Each parked conversation has a current wake-up and an outdated one.

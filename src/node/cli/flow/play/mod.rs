@@ -383,7 +383,7 @@ impl<'a> Play<'a> {
             }
             EventKind::Disposition { code } => Some(format!("filed {code}")),
             EventKind::IdleAlert { .. } => Some("idle".to_owned()),
-            EventKind::Closed { why } => Some(format!("closed {}", closed(*why))),
+            EventKind::Closed { why, .. } => Some(format!("closed {}", closed(*why))),
             EventKind::Stopped { .. } => Some("over".to_owned()),
             EventKind::Step { step, state: StepState::Entered(entered) } => {
                 self.steps.insert((entered.flow.clone(), step.clone()));

@@ -23,7 +23,7 @@ pub const CUSTOMER_EVENT_TYPES: [&str; 18] = [
 ];
 
 /// The types that only staff see.
-pub const STAFF_EVENT_TYPES: [&str; 26] = [
+pub const STAFF_EVENT_TYPES: [&str; 27] = [
     "assigned",
     "concluded",
     "consult_accepted",
@@ -37,6 +37,7 @@ pub const STAFF_EVENT_TYPES: [&str; 26] = [
     "delivery_target_added",
     "delivery_target_removed",
     "disposition",
+    "follow_up_resolved",
     "identified",
     "note",
     "offer_ended",

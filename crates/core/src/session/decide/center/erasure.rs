@@ -39,7 +39,7 @@ impl DecisionBuilder<'_> {
     fn end_everything(&mut self) {
         self.fail_pending_attachments();
         if self.state.phase == Phase::Online {
-            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked });
+            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict: None });
         }
         self.withdraw(OfferEnd::Withdrawn);
         let consults: Vec<_> = self.state.consults().iter().map(|consult| consult.seq).collect();

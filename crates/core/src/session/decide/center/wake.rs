@@ -107,7 +107,7 @@ impl DecisionBuilder<'_> {
             Some((true, _)) => self.route_woken(),
             Some((false, OnDue::Route)) => self.unpark(&Actor::System, UnparkWhy::Due),
             Some((false, OnDue::Close)) => {
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle })
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle, verdict: None })
             }
         }
     }

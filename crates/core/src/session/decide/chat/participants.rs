@@ -183,7 +183,11 @@ impl DecisionBuilder<'_> {
         if caller.here.is_none() && !caller.can_manage() {
             return Err(Refusal::NotInSession);
         }
-        self.push(caller.by.clone(), Audience::All, EventKind::Closed { why: CloseWhy::Asked });
+        self.push(
+            caller.by.clone(),
+            Audience::All,
+            EventKind::Closed { why: CloseWhy::Asked, verdict: None },
+        );
         Ok(())
     }
 }

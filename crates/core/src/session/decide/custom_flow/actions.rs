@@ -55,7 +55,7 @@ impl<'a> DecisionBuilder<'a> {
             StepAction::Close(said) => {
                 let text = self.message(said);
                 self.say(&text);
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow });
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None });
             }
         }
     }

@@ -276,7 +276,7 @@ impl<'a> DecisionBuilder<'a> {
         match self.first_that_holds(position.flow, next) {
             Some(place) => self.enter_step(position, place),
             None if self.state.phase == Phase::Online => {
-                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow });
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None });
             }
             None => self.continue_after_chat(position),
         }

@@ -226,7 +226,7 @@ impl DecisionBuilder<'_> {
         }
         if self.state.phase == Phase::Online {
             // Staff removed the customer.
-            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Empty });
+            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Empty, verdict: None });
         }
         self.system(Audience::Staff, EventKind::Superseded);
     }

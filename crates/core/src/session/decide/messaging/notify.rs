@@ -75,6 +75,12 @@ impl Session {
         }
     }
 
+    /// Whether a later conversation may email the first customer.
+    pub(in crate::session) fn may_email_customer(&self) -> bool {
+        let is_unsubscribed = self.messaging.notify.email.as_ref().is_some_and(|it| it.is_unsubscribed);
+        self.email_address().is_some() && !is_unsubscribed && !self.has_had_guest()
+    }
+
     pub(in crate::session) fn has_had_guest(&self) -> bool {
         let present = self.present.iter().map(|here| here.party.role);
         let roles = present.chain(self.past.iter().map(|gone| gone.role));

@@ -1,5 +1,6 @@
 //! Starts a conversation on a channel. An agent gets it as in a pull, so the request is decided twice. An API
-//! key's conversation is parked until the customer replies.
+//! key's conversation is parked until the customer replies. The reply to a web chat that needs a
+//! follow-up starts in the same way.
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
@@ -27,12 +28,23 @@ impl Session {
         if self.phase != Phase::Unborn {
             return Err(Refusal::SessionOpen);
         }
-        let origin = start.birth.channel.as_deref().ok_or(Refusal::NoChannel)?;
+        let origin = start.birth.channel.as_deref();
+        if origin.is_none() && !(start.is_follow_up && start.birth.reopened.is_some()) {
+            return Err(Refusal::NoChannel);
+        }
         let mut builder = DecisionBuilder::new(self, rules, now);
         builder.require_collaboration_level()?;
-        builder.create(&request.by, &start.birth, Some(&start.nick), None)?;
-        let target = DeliveryTarget::new(TargetKind::Channel, &origin.name, &origin.address);
-        builder.add_target(DeliveryTarget { party: builder.state.channel_party(), ..target })?;
+        let creator = if start.is_follow_up { &Actor::System } else { &request.by };
+        builder.create(creator, &start.birth, Some(&start.nick), None)?;
+        if let Some(origin) = origin {
+            let target = DeliveryTarget::new(TargetKind::Channel, &origin.name, &origin.address);
+            builder.add_target(DeliveryTarget { party: builder.state.channel_party(), ..target })?;
+        } else {
+            builder.await_absent_customer();
+        }
+        if let (Actor::Staff(agent), true) = (&request.by, start.is_follow_up) {
+            builder.join_as_staff(agent, Audience::All);
+        }
         builder.first_message(request, start)?;
         if let Actor::Staff(agent) = &request.by {
             builder.assign_to_starter(agent, start.reservation)?;

@@ -133,7 +133,11 @@ impl DecisionBuilder<'_> {
                 Some(party) if self.state.served_but(Some(party)) => {
                     self.remove_party(caller, party, LeaveReason::Own)
                 }
-                _ => self.push(caller.by.clone(), Audience::All, EventKind::Closed { why: CloseWhy::Asked }),
+                _ => self.push(
+                    caller.by.clone(),
+                    Audience::All,
+                    EventKind::Closed { why: CloseWhy::Asked, verdict: None },
+                ),
             }
         }
         Ok(())

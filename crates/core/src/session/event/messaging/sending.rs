@@ -70,10 +70,11 @@ impl EventKind {
     }
 }
 
-/// A request by an agent or an API key to start a conversation on a channel.
+/// A request by an agent or an API key to start a conversation on a channel, or by an agent to reply to one that
+/// needs a follow-up.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct StartOnChannel {
-    /// Without a `channel`, the request only finds out whether its id is a duplicate.
+    /// Without a `channel` or `reopened`, the request only finds out whether its id is a duplicate.
     #[peer(1)]
     pub birth: Box<SessionInit>,
     /// The customer's nickname.
@@ -87,4 +88,7 @@ pub struct StartOnChannel {
     /// The agent's capacity. Without it, the session only checks an agent's request.
     #[peer(10)]
     pub reservation: Option<PullReservation>,
+    /// Whether the initial data comes from a listed conversation. The system then counts as the creator.
+    #[peer(100)]
+    pub is_follow_up: bool,
 }

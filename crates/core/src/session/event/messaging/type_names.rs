@@ -38,6 +38,7 @@ impl EventKind {
             Self::Unparked(_) => "unparked",
             Self::TagsChanged(_) => "tags_changed",
             Self::ReplyDeadlineMissed(_) => "reply_deadline_missed",
+            Self::FollowUpResolved(_) => "follow_up_resolved",
             Self::DeliveryTargetAdded(_) => "delivery_target_added",
             Self::DeliveryTargetRemoved(_) => "delivery_target_removed",
             Self::DeliveryRecorded(_) => "delivery_recorded",

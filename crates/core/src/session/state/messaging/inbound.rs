@@ -112,7 +112,8 @@ impl Session {
         (!self.is_open_on_channel()).then_some(Redirect::Closed)
     }
 
-    fn predecessor(&self) -> Option<SessionId> {
+    /// The previous conversation of its thread.
+    pub(crate) fn predecessor(&self) -> Option<SessionId> {
         Some(self.birth.as_ref()?.reopened.as_ref()?.reopens)
     }
 

@@ -12,7 +12,14 @@ const FLOW: &str = r#"{ step = "topic", ask = "What is it about?" }, { step = "q
 fn start(channel: &str, text: &str, rich: Option<Box<Rich>>) -> Act {
     let birth = birth_on(channel, SendHistory::default());
     let (nick, text) = ("Ann".into(), text.into());
-    Act::StartOnChannel(Box::new(StartOnChannel { birth, nick, text, rich, reservation: None }))
+    Act::StartOnChannel(Box::new(StartOnChannel {
+        birth,
+        nick,
+        text,
+        rich,
+        reservation: None,
+        is_follow_up: false,
+    }))
 }
 
 fn agent(session: &Session) -> Option<&str> {

@@ -54,7 +54,7 @@ fn what(what: &EventKind) -> String {
         EventKind::Disposition { code } => format!("filed {code}"),
         EventKind::Note { text } => format!("note {text}"),
         EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
-        EventKind::Closed { why } => format!("closed {why:?}"),
+        EventKind::Closed { why, .. } => format!("closed {why:?}"),
         EventKind::Stopped { why } => format!("stopped {why:?}"),
         EventKind::Settled { errand, .. } => format!("settled {errand:?}"),
         EventKind::FileGone { file, why } => format!("file {file} gone {why:?}"),
@@ -73,6 +73,7 @@ fn what(what: &EventKind) -> String {
         EventKind::Unparked(it) => format!("unparked {:?}", it.why),
         EventKind::TagsChanged(it) => format!("tags {:?} +{:?} -{:?}", it.of, it.add, it.remove),
         EventKind::ReplyDeadlineMissed(it) => format!("missed {:?}", it.kind),
+        EventKind::FollowUpResolved(_) => "follow-up resolved".into(),
         messaging_event!() => messaging(what),
         EventKind::Unknown(_) => "later".into(),
     }

@@ -128,6 +128,8 @@ impl PeerRights {
             contact_id: None,
             contact_verified: false,
             parking: None,
+            // The customer finds the reply through it.
+            follow_up: head.follow_up.filter(|entry| entry.replied_in.is_some()),
             tags: Vec::new(),
             missed_deadlines: 0,
             undelivered: Vec::new(),
@@ -217,6 +219,7 @@ impl PeerRights {
             | Act::Retract { .. }
             | Act::Redact { .. }
             | Act::StartOnChannel(_)
+            | Act::ResolveFollowUp(_)
             | Act::StopForErasure
             | Act::Answer { .. }
             | Act::Turn { .. } => Err(Denied("act")),

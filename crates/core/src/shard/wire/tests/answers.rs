@@ -158,6 +158,7 @@ fn a_head() -> Head {
         missed_deadlines: 0,
         undelivered: Vec::new(),
         channel: None,
+        follow_up: None,
         erased: false,
     }
 }

@@ -7,7 +7,7 @@ use proptest::sample::select;
 
 use super::kinds;
 use super::leaves::*;
-use crate::session::event::{Actor, AfterLeave, Notice, Target};
+use crate::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, Target};
 use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::tests::content;
 use crate::types::*;
@@ -128,6 +128,10 @@ fn acts() -> Vec<(&'static str, Act)> {
         ("leave-close-if-no-agent", Act::Leave { then: AfterLeave::CloseIfNoAgent }),
         ("leave-close", Act::Leave { then: AfterLeave::Close }),
         ("stop-for-erasure", Act::StopForErasure),
+        (
+            "resolve-follow-up",
+            Act::ResolveFollowUp(FollowUpResolved { replied_in: Some(SessionId([8; 16])) }),
+        ),
         ("remove", Act::Remove { party: PartyId(2) }),
         ("close", Act::Close),
         ("accept", Act::Accept { reservation: RESERVATION }),

@@ -13,7 +13,7 @@ use crate::shard::api::background::import::{
 };
 use crate::shard::history::reading::{self, Opened};
 use crate::shard::history::records::{index_names, month};
-use crate::shard::history::threads;
+use crate::shard::history::{threads, workbins};
 use crate::shard::worker::journal::Journals;
 use crate::shard::worker::{BUSY, Completion, Key, Worker};
 use crate::store::codec::decode_head;
@@ -102,6 +102,7 @@ impl Worker {
             .place(lists)
             .into_iter()
             .chain(threads::list_imported(&head))
+            .chain(workbins::follow_up_rows(&head, self.wall_clock()))
             .chain([record::put_head(id, value.to_vec(), stamp)])
             .collect())
     }

@@ -3,7 +3,8 @@
 
 use futures_util::future::OptionFuture;
 
-use crate::session::Head;
+use crate::session::{Head, Session};
+use crate::shard::history::list_rows::DAYS_LEVEL;
 use crate::shard::history::records::{index_names, month, undelivered_rows};
 use crate::shard::history::workbins;
 use crate::shard::worker::journal::{Item, Journals, OpenJournal};
@@ -74,7 +75,9 @@ impl Worker {
         let Some(session) = journal.session() else { return Vec::new() };
         let mut rows = self.record_rows(session.head());
         let entry = workbin_entry(journal);
-        rows.extend(workbins::rows(session.id(), journal.projection.entry.as_deref(), entry.as_ref()));
+        let entries = (journal.projection.entry.as_deref(), entry.as_ref());
+        let now = (self.center.level >= DAYS_LEVEL).then(|| self.wall_clock());
+        rows.extend(workbins::rows(session.id(), entries, now));
         journal.projection.write(journal.window.published(), entry);
         rows
     }
@@ -91,7 +94,9 @@ impl Worker {
             rows.push(record::index(&name, &month, head.started, &id, 1));
         }
         rows.extend(undelivered_rows(&head));
-        if has_level_3 { self.shared.list_writer.place(rows) } else { rows }
+        let mut rows = if has_level_3 { self.shared.list_writer.place(rows) } else { rows };
+        rows.extend(workbins::follow_up_rows(&head, self.wall_clock()));
+        rows
     }
 
     /// The head is stored as of this event. The change row follows it, so that consumers find that head.
@@ -107,6 +112,10 @@ impl Worker {
         let Projection { upto, is_due, .. } = journal.projection;
         if published != journal.window.last() || upto == published || journal.stage.is_leaving() {
             return;
+        }
+        let is_answered_now = |session: &&Session| session.first_reply().is_some_and(|(_, seq)| seq > upto);
+        if let Some(session) = journal.session().filter(is_answered_now) {
+            self.resolve_earlier(session);
         }
         if !is_due && !has_changed(journal) {
             journal.projection.upto = published;

@@ -4,6 +4,7 @@
 mod agents;
 mod attachments;
 pub(super) mod delivery;
+mod follow_up;
 mod identify;
 mod outbound;
 pub(super) mod routing;

@@ -207,6 +207,7 @@ impl TranscriptBuilder {
             | EventKind::Unparked(_)
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
+            | EventKind::FollowUpResolved(_)
             | crate::session::event::messaging_event!()
             | EventKind::Unknown(_) => return None,
         };

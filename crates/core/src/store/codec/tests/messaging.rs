@@ -205,7 +205,8 @@ pub(crate) fn acts() -> Vec<(&'static str, Act)> {
     let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected };
     let reservation = Some(PullReservation { id: ReservationId(7), deadline: Time(99) });
     let (birth, nick) = (Box::new(birth()), "Kim".into());
-    let start = StartOnChannel { birth, nick, text: "x".into(), rich: template(), reservation };
+    let start =
+        StartOnChannel { birth, nick, text: "x".into(), rich: template(), reservation, is_follow_up: false };
     let (text, audience, reply_to) = (String::new(), Audience::All, Some(SEQ));
     let acts = [
         ("send-template", Act::Send { text, rich: template(), audience, reply_to }),

@@ -98,7 +98,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("disposition", EventKind::Disposition { code: "solved".into() }),
         ("note", EventKind::Note { text: "called back".into() }),
         ("idle-alert", EventKind::IdleAlert { closes_at: Time(77) }),
-        ("closed", EventKind::Closed { why: CloseWhy::LongestWait }),
+        ("closed", EventKind::Closed { why: CloseWhy::LongestWait, verdict: None }),
         ("stopped", EventKind::Stopped { why: StopWhy::TooLong }),
         ("settled", EventKind::Settled { reservation, errand: ReservationCommand::Release }),
     ];
@@ -165,10 +165,31 @@ fn full_session() -> Session {
         }
     }
     assert_eq!(session.phase(), Phase::Online);
-    // The golden lines predate reply deadlines and parking.
+    // The golden lines predate reply deadlines, parking and follow-ups.
     session.deadlines = Default::default();
     session.park = Default::default();
+    session.follow_up = Default::default();
     session
+}
+
+fn follow_up() -> [(&'static str, Event); 2] {
+    let closed = EventKind::Closed { why: CloseWhy::Idle, verdict: Some(Verdict::Unanswered) };
+    let resolved = FollowUpResolved { replied_in: Some(SessionId([8; 16])) };
+    [
+        ("closed-unanswered", sample(closed)),
+        ("follow-up-resolved", sample(EventKind::FollowUpResolved(resolved))),
+    ]
+}
+
+#[test]
+fn a_listed_conversation_matches_its_golden_lines() {
+    let mut session = full_session();
+    let message = Event { by: Actor::System, ..sample(EventKind::message("Hello")) };
+    for event in [message].into_iter().chain(follow_up().map(|(_, event)| event)) {
+        session.apply(&event);
+    }
+    let head = [("resolved", session.head())];
+    assert_golden("record_head_follow_up_v1.hex", &head, encode_head, |row| decode_head(session.id(), row));
 }
 
 /// Every sample. Add new ones here: `samples` also builds the golden checkpoint, and must not change.
@@ -177,6 +198,7 @@ fn all_samples() -> Vec<(String, Event)> {
         .into_iter()
         .chain([invited(), gone(), entered(), masked()])
         .chain(super::level_3::events())
+        .chain(follow_up())
         .chain(super::messaging::events());
     plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
 }

@@ -189,7 +189,7 @@ fn ending() -> impl Strategy<Value = EventKind> {
     let close = vec![C::Asked, C::AfterLeave, C::Empty, C::LongestWait, C::Idle, C::Flow];
     prop_oneof![
         time().prop_map(|closes_at| EventKind::IdleAlert { closes_at }),
-        prop::sample::select(close).prop_map(|why| EventKind::Closed { why }),
+        prop::sample::select(close).prop_map(|why| EventKind::Closed { why, verdict: None }),
         prop::sample::select(vec![StopWhy::Done, StopWhy::TooLong])
             .prop_map(|why| EventKind::Stopped { why }),
     ]
@@ -277,7 +277,7 @@ fn unknown_kinds_are_kept_as_raw_bytes() {
         assert_eq!(bytes(&event), row);
     }
     // An unknown code in a known kind is an error.
-    let mut closed = bytes(&sample(EventKind::Closed { why: CloseWhy::Asked }));
+    let mut closed = bytes(&sample(EventKind::Closed { why: CloseWhy::Asked, verdict: None }));
     let why = closed.len() - 2;
     closed[why] = 0x17;
     assert!(matches!(decode_event(Seq(1), &closed), Err(DecodeError::Unknown { value: 0x17, .. })));

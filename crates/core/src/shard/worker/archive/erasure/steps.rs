@@ -141,12 +141,11 @@ impl Prepared {
         Ok(head.unit)
     }
 
-    /// The deletes of the workbin row and of the index rows by contact attribute.
+    /// The deletes of the workbin or follow-up row, and of the index rows by contact attribute.
     async fn index_deletes(&self, head: &Head) -> Result<Vec<Mutation>, ReadError> {
         let shared = &self.erasure.shared;
-        let entry = head.parking.as_ref().and_then(|parking| parking.entry());
         let mut deletes = erase_attribute_rows(&*shared.rows, head, &shared.hasher).await?;
-        deletes.extend(workbins::rows(head.id, entry.as_ref(), None));
+        deletes.extend(workbins::erase_rows(head));
         Ok(deletes)
     }
 

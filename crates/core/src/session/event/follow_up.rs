@@ -1,0 +1,26 @@
+//! The events and the act of the list "Needs follow-up".
+
+use crate::codec::{Row, not_redacted};
+use crate::types::SessionId;
+
+/// The storage level from which conversations are listed.
+pub const FOLLOW_UP_LEVEL: u32 = 4;
+
+/// Whether a chat closed with a question that nobody dealt with. It is stored, so that neither an upgrade nor
+/// a later change of the rule lists old conversations.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum Verdict {
+    #[store(0)] Answered,
+    #[store(1)] Unanswered,
+}
+
+/// The conversation no longer needs a follow-up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct FollowUpResolved {
+    /// The later conversation of the thread in which a person replied; `None` if it was dismissed.
+    #[row(1)]
+    pub replied_in: Option<SessionId>,
+}
+
+not_redacted!(FollowUpResolved);

@@ -1,0 +1,440 @@
+//! Decides whether a conversation needs a follow-up: it closed with a question that no agent or bot dealt
+//! with, or a reply could not be delivered. The rule folds over the events, including those after the close.
+
+mod wording;
+
+use std::collections::VecDeque;
+
+use self::wording::Wording;
+use crate::center::flow::steps::{ANSWERED, OTHER};
+use crate::center::{FieldKind, Service};
+use crate::codec::{Redacted, Row};
+use crate::session::event::{
+    Actor, CloseWhy, DeliveryOutcome, Event, EventKind, LeaveReason, MessageDeleted, Notice, ReceiptStatus,
+    StepState, TargetId, TargetKind, Verdict,
+};
+use crate::session::{Phase, Session};
+use crate::types::{Audience, PartyId, Role, Seq, SessionId, Time};
+
+/// The automatic messages and the failed replies that are remembered. An older message counts as a reply.
+const REMEMBERED: usize = 32;
+/// Form fields that hold a question, whatever their kind. Genesys clients send `subject`.
+const QUESTION_FIELDS: [&str; 3] = ["subject", "question", "message"];
+/// The results of a flow's question that got no answer.
+const UNANSWERED_RESULTS: [&str; 5] = [OTHER, "timeout", "left", "message", "due"];
+
+/// A conversation's entry in the list. It stays after it is resolved, so that its row can be deleted.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct FollowUp {
+    #[store(1)]
+    pub is_open: bool,
+    #[store(2)]
+    #[show]
+    pub reason: FollowUpReason,
+    /// When it was listed.
+    #[store(3)]
+    pub since: Time,
+    /// The event that listed it.
+    #[store(4)]
+    pub seq: Seq,
+    /// The customer's nickname.
+    #[store(5, default)]
+    pub nick: String,
+    /// The first customer, who may read the reply.
+    #[store(6)]
+    pub customer: Option<PartyId>,
+    /// Whether that customer gave an email address and has not unsubscribed.
+    #[store(7)]
+    pub has_email: bool,
+    /// The previous conversation of the thread.
+    #[store(8)]
+    pub previous: Option<SessionId>,
+    /// The later conversation in which a person replied.
+    #[store(9)]
+    pub replied_in: Option<SessionId>,
+}
+
+/// Why a conversation is listed.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum FollowUpReason {
+    #[store(0)] Unanswered,
+    #[store(1)] Undelivered,
+}
+
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub(crate) struct FollowUpState {
+    #[store(1, default)]
+    #[show]
+    exchange: Exchange,
+    /// Set at the close. A resolution changes it to `Answered`.
+    #[store(2)]
+    #[show]
+    verdict: Option<Verdict>,
+    /// The first customer.
+    #[store(3)]
+    customer: Option<PartyId>,
+    #[store(4, default)]
+    pub(super) nick: String,
+    /// The latest automatic messages to the channel.
+    #[store(5)]
+    automatic: VecDeque<Seq>,
+    /// The replies that the channel did not deliver.
+    #[store(6)]
+    failed: VecDeque<Seq>,
+    /// Whether the latest email failed, and the customer has not returned since.
+    #[store(7)]
+    has_email_failed: bool,
+    #[store(8)]
+    pub(super) entry: Option<Box<FollowUp>>,
+    /// The first reply of a person.
+    #[store(9)]
+    first_reply: Option<(Time, Seq)>,
+}
+
+/// Who has the last word in an open chat.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+struct Exchange {
+    /// The most demanding of the customer's messages since the last reply.
+    #[store(1)]
+    pending: Option<Wording>,
+    /// Whether there is only one such message.
+    #[store(2)]
+    is_single: bool,
+    /// The customer's latest message.
+    #[store(3, default)]
+    written: Seq,
+    /// The replies since then.
+    #[store(4, default)]
+    replies: u32,
+    /// Whether the customer has written more than a goodbye.
+    #[store(5)]
+    has_asked: bool,
+    #[store(6)]
+    has_reply: bool,
+    /// Whether an agent has replied since the last transfer.
+    #[store(7)]
+    has_agent_reply: bool,
+    /// Whether the customer was passed on to an agent who has not replied yet.
+    #[store(8)]
+    awaits_agent: bool,
+    /// Whether staff removed the first customer.
+    #[store(9)]
+    is_removed: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Author {
+    Customer,
+    /// An agent or supervisor, also through the provider's own app.
+    Person,
+    /// A bot that is signed in as an agent.
+    BotAgent,
+    /// A flow's bot or an API key.
+    Program,
+    Automatic,
+}
+
+impl Session {
+    /// The conversation's entry, if it is listed.
+    #[must_use]
+    pub fn open_follow_up(&self) -> Option<&FollowUp> {
+        self.follow_up.entry.as_deref().filter(|entry| entry.is_open)
+    }
+
+    /// The first reply of a person, which also resolves the earlier conversations of the thread.
+    #[must_use]
+    pub const fn first_reply(&self) -> Option<(Time, Seq)> {
+        self.follow_up.first_reply
+    }
+
+    /// The verdict if `by` closes the chat now.
+    pub(super) fn verdict(&self, by: &Actor, why: CloseWhy, service: &Service) -> Verdict {
+        let exchange = &self.follow_up.exchange;
+        // After a reply, whoever closes the chat deliberately has decided that the last words were a goodbye.
+        let threshold = match self.closer(by, why) {
+            Author::Person if exchange.has_agent_reply => Wording::Question,
+            Author::Customer if exchange.has_reply => Wording::Statement,
+            Author::Customer | Author::Person | Author::BotAgent | Author::Program | Author::Automatic => {
+                Wording::Polite
+            }
+        };
+        let has_form = self.has_form_question(service);
+        let is_unanswered = exchange.pending >= Some(threshold)
+            || has_form && !exchange.has_reply
+            || (has_form || exchange.has_asked) && exchange.awaits_agent;
+        if is_unanswered && !exchange.is_removed { Verdict::Unanswered } else { Verdict::Answered }
+    }
+
+    fn closer(&self, by: &Actor, why: CloseWhy) -> Author {
+        match why {
+            CloseWhy::Asked => self.author(by),
+            CloseWhy::AfterLeave => {
+                self.past.back().map_or(Author::Automatic, |left| self.author(&Actor::Party(left.id)))
+            }
+            CloseWhy::Empty | CloseWhy::LongestWait | CloseWhy::Idle | CloseWhy::Flow => Author::Automatic,
+        }
+    }
+
+    fn has_form_question(&self, service: &Service) -> bool {
+        let long = service.fields.iter().filter(|field| field.kind == FieldKind::Long);
+        let mut names = long.map(|field| field.name.as_str()).chain(QUESTION_FIELDS);
+        let is_filled =
+            |name| self.data.get(&format!("customer.{name}")).is_some_and(|value| !value.trim().is_empty());
+        self.customer_seen && names.any(is_filled)
+    }
+
+    fn author(&self, by: &Actor) -> Author {
+        let party = match by {
+            Actor::Party(party) => *party,
+            Actor::Staff(_) => return Author::Person,
+            Actor::Integration(_) => return Author::Program,
+            Actor::System => return Author::Automatic,
+        };
+        let here = self.find(party).map(|here| (here.party.role, here.party.agent.is_some()));
+        let past = || self.past.iter().rfind(|past| past.id == party).map(|it| (it.role, it.agent.is_some()));
+        match here.or_else(past) {
+            Some((Role::Customer, _)) => Author::Customer,
+            Some((Role::Agent | Role::Supervisor, _)) => Author::Person,
+            Some((Role::Bot, true)) => Author::BotAgent,
+            Some((Role::Bot, false)) => Author::Program,
+            Some((Role::Flow | Role::System, _)) | None => Author::Automatic,
+        }
+    }
+
+    /// Runs after the rest of the state has been updated.
+    pub(super) fn apply_follow_up(&mut self, event: &Event) {
+        if self.phase == Phase::Online {
+            self.track_exchange(event);
+        } else {
+            self.track_ending(event);
+        }
+        self.track_deliveries(event);
+        match (self.follow_up_reason(), self.follow_up.entry.as_deref_mut().filter(|entry| entry.is_open)) {
+            (Some(reason), Some(entry)) => entry.reason = reason,
+            (Some(reason), None) => self.follow_up.entry = Some(self.new_entry(event, reason)),
+            (None, Some(entry)) => entry.is_open = false,
+            (None, None) => {}
+        }
+    }
+
+    fn follow_up_reason(&self) -> Option<FollowUpReason> {
+        let state = &self.follow_up;
+        // On a channel, a blocked sender's messages are dropped before they reach a conversation.
+        let is_blocked = self.channel().is_none() && self.contact.link.as_ref().is_some_and(|it| it.blocked);
+        match state.verdict.filter(|_| !is_blocked)? {
+            Verdict::Unanswered => Some(FollowUpReason::Unanswered),
+            Verdict::Answered => {
+                (state.has_email_failed || !state.failed.is_empty()).then_some(FollowUpReason::Undelivered)
+            }
+        }
+    }
+
+    fn new_entry(&self, event: &Event, reason: FollowUpReason) -> Box<FollowUp> {
+        Box::new(FollowUp {
+            is_open: true,
+            reason,
+            since: event.at,
+            seq: event.seq,
+            nick: self.follow_up.nick.clone(),
+            customer: self.follow_up.customer.filter(|_| !self.follow_up.exchange.is_removed),
+            has_email: self.may_email_customer(),
+            previous: self.predecessor(),
+            replied_in: None,
+        })
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither ask nor answer")]
+    fn track_exchange(&mut self, event: &Event) {
+        let state = &mut self.follow_up;
+        match &event.what {
+            EventKind::Joined(party) if party.role == Role::Customer && state.customer.is_none() => {
+                (state.customer, state.nick) = (Some(party.id), party.nick.clone());
+            }
+            EventKind::Notice(Notice::Nick(nick))
+                if state.customer.map(Actor::Party) == Some(event.by.clone()) =>
+            {
+                state.nick.clone_from(nick);
+            }
+            EventKind::Left { party, reason: LeaveReason::Removed, .. } => {
+                state.exchange.is_removed |= state.customer == Some(*party);
+            }
+            EventKind::Message { text, .. } => self.track_content(event, Some(text)),
+            EventKind::AttachmentPending(_) | EventKind::Notice(Notice::Url(_) | Notice::File { .. }) => {
+                self.track_content(event, None);
+            }
+            EventKind::MessageDeleted(deleted) => self.track_deletion(deleted),
+            EventKind::Transferred(_) => state.exchange.has_agent_reply = false,
+            EventKind::Queued { .. } => state.exchange.pass_to_agent(),
+            // Customers see only the steps that ask them something.
+            EventKind::Step { state: StepState::Done(result), .. } if event.audience == Audience::All => {
+                state.exchange.end_question(result);
+            }
+            EventKind::Step { state: StepState::Done(result), .. } => match result.as_str() {
+                "agent" | "failed" | "full" => state.exchange.pass_to_agent(),
+                "solved" => state.exchange.awaits_agent = false,
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+
+    /// Tracks a message, file or URL.
+    fn track_content(&mut self, event: &Event, text: Option<&str>) {
+        let meta = event.what.meta();
+        // A channel's file was counted when it was announced.
+        if meta.is_some_and(|meta| meta.attachment.is_some() || meta.skip.is_some()) {
+            return;
+        }
+        let author =
+            if meta.is_some_and(|meta| meta.external) { Author::Person } else { self.author(&event.by) };
+        let is_for_customer = match event.audience {
+            Audience::All => self.has_customer(),
+            Audience::Only(to) => self.find(to).is_some_and(|here| here.party.role == Role::Customer),
+            Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
+        };
+        let state = &mut self.follow_up;
+        match author {
+            Author::Customer => state.exchange.ask(event.seq, text.map_or(Wording::Statement, Wording::of)),
+            Author::Person if is_for_customer => {
+                state.exchange.reply(true);
+                state.first_reply.get_or_insert((event.at, event.seq));
+                // The agent has seen these failures, and has written on.
+                state.failed.clear();
+            }
+            Author::BotAgent | Author::Program if is_for_customer => {
+                state.exchange.reply(author == Author::BotAgent);
+            }
+            Author::Person | Author::BotAgent | Author::Program | Author::Automatic => {}
+        }
+    }
+
+    fn track_deletion(&mut self, deleted: &MessageDeleted) {
+        let mut of_staff = self.messaging.moderation.retractable.iter();
+        let was_reply = of_staff.any(|message| {
+            message.seq == deleted.seq && matches!(message.audience, Audience::All | Audience::Only(_))
+        });
+        let exchange = &mut self.follow_up.exchange;
+        if was_reply && deleted.seq > exchange.written {
+            exchange.replies = exchange.replies.saturating_sub(1);
+            if exchange.replies == 0 && exchange.has_asked {
+                exchange.pending = Some(Wording::Question);
+            }
+        } else if deleted.seq == exchange.written && exchange.is_single {
+            exchange.pending = None;
+        }
+    }
+
+    fn track_ending(&mut self, event: &Event) {
+        if let EventKind::Closed { verdict, .. } = event.what {
+            (self.follow_up.verdict, self.follow_up.exchange.pending) = (verdict, None);
+        } else if let EventKind::Message { text, .. } = &event.what {
+            if self.author(&event.by) == Author::Customer {
+                self.follow_up.exchange.ask(event.seq, Wording::of(text));
+            }
+        } else if let EventKind::Step { state: StepState::Done(result), .. } = &event.what {
+            // The customer wrote something other than an answer to the survey.
+            let state = &mut self.follow_up;
+            let (pending, is_single) = (state.exchange.pending.take(), state.exchange.is_single);
+            if pending >= Some(Wording::Statement) && UNANSWERED_RESULTS.contains(&result.as_str())
+                || pending == Some(Wording::Question) && !is_single
+            {
+                state.verdict = state.verdict.and(Some(Verdict::Unanswered));
+            }
+        } else if let EventKind::FollowUpResolved(resolved) = &event.what {
+            let entry = self.follow_up.entry.take();
+            let entry = entry.unwrap_or_else(|| self.new_entry(event, FollowUpReason::Unanswered));
+            let state = &mut self.follow_up;
+            state.entry =
+                Some(Box::new(FollowUp { is_open: false, replied_in: resolved.replied_in, ..*entry }));
+            (state.verdict, state.has_email_failed) = (Some(Verdict::Answered), false);
+            state.failed.clear();
+        }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern deliveries")]
+    fn track_deliveries(&mut self, event: &Event) {
+        match &event.what {
+            EventKind::Message { .. } | EventKind::Notice(Notice::Url(_))
+                if self.channel().is_some()
+                    && self.author(&event.by) == Author::Automatic
+                    && event.audience == Audience::All =>
+            {
+                remember(&mut self.follow_up.automatic, event.seq);
+            }
+            EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Failed => {
+                self.track_failure(record.target, record.seq);
+            }
+            EventKind::DeliveryStatus(receipt) if receipt.status == ReceiptStatus::Failed => {
+                self.track_failure(receipt.target, receipt.seq);
+            }
+            // A receipt may show that a message whose outcome was unknown has arrived.
+            EventKind::DeliveryStatus(_) => {
+                let outbox = self.messaging.delivery.outbox.as_deref();
+                let tracked = |seq: &Seq| outbox.and_then(|outbox| outbox.find(*seq));
+                self.follow_up.failed.retain(|seq| tracked(seq).is_none_or(|it| it.failed_part.is_some()));
+            }
+            EventKind::ResendRequested(resend) => self.follow_up.failed.retain(|seq| *seq != resend.seq),
+            EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Sent => {
+                self.follow_up.has_email_failed &= self.kind_of(record.target) != Some(TargetKind::Email);
+            }
+            EventKind::Back(party) => {
+                self.follow_up.has_email_failed &= self.follow_up.customer != Some(*party)
+            }
+            _ => {}
+        }
+    }
+
+    fn track_failure(&mut self, target: TargetId, message: Seq) {
+        let (kind, state) = (self.kind_of(target), &mut self.follow_up);
+        match kind {
+            Some(TargetKind::Channel) if !state.automatic.contains(&message) => {
+                remember(&mut state.failed, message);
+            }
+            Some(TargetKind::Email) => state.has_email_failed = state.exchange.has_reply,
+            Some(TargetKind::Channel | TargetKind::Webhook | TargetKind::Push) | None => {}
+        }
+    }
+
+    fn kind_of(&self, target: TargetId) -> Option<TargetKind> {
+        self.target(target).map(|state| state.target.kind)
+    }
+}
+
+impl Exchange {
+    fn ask(&mut self, seq: Seq, wording: Wording) {
+        self.is_single = self.pending.is_none();
+        self.pending = self.pending.max(Some(wording));
+        self.has_asked |= wording > Wording::Goodbye;
+        (self.written, self.replies) = (seq, 0);
+    }
+
+    fn reply(&mut self, is_agents: bool) {
+        (self.pending, self.has_reply) = (None, true);
+        self.replies = self.replies.saturating_add(1);
+        self.has_agent_reply |= is_agents;
+        self.awaits_agent &= !is_agents;
+    }
+
+    /// Whatever was said before a handover, the customer now expects an agent's reply.
+    const fn pass_to_agent(&mut self) {
+        self.awaits_agent |= !self.has_agent_reply;
+    }
+
+    /// A choice is no question, and neither is a typed answer after a reply, as in a survey. Any other typed
+    /// answer may be one.
+    fn end_question(&mut self, result: &str) {
+        let is_consumed = match result {
+            ANSWERED => self.has_reply && self.pending < Some(Wording::Question),
+            choice => !UNANSWERED_RESULTS.contains(&choice),
+        };
+        self.pending.take_if(|_| is_consumed && self.is_single);
+    }
+}
+
+fn remember(messages: &mut VecDeque<Seq>, seq: Seq) {
+    if messages.len() >= REMEMBERED {
+        messages.pop_front();
+    }
+    messages.push_back(seq);
+}

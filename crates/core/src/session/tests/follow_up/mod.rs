@@ -1,0 +1,300 @@
+//! Which endings list a conversation as needing a follow-up.
+
+mod property;
+
+use super::flows::with;
+use super::play::{Play, Start, birth};
+use crate::center::{FieldKind, FormField};
+use crate::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, ChannelReceipt, Correlation,
+    DeliveryOutcome, DeliveryRecorded, FollowUpResolved, Identified, Notice, ReceiptStatus, SessionInit,
+};
+use crate::session::input::{Act, BotAct};
+use crate::session::{Effect, FollowUpReason, OutboundId, Phase};
+use crate::types::{Audience, Seq, SessionId};
+
+const UNANSWERED: Option<FollowUpReason> = Some(FollowUpReason::Unanswered);
+const UNDELIVERED: Option<FollowUpReason> = Some(FollowUpReason::Undelivered);
+const SERVED: &str =
+    "+0s customer creates my parcel is late\n+1s eve reserved\n+1s eve accepts\n+0s journals answer";
+
+const BOT: &str = r#"
+[bot.faq]
+url = "https://example.com/faq"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+[flow]
+main = [
+  { step = "robin", bot = "faq", on = { solved = "bye", failed = "bye" } },
+  { step = "agent", queue = "support", within = "5m" },
+  { step = "bye", close = "Bye" },
+]
+"#;
+const MENU: &str = r#"
+[flow]
+main = [
+  { step = "topic", ask = "Topic?", choices = ["Hours", "Agent", "Note"], on = { Hours = "hours", Note = "note" } },
+  { step = "agent", queue = "support", within = "5m" },
+  { step = "note", ask = "Your message?" },
+  { step = "hours", close = "We are open from nine." },
+  { step = "closed", ask = "How was it?", choices = ["1", "2"], save = "customer.stars" },
+]
+"#;
+
+fn at_level_4(mut play: Play) -> Play {
+    play.center.level = 4;
+    play
+}
+
+fn new() -> Play {
+    at_level_4(Play::at(Start::Unborn))
+}
+
+fn reason(play: &Play) -> Option<FollowUpReason> {
+    play.session.head().open_follow_up().map(|entry| entry.reason)
+}
+
+/// The reason after the script and whatever timers follow it.
+fn ending(mut play: Play, script: &str) -> Option<FollowUpReason> {
+    play.script(script).script("+86400s clock");
+    assert!(play.session.phase() >= Phase::Offline, "{}", play.transcript());
+    reason(&play)
+}
+
+/// Returns whether the bot had a turn.
+fn bot_turn(play: &mut Play, say: Option<&str>, done: Option<&str>) -> bool {
+    let turn = play.session.effects().into_iter().find_map(|effect| match effect.what {
+        Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
+        _ => None,
+    });
+    let Some((party, seq)) = turn else { return false };
+    let acts = say.map(|text| BotAct::Say(text.into())).into_iter().collect();
+    play.ask(Actor::System, Act::Turn { party, seq, acts, done: done.map(str::to_owned) });
+    true
+}
+
+fn receive(play: &mut Play, kind: ChannelEventKind) {
+    let origin = ChannelOrigin { name: "chat".into(), address: "77".into(), ..ChannelOrigin::default() };
+    let birth = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..birth() }));
+    let event = ChannelEvent { address: "77".into(), birth, ..ChannelEvent::new("chat", kind) };
+    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    if let Some(covers) = play.session.pending_identification() {
+        play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers)));
+    }
+}
+
+fn text(text: &str) -> ChannelEventKind {
+    ChannelEventKind::Message(ChannelMessage { text: text.into(), ..ChannelMessage::default() })
+}
+
+/// Records the outcome of every waiting message, and returns the last one.
+fn deliver(play: &mut Play, outcome: DeliveryOutcome) -> Option<Seq> {
+    let mut last = None;
+    while let Some(next) = play.session.next_send().filter(|next| last != Some(next.message)) {
+        last = Some(next.message);
+        let record =
+            DeliveryRecorded { part: next.part, ..DeliveryRecorded::new(next.target, next.message, outcome) };
+        play.ask(Actor::System, Act::RecordDelivery(record));
+    }
+    last
+}
+
+fn fail_by_receipt(play: &mut Play, seq: Seq) {
+    let receipt = ChannelReceipt {
+        status: ReceiptStatus::Failed,
+        of: None,
+        correlation: Some(Correlation { seq, part: 0 }),
+        watermark: None,
+        reason: None,
+        code: None,
+    };
+    receive(play, ChannelEventKind::Receipt(receipt));
+}
+
+fn served_on_channel(automatic: DeliveryOutcome) -> Play {
+    let mut play = new();
+    play.service.greeting = Some("Welcome".into());
+    receive(&mut play, text("My parcel is late"));
+    assert!(deliver(&mut play, automatic).is_some());
+    play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer");
+    play
+}
+
+#[test]
+fn a_customer_who_is_turned_away_or_gives_up_is_listed() {
+    let (mut closed, mut full) = (new(), new());
+    (closed.open, full.waiting) = (false, 100);
+    for play in [closed, full, new()] {
+        assert_eq!(ending(play, "+0s customer creates my parcel is late"), UNANSWERED);
+    }
+    for end in ["customer leaves", "customer closes", "customer disconnects", "sam closes", "crm closes"] {
+        assert_eq!(ending(new(), &format!("+0s customer creates hello\n+9s {end}")), UNANSWERED, "{end}");
+    }
+    assert_eq!(ending(new(), "+0s customer creates\n+9s customer leaves"), None, "nothing was asked");
+}
+
+#[test]
+fn only_a_reply_that_the_customer_can_read_answers_a_question() {
+    for (script, expected) in [
+        ("eve says it is on its way\n+1s eve concludes", None),
+        ("eve whispers customer it is on its way", None),
+        ("eve says it is on its way\n+1s eve signs out", None),
+        ("eve concludes", UNANSWERED),
+        ("eve tells staff no idea\n+1s eve concludes", UNANSWERED),
+        ("eve signs out", UNANSWERED),
+        ("customer leaves\n+1s eve says it is on its way\n+1s eve concludes", UNANSWERED),
+        ("eve says I will transfer you\n+1s eve transfers billing", UNANSWERED),
+        ("eve removes customer\n+1s eve concludes", None),
+    ] {
+        assert_eq!(ending(new(), &format!("{SERVED}\n+1s {script}")), expected, "{script}");
+    }
+}
+
+#[test]
+fn a_goodbye_is_no_question() {
+    for (last_words, end, expected) in [
+        ("see you on Monday then", "eve concludes", None),
+        ("see you on Monday then", "eve leaves closing", None),
+        ("and the invoice?", "eve concludes", UNANSWERED),
+        ("Thanks Eve, enjoy the weekend", "customer closes", None),
+        ("I also need the invoice", "customer closes", UNANSWERED),
+        ("Vielen Dank! 👍", "clock", None),
+        ("Thanks. I also need the invoice", "clock", UNANSWERED),
+    ] {
+        let script = format!("{SERVED}\n+1s eve says tomorrow\n+1s customer says {last_words}\n+1s {end}");
+        assert_eq!(ending(new(), &script), expected, "{last_words}, {end}");
+    }
+}
+
+#[test]
+fn a_retracted_reply_answers_nothing() {
+    let mut play = new();
+    play.service.retract_within = 60_000;
+    play.script(SERVED).script("+1s eve says wrong chat");
+    play.ask(play.by("eve"), Act::Retract { seq: play.session.seq() });
+    assert_eq!(ending(play, "+1s eve concludes"), UNANSWERED);
+}
+
+#[test]
+fn a_file_or_a_form_can_be_the_question() {
+    let mut play = new();
+    play.script("+0s customer creates");
+    let (file, name, mime) = ("f".into(), "a.pdf".into(), "application/pdf".into());
+    let notice = Notice::File { file, name, bytes: 1, mime, meta: None };
+    play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
+    assert_eq!(ending(play, ""), UNANSWERED);
+    for (key, expected) in [("details", UNANSWERED), ("subject", UNANSWERED), ("language", None)] {
+        let mut play = new();
+        let (name, label) = ("details".into(), "Details".into());
+        play.service.fields.push(FormField {
+            name,
+            label,
+            kind: FieldKind::Long,
+            required: false,
+            choices: vec![],
+        });
+        let birth =
+            Box::new(SessionInit { data: [(format!("customer.{key}"), "late".into())].into(), ..birth() });
+        play.ask(play.by("customer"), Act::Create { birth, customer: Some("Ann".into()), text: None });
+        assert_eq!(ending(play, ""), expected, "{key}");
+    }
+}
+
+#[test]
+fn a_bot_answers_unless_it_fails_or_hands_over() {
+    for (say, done, expected) in [
+        (Some("It arrives today"), None, None),
+        (Some("It arrives today"), Some("solved"), None),
+        (None, Some("failed"), UNANSWERED),
+        (Some("I will get an agent"), Some("agent"), UNANSWERED),
+    ] {
+        let mut play = at_level_4(with(BOT));
+        play.script("+0s customer creates my parcel is late");
+        assert!(bot_turn(&mut play, say, done));
+        assert_eq!(ending(play, ""), expected, "{done:?}");
+    }
+}
+
+#[test]
+fn a_choice_and_a_survey_answer_are_no_questions() {
+    for (script, expected) in [
+        ("customer creates\n+1s customer says Hours\n+1s customer says 2", None),
+        ("customer creates my parcel is late\n+1s customer says Hours", UNANSWERED),
+        ("customer creates\n+1s customer says Hours\n+1s customer says and on Sundays?", UNANSWERED),
+        ("customer creates\n+1s customer says Note\n+1s customer says call me back", UNANSWERED),
+        ("customer creates\n+1s customer says Agent\n+1s customer leaves", UNANSWERED),
+    ] {
+        assert_eq!(ending(at_level_4(with(MENU)), &format!("+0s {script}")), expected, "{script}");
+    }
+}
+
+#[test]
+fn a_blocked_customer_is_not_listed() {
+    let mut play = new();
+    play.open = false;
+    let birth =
+        Box::new(SessionInit { contact: [("email".into(), "a@example.com".into())].into(), ..birth() });
+    play.ask(
+        play.by("customer"),
+        Act::Create { birth, customer: Some("Ann".into()), text: Some("Hi".into()) },
+    );
+    let link = Identified { blocked: true, ..Identified::unlinked(play.session.id(), Seq(1)) };
+    play.ask(Actor::System, Act::Identified(link));
+    assert_eq!(ending(play, ""), None);
+}
+
+#[test]
+fn an_undelivered_reply_is_listed_until_the_agent_repairs_it() {
+    for repair in ["", "resend", "write"] {
+        let mut play = served_on_channel(DeliveryOutcome::Sent);
+        play.script("+1s eve says tomorrow");
+        let seq = deliver(&mut play, DeliveryOutcome::Failed).unwrap();
+        match repair {
+            "resend" => play.ask(play.by("eve"), Act::Resend { seq }),
+            "write" => drop(play.script("+1s eve says tomorrow, as I said")),
+            _ => {}
+        }
+        deliver(&mut play, DeliveryOutcome::Sent);
+        assert_eq!(ending(play, "+1s eve concludes"), UNDELIVERED.filter(|_| repair.is_empty()), "{repair}");
+    }
+}
+
+#[test]
+fn a_failed_greeting_is_ignored_and_a_late_failure_of_a_reply_is_not() {
+    let mut play = served_on_channel(DeliveryOutcome::Failed);
+    play.script("+1s eve says tomorrow");
+    let seq = deliver(&mut play, DeliveryOutcome::Sent).unwrap();
+    play.script("+1s eve closes");
+    assert_eq!(reason(&play), None);
+    fail_by_receipt(&mut play, seq);
+    assert_eq!(reason(&play), UNDELIVERED);
+}
+
+#[test]
+fn staff_resolve_a_follow_up_once_even_after_the_stop() {
+    let mut play = new();
+    play.open = false;
+    play.script("+0s customer creates hello");
+    assert_eq!((play.session.phase(), reason(&play)), (Phase::Stopped, UNANSWERED));
+    let (end, dismiss) = (play.session.seq(), Act::ResolveFollowUp(FollowUpResolved { replied_in: None }));
+    play.ask(play.by("customer"), dismiss.clone());
+    assert_eq!(reason(&play), UNANSWERED);
+    play.ask(play.by("eve"), dismiss.clone());
+    play.ask(play.by("adam"), dismiss);
+    assert_eq!((reason(&play), play.session.seq()), (None, end.next()));
+    // A concurrent reply is still stored, so that the customer finds it.
+    let replied_in = Some(SessionId([8; 16]));
+    play.ask(play.by("adam"), Act::ResolveFollowUp(FollowUpResolved { replied_in }));
+    assert_eq!(play.session.head().follow_up.unwrap().replied_in, replied_in);
+}
+
+#[test]
+fn only_a_close_at_level_4_lists_a_conversation() {
+    for (level, expected) in [(3, None), (4, UNANSWERED)] {
+        let mut play = Play::at(Start::Waiting);
+        play.center.level = level;
+        play.script("+1s customer leaves");
+        play.center.level = 4;
+        play.take_over();
+        assert_eq!(reason(&play), expected);
+    }
+}

@@ -1,0 +1,184 @@
+//! Whatever the configuration and whatever happens, each question is dealt with, still open, or listed. The
+//! oracle shares no code with the rule: it knows questions and answers by the texts that the script sends.
+
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::test_runner::RngSeed;
+
+use super::{BOT, MENU, at_level_4, bot_turn, deliver, fail_by_receipt, new, receive, text};
+use crate::center::{AtClosing, OnMissed};
+use crate::session::Phase;
+use crate::session::event::{DeliveryOutcome, Event, EventKind, OnDue, Park, ReceiptStatus};
+use crate::session::input::Act;
+use crate::session::tests::Play;
+use crate::session::tests::flows::with;
+use crate::store::codec::{decode_session, encode_session};
+use crate::types::{Audience, Role};
+
+const QUESTION: &str = "Where is it?";
+const ANSWER: &str = "answer";
+
+const STEPS: [&str; 36] = [
+    "asks",
+    "asks",
+    "asks",
+    "writes thanks",
+    "writes Agent",
+    "writes Note",
+    "customer leaves",
+    "customer closes",
+    "customer disconnects",
+    "customer connects",
+    "serves eve",
+    "serves eve",
+    "serves adam",
+    "eve says answer",
+    "eve says answer",
+    "adam says answer",
+    "eve tells staff answer",
+    "eve signs out",
+    "eve disconnects",
+    "eve transfers billing",
+    "eve concludes",
+    "eve leaves",
+    "sam closes",
+    "parks",
+    "bot answers",
+    "bot answers",
+    "bot agent",
+    "bot failed",
+    "delivers",
+    "delivers",
+    "fails",
+    "fails late",
+    "hours change",
+    "staffing changes",
+    "takeover",
+    "journals answer",
+];
+const DELAYS: [u64; 6] = [100, 100, 2_000, 40_000, 400_000, 90_000_000];
+
+#[derive(Clone, Debug)]
+struct Setup {
+    flow: Option<&'static str>,
+    /// On a channel, asynchronous, open, closing sends customers away, the queue is full, with deadlines.
+    flags: [bool; 6],
+}
+
+fn setup() -> impl Strategy<Value = Setup> {
+    let flags = [0.5, 0.4, 0.8, 0.5, 0.1, 0.4].map(prop::bool::weighted);
+    (select(vec![None, Some(BOT), Some(MENU)]), flags).prop_map(|(flow, flags)| Setup { flow, flags })
+}
+
+fn start(setup: &Setup) -> Play {
+    let [_, is_async, is_open, sends_away, is_full, has_deadlines] = setup.flags;
+    let mut play = setup.flow.map_or_else(new, |flow| at_level_4(with(flow)));
+    (play.open, play.waiting) = (is_open, if is_full { 100 } else { 0 });
+    play.service.greeting = Some("Welcome".into());
+    play.service.asynchronous.enabled = is_async;
+    play.service.at_closing = if sends_away { AtClosing::Close } else { AtClosing::Serve };
+    if has_deadlines {
+        let deadlines = &mut play.service.deadlines;
+        (deadlines.first_reply, deadlines.next_reply) = (Some(30_000), Some(30_000));
+        deadlines.on_missed = Some(OnMissed::Requeue);
+    }
+    play
+}
+
+fn step(play: &mut Play, is_on_channel: bool, step: &str) {
+    let write = |play: &mut Play, words: &str| match play.session.phase() {
+        _ if is_on_channel => receive(play, text(words)),
+        Phase::Unborn => drop(play.script(&format!("+0s customer creates {words}"))),
+        _ => drop(play.script(&format!("+0s customer says {words}"))),
+    };
+    match step.split_once(' ').unwrap_or((step, "")) {
+        ("asks", _) => write(play, QUESTION),
+        ("writes", words) => write(play, words),
+        ("customer", _) if is_on_channel => {}
+        ("serves", who) => drop(play.script(&format!("+0s {who} reserved\n+0s {who} accepts"))),
+        ("parks", _) => play.ask(play.by("eve"), Act::Park(Park { on_due: OnDue::Close, ..Park::default() })),
+        ("bot", "answers") => drop(bot_turn(play, Some(ANSWER), None)),
+        ("bot", done) => drop(bot_turn(play, Some("One moment"), Some(done))),
+        ("delivers", _) => drop(deliver(play, DeliveryOutcome::Sent)),
+        ("fails", "") => drop(deliver(play, DeliveryOutcome::Failed)),
+        ("fails", _) => {
+            let last = play.events.iter().rfind(|event| says(event, ANSWER)).map(|event| event.seq);
+            last.filter(|_| is_on_channel).into_iter().for_each(|seq| fail_by_receipt(play, seq));
+        }
+        ("hours", _) => (play.open, play.closed_at) = (!play.open, play.now),
+        ("staffing", _) => play.staffed = !play.staffed,
+        ("takeover", _) => play.take_over(),
+        _ => drop(play.script(&format!("+0s {step}"))),
+    }
+}
+
+fn says(event: &Event, words: &str) -> bool {
+    event.audience == Audience::All && matches!(&event.what, EventKind::Message { text, .. } if text == words)
+}
+
+fn has_failed(events: &[Event], message: &Event) -> bool {
+    events.iter().any(|event| match &event.what {
+        EventKind::DeliveryRecorded(it) => it.seq == message.seq && it.outcome == DeliveryOutcome::Failed,
+        EventKind::DeliveryStatus(it) => it.seq == message.seq && it.status == ReceiptStatus::Failed,
+        _ => false,
+    })
+}
+
+/// Whether the conversation must be listed (true) or must not be (false); `None` if either is acceptable.
+fn oracle(events: &[Event]) -> Option<bool> {
+    let Some(close) = events.iter().position(|event| matches!(event.what, EventKind::Closed { .. })) else {
+        return Some(false);
+    };
+    let customer = events.iter().find_map(|event| match &event.what {
+        EventKind::Joined(party) if party.role == Role::Customer => Some(party.id),
+        _ => None,
+    })?;
+    let has_left = |event: &Event| matches!(event.what, EventKind::Left { party, .. } if party == customer);
+    let seen = &events[..events.iter().position(has_left).unwrap_or(close).min(close)];
+    let since_question = &seen[seen.iter().rposition(|event| says(event, QUESTION))?..];
+    let mut answers = since_question.iter().filter(|event| says(event, ANSWER));
+    if !answers.any(|answer| !has_failed(events, answer)) {
+        return Some(true);
+    }
+    let is_served = seen.iter().rposition(|event| matches!(event.what, EventKind::Assigned { .. }));
+    let reopens = |event: &Event| match &event.what {
+        EventKind::Message { text, .. } => ["Agent", "Note", QUESTION].contains(&text.as_str()),
+        kind => matches!(kind, EventKind::Transferred(_) | EventKind::Assigned { .. }),
+    };
+    let answer = seen.iter().rposition(|event| says(event, ANSWER))?;
+    let is_settled = is_served.is_some_and(|assigned| assigned < answer)
+        && !events[answer..].iter().any(reopens)
+        && !events.iter().any(|event| has_failed(events, event));
+    is_settled.then_some(false)
+}
+
+fn check(play: &Play) -> Result<(), TestCaseError> {
+    let is_listed = play.session.head().open_follow_up().is_some();
+    prop_assert!(oracle(&play.events).is_none_or(|it| it == is_listed), "{is_listed}\n{}", play.transcript());
+    Ok(())
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 1_000, rng_seed: RngSeed::Fixed(63), ..ProptestConfig::default() })]
+
+    #[test]
+    fn every_question_is_dealt_with_still_open_or_listed(
+        setup in setup(),
+        script in vec((select(&DELAYS[..]), select(&STEPS[..])), 0..30),
+    ) {
+        let mut play = start(&setup);
+        for (delay, next) in [(0, "asks")].into_iter().chain(script) {
+            // Most conversations would otherwise end in the first long pause.
+            let is_brief = next.starts_with("serves") || next.ends_with(ANSWER);
+            play.pass(play.now.plus(if is_brief { 100 } else { delay }));
+            step(&mut play, setup.flags[0], next);
+            check(&play)?;
+        }
+        play.pass(play.now.plus(40 * 86_400_000));
+        check(&play)?;
+        let mut checkpoint = Vec::new();
+        encode_session(&play.session, &mut checkpoint);
+        prop_assert_eq!(decode_session(&checkpoint), Ok(play.session));
+    }
+}

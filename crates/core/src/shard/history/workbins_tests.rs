@@ -1,0 +1,174 @@
+//! The layouts of workbins and follow-up lists, and the reads that they cost.
+
+use std::pin::Pin;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::time::Duration;
+
+use super::*;
+use crate::center::Center;
+use crate::session::{FollowUpReason, ParkStage, Parking, Session};
+use crate::store::codec::encode_head;
+use crate::store::contacts::Hasher;
+use crate::store::journal::record::put_head;
+use crate::store::rows::Batch;
+use crate::store::rows::doubles::{Faulty, Memory};
+use crate::types::{JournalId, Seq, WorkbinId};
+
+const DAY: u64 = 86_400_000;
+
+/// A store that counts its reads, and a clock that the test sets.
+struct World {
+    store: Arc<Faulty<Memory>>,
+    now: AtomicU64,
+}
+
+impl Runtime for World {
+    fn now(&self) -> Time {
+        Time(self.now.load(Relaxed))
+    }
+    fn monotonic(&self) -> u64 {
+        self.now().0 * 1_000_000
+    }
+    fn spawn(&self, _: Pin<Box<dyn Future<Output = ()> + Send>>) {
+        unreachable!("a reader starts no task");
+    }
+    fn sleep(&self, _: Duration) -> Pin<Box<dyn Future<Output = ()> + Send>> {
+        unreachable!("a reader does not wait");
+    }
+    fn beside(&self, work: Box<dyn FnOnce() + Send>) {
+        work();
+    }
+    fn give_up(&self, why: &str) {
+        panic!("{why}");
+    }
+    fn random(&self) -> u128 {
+        0
+    }
+}
+
+fn world() -> (Arc<World>, ListReader) {
+    let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
+    let world = Arc::new(World { store: store.clone(), now: AtomicU64::new(0) });
+    let heads = ContactReader::new(store.clone(), Arc::new(Center::default()), Hasher::new(&[7; 32]));
+    let reader = ListReader { rows: store, heads, runtime: world.clone(), shared: Arc::default(), level: 4 };
+    (world, reader)
+}
+
+impl World {
+    async fn put(&self, head: &Head, mut mutations: Vec<Mutation>) {
+        let stamp = head.seq.0.cast_signed() + 1;
+        mutations.push(put_head(&JournalId::Session(head.id), encode_head(head), stamp));
+        self.store.write(Batch { mutations }).await.unwrap();
+    }
+
+    /// Lets time pass, and returns the number of reads since the last call.
+    fn pass(&self, millis: u64) -> usize {
+        self.now.fetch_add(millis, Relaxed);
+        self.store.take_reads().len()
+    }
+}
+
+fn session(number: u8) -> SessionId {
+    SessionId([number.wrapping_mul(37); 16])
+}
+
+fn group() -> WorkbinId {
+    WorkbinId::Group("g".into())
+}
+
+fn listed(number: u8, unit: &str, since: u64, is_open: bool) -> Head {
+    let entry = FollowUp {
+        is_open,
+        reason: FollowUpReason::Unanswered,
+        since: Time(since),
+        seq: Seq(1),
+        nick: String::new(),
+        customer: None,
+        has_email: false,
+        previous: None,
+        replied_in: None,
+    };
+    let (seq, follow_up) = (Seq(if is_open { 1 } else { 2 }), Some(Box::new(entry)));
+    Head { seq, unit: unit.into(), follow_up, ..Session::new(session(number)).head() }
+}
+
+async fn all(reader: &ListReader, lists: &[List]) -> Vec<SessionId> {
+    let units = ["", "a", "b"].map(str::to_owned);
+    let (mut sessions, mut paging) = (Vec::new(), Paging { limit: 3, cursor: None });
+    loop {
+        let page = reader.page(lists, &units, &paging).await.unwrap();
+        sessions.extend(page.heads.iter().map(|(session, _)| *session));
+        paging.cursor = page.cursor;
+        if paging.cursor.is_none() {
+            return sessions;
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
+    let (world, reader) = world();
+    for number in 0..40 {
+        let parking = Parking {
+            stage: ParkStage::Parked,
+            workbin: Some(group()),
+            due: Time(u64::from(number) * DAY / 7),
+            on_due: Default::default(),
+            seq: Seq(1),
+            nick: String::new(),
+            unread: false,
+            alert_until: None,
+        };
+        let entry = parking.entry();
+        let head = Head { parking: Some(Box::new(parking)), ..Session::new(session(number)).head() };
+        // An entry from before level 4 may also have been written again since.
+        let layouts = [&[None][..], &[Some(Time(0))], &[None, Some(Time(0))]][usize::from(number % 3)];
+        let writes = layouts.iter().flat_map(|now| rows(head.id, (None, entry.as_ref()), *now));
+        world.put(&head, writes.collect()).await;
+    }
+    assert_eq!(all(&reader, &[List::Workbin(group())]).await, (0..40).map(session).collect::<Vec<_>>());
+}
+
+#[tokio::test]
+async fn any_number_of_desks_cost_one_read_a_second_for_an_empty_list() {
+    for (list, first) in [(List::Workbin(group()), 17), (List::FollowUps("a".into()), 1)] {
+        let (world, reader) = world();
+        for expected in [first, 1, 1] {
+            futures_util::future::join_all((0..100).map(|_| all(&reader, std::slice::from_ref(&list)))).await;
+            assert_eq!(world.pass(PAGE_AGE), expected);
+        }
+    }
+}
+
+#[tokio::test]
+async fn follow_ups_never_age_out_and_resolved_days_are_not_read_again() {
+    let (world, reader) = world();
+    let lists = ["a", "b"].map(|unit| List::FollowUps(unit.into()));
+    let head = |number: u8, is_open| {
+        listed(number, ["a", "b"][usize::from(number % 2)], u64::from(number) * DAY, is_open)
+    };
+    for number in 0..20 {
+        world.put(&head(number, true), follow_up_rows(&head(number, true), world.now())).await;
+        world.pass(DAY);
+    }
+    world.pass(3_000 * DAY);
+    assert_eq!(all(&reader, &lists).await, (0..20).map(session).collect::<Vec<_>>());
+    assert_eq!(reader.count("a").await, Ok(10));
+    for number in 1..20 {
+        // One delete is lost.
+        let deletes = follow_up_rows(&head(number, false), world.now()).into_iter().filter(|_| number != 4);
+        world.put(&head(number, false), deletes.collect()).await;
+    }
+    for _ in 0..3 {
+        world.pass(COUNT_AGE);
+        assert_eq!(all(&reader, &lists).await, [session(0)]);
+    }
+    assert_eq!(world.pass(0), 4, "two indexes, one day and one head");
+    // An import writes into a day whose pointer was deleted.
+    let late = listed(99, "a", 2 * DAY, true);
+    world.put(&late, follow_up_rows(&late, world.now())).await;
+    world.pass(COUNT_AGE);
+    assert_eq!(all(&reader, &lists).await, [session(0), session(99)]);
+    world.store.write(Batch { mutations: erase_rows(&late) }).await.unwrap();
+    assert_eq!(reader.count("a").await, Ok(1));
+}

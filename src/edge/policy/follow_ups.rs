@@ -1,0 +1,175 @@
+//! The list "Needs follow-up". It is open to the agents and supervisors of a unit, who may read a conversation
+//! while it is listed.
+
+use std::time::Duration;
+
+use super::{Caller, Permission, Rights};
+use crate::edge::ApiState;
+use crate::edge::auth::Staff;
+use crate::edge::staff::admin::audit::outcome;
+use crate::edge::staff::contacts::errors::unavailable;
+use crate::json::errors::{Code, Problem};
+use crate::session::Refusal;
+use crate::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::parking::Paging;
+use crate::shard::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
+use crate::store::addresses::AddressFlags;
+use crate::types::{MessageId, SessionId};
+
+/// The most later conversations of a thread that one request skips.
+const LATER_MAX: usize = 256;
+/// How long `GET /v1/board` waits for the count.
+const COUNT_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// A conversation of the caller's units that is or was listed.
+pub struct ListedConversation<'a> {
+    caller: &'a Caller,
+    summary: Summary,
+}
+
+/// Where a listed conversation's thread ends.
+pub struct ThreadEnd {
+    /// Its last conversation, which may be open.
+    pub last: Summary,
+    /// The id of the conversation that would continue it.
+    pub next: SessionId,
+}
+
+fn may_count(router: &dyn StaffRouter, who: &Principal) -> bool {
+    let center = router.center();
+    center.level >= FOLLOW_UP_LEVEL && Rights::new(&center, who).may(Permission::FollowUp)
+}
+
+/// The count for the caller's board.
+pub fn latest_follow_up_count(router: &dyn StaffRouter, who: &Principal) -> Option<u32> {
+    may_count(router, who).then(|| router.latest_follow_up_count(&who.units))?
+}
+
+/// An identity that reads what agents see, in the caller's units.
+fn reader(caller: &Staff) -> Principal {
+    Principal { by: Actor::Integration("through".into()), roles: Vec::new(), units: caller.who.units.clone() }
+}
+
+/// A conversation that the caller may read only because it is listed, and the identity for reading it.
+pub(super) async fn listed_summary(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
+    caller: &Staff,
+    session: SessionId,
+) -> Result<Option<(Summary, Principal)>, Problem> {
+    let rights = Rights::new(&shared.center(), &caller.who);
+    if !may_count(router, &caller.who) || rights.unit_wide(Permission::ReadConversation) {
+        return Ok(None);
+    }
+    let head = router.contacts().head(session).await.map_err(unavailable)?;
+    let head = head.filter(|head| head.open_follow_up().is_some());
+    if head.is_none_or(|head| rights.covers_record(Permission::ReadConversation, &head)) {
+        return Ok(None);
+    }
+    let summary = router.summary(reader(caller), session).await?;
+    Ok(summary.head.open_follow_up().is_some().then(|| (summary, reader(caller))))
+}
+
+impl Caller {
+    fn require_follow_ups(&self) -> Result<(), Problem> {
+        self.rights().require(Permission::FollowUp)?;
+        if self.shared.center().level < FOLLOW_UP_LEVEL {
+            return Err(Refusal::LevelTooLow { required: FOLLOW_UP_LEVEL }.into());
+        }
+        Ok(())
+    }
+
+    /// A page of the follow-ups of the caller's units, and their number.
+    pub async fn follow_ups(&self, paging: Paging) -> Result<(RecordPage, u32), Problem> {
+        self.require_follow_ups()?;
+        self.audit_list("follow-ups");
+        let (router, units) = (&self.router, &self.who.units);
+        Ok(tokio::try_join!(router.follow_ups(units.clone(), paging), router.follow_up_count(units.clone()))?)
+    }
+
+    /// Waits briefly until [`latest_follow_up_count`] is recent.
+    pub(super) async fn refresh_follow_up_count(&self) {
+        if may_count(&*self.router, &self.who) {
+            tokio::select! {
+                _ = self.router.follow_up_count(self.who.units.clone()) => {}
+                () = self.shared.runtime.sleep(COUNT_TIMEOUT) => {}
+            }
+        }
+    }
+
+    /// A conversation that is or was listed. Any other does not exist for the caller.
+    pub async fn listed(&self, session: SessionId) -> Result<ListedConversation<'_>, Problem> {
+        let found = async {
+            self.require_follow_ups()?;
+            let summary = self.router.summary(reader(self), session).await?;
+            if summary.head.follow_up.is_none() { Err(Code::NoSession.into()) } else { Ok(summary) }
+        };
+        let found: Result<Summary, Problem> = found.await;
+        self.shared.audit_hourly(&self.event("record_read").object(session), outcome(&found));
+        Ok(ListedConversation { caller: self, summary: found? })
+    }
+
+    /// A blocked customer gets no follow-up. The caller has checked the right to block.
+    pub(super) async fn dismiss_blocked(&self, session: SessionId) -> Result<(), Problem> {
+        if self.shared.center().level >= FOLLOW_UP_LEVEL {
+            self.resolve(session, None).await?;
+        }
+        Ok(())
+    }
+
+    async fn resolve(&self, session: SessionId, replied_in: Option<SessionId>) -> Result<(), RequestError> {
+        // The act sets a state, so a client's retry needs no id of its own.
+        let id = MessageId(format!("follow-up-{:032x}", self.shared.runtime.random()));
+        let act = Act::ResolveFollowUp(FollowUpResolved { replied_in });
+        let request = ActRequest { by: self.who.by.clone(), id, after: None, act };
+        self.router.ask(self.rights().principal(Permission::FollowUp), session, request).await?;
+        self.who.units.iter().for_each(|unit| self.router.forget_follow_ups(unit));
+        Ok(())
+    }
+}
+
+impl ListedConversation<'_> {
+    /// The conversation's state when access was checked.
+    pub const fn summary(&self) -> &Summary {
+        &self.summary
+    }
+
+    /// Takes it off the list without a reply.
+    pub async fn dismiss(&self) -> Result<(), Problem> {
+        let (caller, session) = (self.caller, self.summary.head.id);
+        let work = async { Ok(caller.resolve(session, None).await?) };
+        caller.shared.audit_change(caller.event("follow_up_dismiss").object(session), work).await
+    }
+
+    /// Takes it off the list after a reply in `reply`, which continues `last`. A web customer looks for the
+    /// reply there, so that one is first.
+    pub async fn replied(&self, last: SessionId, reply: SessionId) -> Result<(), Problem> {
+        let session = self.summary.head.id;
+        if self.summary.head.channel.is_none() && last != session && last != reply {
+            self.caller.resolve(last, Some(reply)).await?;
+        }
+        Ok(self.caller.resolve(session, Some(reply)).await?)
+    }
+
+    /// Follows its thread to the end.
+    pub async fn thread_end(&self) -> Result<ThreadEnd, Problem> {
+        let router = &self.caller.router;
+        let mut end = ThreadEnd { last: self.summary.clone(), next: router.successor(self.summary.head.id) };
+        for _ in 0..LATER_MAX {
+            match router.summary(reader(self.caller), end.next).await {
+                Ok(summary) => end.last = summary,
+                Err(RequestError::Refused(Refusal::Erased)) => {}
+                Err(RequestError::Refused(Refusal::NoSession)) => return Ok(end),
+                Err(error) => return Err(error.into()),
+            }
+            end.next = router.successor(end.next);
+        }
+        Err(Code::ReopenExpired.into())
+    }
+
+    /// The flags of the customer's address on a channel.
+    pub async fn address_flags(&self, channel: &str, address: &str) -> Result<AddressFlags, Problem> {
+        Ok(self.caller.router.address_flags(channel, address).await?)
+    }
+}

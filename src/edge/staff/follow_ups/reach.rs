@@ -1,0 +1,92 @@
+//! How a reply would reach the customer of a listed conversation, or why it would not.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::center::Center;
+use crate::edge::policy::{ListedConversation, ThreadEnd};
+use crate::edge::staff::sessions::channel::templates;
+use crate::json::errors::Problem;
+use crate::json::responses::channel::OfferedTemplate;
+use crate::session::{FollowUp, Head};
+use crate::types::Time;
+
+/// How a reply reaches the customer.
+#[derive(Serialize, ToSchema)]
+pub(super) struct FollowUpReach<'a> {
+    via: Via,
+    /// Why there is no better way; absent for `channel` and `email`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    obstacle: Option<Obstacle>,
+    /// With `template`: the channel's templates.
+    templates: Vec<OfferedTemplate<'a>>,
+}
+
+/// `channel`: as any message. `template`: only as an approved template. `email`: by email and in the widget.
+/// `widget`: only if the customer returns to the widget. `none`: a reply is rejected.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = FollowUpVia)]
+pub(super) enum Via {
+    Channel,
+    Template,
+    Email,
+    Widget,
+    None,
+}
+
+/// What keeps a reply from the customer. `session_open`: the thread has an open conversation, where the reply
+/// belongs. `unconfigured`: the service or channel no longer exists.
+#[derive(Clone, Copy, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = FollowUpObstacle)]
+pub(super) enum Obstacle {
+    SessionOpen,
+    Unconfigured,
+    OptedOut,
+    Blocked,
+    ReplyWindowClosed,
+    NoEmailAddress,
+    NoMailServer,
+}
+
+pub(super) async fn of<'a>(
+    center: &'a Center,
+    listed: &ListedConversation<'_>,
+    end: &ThreadEnd,
+    now: Time,
+) -> Result<FollowUpReach<'a>, Problem> {
+    let head = &listed.summary().head;
+    let plain = |(via, obstacle)| Ok(FollowUpReach { via, obstacle, templates: Vec::new() });
+    let impossible = |obstacle| plain((Via::None, Some(obstacle)));
+    if end.last.head.ended.is_none() {
+        return impossible(Obstacle::SessionOpen);
+    }
+    let Some((name, state)) = head.channel.as_deref().zip(end.last.staffing.channel.as_deref()) else {
+        return plain(on_web(center, head));
+    };
+    let Some(channel) = center.configured_channel(name) else { return impossible(Obstacle::Unconfigured) };
+    let flags = listed.address_flags(name, &state.address).await?;
+    if flags.opted_out {
+        return impossible(Obstacle::OptedOut);
+    }
+    if flags.block.is_some() {
+        return impossible(Obstacle::Blocked);
+    }
+    if channel.reply_window().is_none_or(|window| state.history.check_window(window, true, now).is_ok()) {
+        return plain((Via::Channel, None));
+    }
+    let templates = templates(channel, listed.summary());
+    let via = if templates.is_empty() { Via::None } else { Via::Template };
+    Ok(FollowUpReach { via, obstacle: Some(Obstacle::ReplyWindowClosed), templates })
+}
+
+pub(super) fn on_web(center: &Center, head: &Head) -> (Via, Option<Obstacle>) {
+    match head.follow_up.as_deref() {
+        _ if !center.services.contains_key(&head.service) => (Via::None, Some(Obstacle::Unconfigured)),
+        Some(FollowUp { has_email: false, .. }) | None => (Via::Widget, Some(Obstacle::NoEmailAddress)),
+        Some(_) if center.can_email() => (Via::Email, None),
+        Some(_) => (Via::Widget, Some(Obstacle::NoMailServer)),
+    }
+}

@@ -1,0 +1,179 @@
+//! Replies to a listed conversation in the next one of its thread. That one's id follows from the thread, so
+//! of two concurrent replies only the first is sent.
+
+use std::collections::BTreeMap;
+
+use axum::Json;
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::reach::{self, Via};
+use super::resolved;
+use crate::center::Center;
+use crate::contact::signed;
+use crate::edge::auth::Session;
+use crate::edge::http::{Body, Key};
+use crate::edge::policy::{Caller, ListedConversation, Permission, ThreadEnd};
+use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::staff::sessions::start::{Request, Started, located};
+use crate::json::acts::messaging;
+use crate::json::errors::{Code, Problem};
+use crate::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
+use crate::session::input::Act;
+use crate::shard::api::Summary;
+
+/// The attributes and userdata keys that hold an email address.
+const EMAIL_KEYS: [&str; 4] = ["email", "mail", "customer.email", "customer.mail"];
+
+pub(super) fn routes() -> Routes {
+    handlers![reply_to_follow_up]
+}
+
+/// A reply to a conversation that needs a follow-up.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct FollowUpReply {
+    text: Option<String>,
+    /// On a channel: the key of an approved template, which is sent instead of `text`.
+    template: Option<String>,
+    /// The values of the template's placeholders, in order. An empty or missing one takes its default.
+    values: Option<Vec<String>>,
+}
+
+/// The conversation that a reply has started.
+#[derive(Serialize, ToSchema)]
+struct FollowUpReplied {
+    session: String,
+    via: Via,
+    /// Whether this request is a duplicate of an accepted one.
+    repeated: bool,
+}
+
+/// Reply to a conversation that needs a follow-up
+///
+/// The reply starts the next conversation of the thread, which is assigned to the caller. The caller must be
+/// signed in and have free capacity. With an `Idempotency-Key`, a retry returns the same conversation.
+#[utoipa::path(post, path = "/v1/follow-ups/{session}/reply", tag = "follow-ups", request_body = FollowUpReply,
+    params(("Idempotency-Key" = Option<String>, Header)),
+    responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
+        (status = 409, description = "follow_up_resolved or session_open (`Location` names the conversation), \
+            reply_window_closed, opted_out or level_too_low")))]
+async fn reply_to_follow_up(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+    key: Key,
+    Body(body): Body<FollowUpReply>,
+) -> Result<Response, Problem> {
+    let (listed, center) = (caller.listed(session).await?, shared.center());
+    if caller.rights().account().is_none() {
+        let detail = "A reply is assigned to its sender, so an API key cannot send one.";
+        return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
+    }
+    let (who, id) = (caller.acting(Permission::Write)?, key.id(&shared, None)?);
+    let start = first_message(&center, listed.summary(), body)?;
+    let request = Request { shared: &shared, who, id, may_be_retry: key.0.is_some(), start };
+    let work = Box::pin(reply(&center, &caller, &listed, &request));
+    shared.audit_change(caller.event("follow_up_reply").object(session), work).await.or_else(|problem| {
+        if problem.code == Code::FollowUpResolved {
+            Ok(resolved(&listed.summary().head))
+        } else {
+            Err(problem)
+        }
+    })
+}
+
+async fn reply(
+    center: &Center,
+    caller: &Caller,
+    listed: &ListedConversation<'_>,
+    request: &Request<'_>,
+) -> Result<Response, Problem> {
+    let head = &listed.summary().head;
+    let started = match head.follow_up.as_ref().map(|entry| (entry.is_open, entry.replied_in)) {
+        Some((true, _)) => {
+            let end = listed.thread_end().await?;
+            let started = start_next(center, caller, &end, request).await?;
+            if let Started::New(session, _) = started {
+                listed.replied(end.last.head.id, session).await?;
+            }
+            started
+        }
+        Some((false, Some(session))) => request.find_in(session).await?.ok_or(Code::FollowUpResolved)?,
+        Some((false, None)) | None => return Err(Code::FollowUpResolved.into()),
+    };
+    Ok(match started {
+        Started::New(session, receipt) => {
+            let via = if head.channel.is_some() { Via::Channel } else { reach::on_web(center, head).0 };
+            let replied = FollowUpReplied { session: session.to_string(), via, repeated: receipt.repeated };
+            (StatusCode::CREATED, Json(replied)).into_response()
+        }
+        Started::Open(session) => {
+            let detail = "The customer or a colleague has continued this thread in an open conversation.";
+            located(session, Problem { detail: detail.into(), ..Code::SessionOpen.into() })
+        }
+    })
+}
+
+async fn start_next(
+    center: &Center,
+    caller: &Caller,
+    ThreadEnd { last, next }: &ThreadEnd,
+    request: &Request<'_>,
+) -> Result<Started, Problem> {
+    let head = &last.head;
+    if let Some((name, state)) = head.channel.as_deref().zip(last.staffing.channel.as_deref()) {
+        let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
+        let inbox = caller.inbox(&request.start.birth.unit)?;
+        return request.on_channel(inbox, (name, channel), &state.address).await;
+    }
+    if request.may_be_retry
+        && let Some(started) = request.find_in(head.id).await?
+    {
+        return Ok(started);
+    }
+    if head.ended.is_none() {
+        return Ok(Started::Open(head.id));
+    }
+    let reopened = Reopened { thread: head.thread.unwrap_or(head.id), reopens: head.id, last_agent: None };
+    caller.inbox(&request.start.birth.unit)?;
+    request.create(*next, Some(Box::new(reopened)), None).await
+}
+
+/// The act, still without its place in the thread. It inherits who the customer is and what they entered.
+fn first_message(center: &Center, listed: &Summary, body: FollowUpReply) -> Result<StartOnChannel, Problem> {
+    let rich = messaging::template(body.template, body.values, body.text.is_some())?;
+    if rich.is_none() && body.text.is_none() {
+        return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
+    }
+    let head = &listed.head;
+    let service = match &head.channel {
+        Some(name) => &center.configured_channel(name).ok_or(Code::NoChannel)?.service,
+        None => &head.service,
+    };
+    let entry = head.follow_up.as_deref().ok_or(Code::NoSession)?;
+    let inherit = |values: &BTreeMap<String, String>, prefix: &str| -> BTreeMap<String, String> {
+        let is_inherited = |key: &str| {
+            key.starts_with(prefix) && !signed::is_key(key) && (entry.has_email || !EMAIL_KEYS.contains(&key))
+        };
+        values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()
+    };
+    let birth = Box::new(SessionInit {
+        service: service.clone(),
+        unit: center.services.get(service).ok_or(Code::NoService)?.unit.clone(),
+        config: center.version,
+        contact: inherit(&head.contact, ""),
+        identity: head.identity.clone(),
+        creator: Actor::System,
+        data: inherit(&listed.data, "customer."),
+        reopened: None,
+        channel: None,
+    });
+    let nick = if entry.nick.trim().is_empty() { "Customer".to_owned() } else { entry.nick.clone() };
+    let text = body.text.unwrap_or_default();
+    let start = StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: true };
+    Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
+    Ok(start)
+}

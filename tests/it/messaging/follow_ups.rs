@@ -1,0 +1,198 @@
+//! The list "Needs follow-up", through the API: on the web, on channels, and across a restart.
+
+use std::time::Duration;
+
+use holdfast_simulator::{Action, Kind};
+use serde_json::{Value, json};
+
+use super::support::Harness;
+use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
+use crate::reports::support::report;
+use crate::support::customer::texts;
+use crate::support::http::{Answer, ask};
+use crate::support::node::{KEY, Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+/// Waits until exactly these conversations are listed, and returns the page.
+async fn listed(agent: &Agent, sessions: &[&str]) -> Value {
+    until(&format!("the follow-ups {sessions:?}"), || async {
+        let page = agent.ask("GET", "/v1/follow-ups").send().await.good();
+        let entries = page["entries"].as_array()?;
+        entries
+            .iter()
+            .map(|entry| entry["session"].as_str())
+            .eq(sessions.iter().copied().map(Some))
+            .then_some(page)
+    })
+    .await
+}
+
+async fn reach(agent: &Agent, session: &str) -> (Value, Value) {
+    let detail = agent.ask("GET", &format!("/v1/follow-ups/{session}")).send().await.good();
+    (detail["reach"]["via"].clone(), detail["reach"]["obstacle"].clone())
+}
+
+async fn reply(agent: &Agent, session: &str, key: &str, body: Value) -> Answer {
+    let request = agent.ask("POST", &format!("/v1/follow-ups/{session}/reply"));
+    request.header("Idempotency-Key", key).json(&body).send().await
+}
+
+/// A customer who asks, and gives up in the queue.
+async fn abandoned(node: &Node, contact: Value) -> Customer {
+    let body =
+        json!({"service": "support", "nick": "Cleo", "text": "Where is my parcel?", "contact": contact});
+    let customer = Customer::create_with(node, &body).await;
+    customer.ask("POST", "/leave").json(&json!({})).send().await.good();
+    customer
+}
+
+/// Closes the phone's open conversation without a reply, and returns it.
+async fn dropped(harness: &Harness, phone: &holdfast_simulator::Phone, earlier: usize) -> String {
+    let newest = || async {
+        Some(harness.sessions(phone).await).filter(|all| all.len() > earlier)?.into_iter().next()
+    };
+    let session = until("the next conversation", newest).await;
+    harness.staff("POST", &format!("/v1/sessions/{session}/close")).json(&json!({})).send().await.good();
+    session
+}
+
+#[tokio::test]
+async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_crash() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let mail =
+        format!("[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n", smtp.port);
+    let text = format!("{}{mail}[messaging]\npublic_url = 'https://chat.example.com'\n", center());
+    let mut node = Plan::new().center(&text).start().await;
+    let customer = abandoned(&node, json!({"email": "cleo@example.com"})).await;
+    let session = customer.session.as_str();
+    node.kill();
+    node.start_again().await;
+    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    let page = listed(&ann, &[session]).await;
+    assert_eq!(
+        (&page["entries"][0]["nick"], &page["entries"][0]["reason"]),
+        (&json!("Cleo"), &json!("unanswered"))
+    );
+    assert_eq!(reach(&ann, session).await, (json!("email"), Value::Null));
+    let transcript = format!("/v1/records/{session}/transcript");
+    assert!(ann.ask("GET", &transcript).send().await.body.contains("Where is my parcel?"));
+    let customer = Customer::known(&node, session, customer.party, &customer.token);
+    assert_eq!(customer.ask("POST", "/follow-up").send().await.status, 204);
+
+    let body = || json!({"text": "It arrives today."});
+    let (first, second) = tokio::join!(reply(&ann, session, "a", body()), reply(&ben, session, "b", body()));
+    let ((winner, key, won), (loser, lost)) = if first.status == 201 {
+        ((&ann, "a", first), (&ben, second))
+    } else {
+        ((&ben, "b", second), (&ann, first))
+    };
+    assert_eq!(lost.status, 409, "{}", lost.body);
+    let next = won.good()["session"].as_str().unwrap().to_owned();
+    assert_eq!(reply(winner, session, key, body()).await.good()["session"], next);
+    assert_eq!(reply(loser, session, "c", body()).await.code(), "follow_up_resolved");
+    listed(loser, &[]).await;
+    assert_eq!(loser.ask("GET", &transcript).send().await.status, 403);
+    winner.ask("GET", &format!("{transcript}?through={next}")).send().await.good();
+    assert!(smtp.first_message().await.contains("It arrives today."));
+
+    winner.ask("POST", &format!("/v1/sessions/{next}/conclude")).json(&json!({})).send().await.good();
+    let entered = customer.ask("POST", "/follow-up").send().await.good();
+    let returned = Customer::known(&node, &next, 1, entered["token"].as_str().unwrap());
+    assert_eq!(texts(&returned.events().await)[0], "It arrives today.");
+}
+
+#[tokio::test]
+async fn the_board_the_metric_and_the_report_count_until_a_dismissal_a_block_or_an_erasure() {
+    let node = Node::start().await;
+    let (sue, mut sessions) = (Agent::sign_in(&node, "sue").await, Vec::new());
+    for contact in [json!({}), json!({"email": "spam@example.com"}), json!({})] {
+        sessions.push(abandoned(&node, contact).await.session);
+        listed(&sue, &sessions.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    }
+    assert_eq!(
+        sue.ask("GET", "/v1/follow-ups?limit=1").send().await.good()["entries"].as_array().unwrap().len(),
+        1
+    );
+    assert_eq!(reach(&sue, &sessions[0]).await, (json!("widget"), json!("no_email_address")));
+    assert_eq!(reach(&sue, &sessions[1]).await, (json!("widget"), json!("no_mail_server")));
+    until("the counts", || async {
+        let board = sue.ask("GET", "/v1/board").send().await.good();
+        let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.body;
+        let report = report(&sue, "metrics=follow_ups").await;
+        let is_counted = board["follow_ups"] == 3 && metrics.contains("holdfast_follow_ups{unit=\"demo\"} 3");
+        (is_counted && report["total"]["metrics"]["follow_ups"] == 3).then_some(())
+    })
+    .await;
+
+    let dismiss = format!("/v1/follow-ups/{}/dismiss", sessions[0]);
+    for _ in 0..2 {
+        assert_eq!(sue.ask("POST", &dismiss).send().await.status, 204);
+    }
+    sue.ask("PUT", &format!("/v1/sessions/{}/block", sessions[1])).json(&json!({})).send().await.good();
+    let erasure = json!({"session": sessions[2], "reference": "R-1", "confirmed_count": 1});
+    sue.ask("POST", "/v1/admin/erasures").json(&erasure).send().await.good();
+    listed(&sue, &[]).await;
+    let audit = ask("GET", &format!("{}/v1/admin/audit?action=follow_up_dismiss", node.staff())).bearer(KEY);
+    assert!(audit.send().await.body.contains(&sessions[0]));
+}
+
+#[tokio::test]
+async fn a_reply_on_a_channel_obeys_its_window_and_opt_outs() {
+    let template = "template.news = { name = 'follow_up', text = 'We have news.' }";
+    let harness = Harness::builder(&[Kind::WhatsApp, Kind::Twilio])
+        .channel_keys(Kind::WhatsApp, template)
+        .start()
+        .await;
+    let (late, stopped) = (harness.phone(Kind::WhatsApp, 1), harness.phone(Kind::Twilio, 2));
+    late.backdated(Duration::from_secs(25 * 3_600)).text("Any news?").await;
+    let session = dropped(&harness, &late, 0).await;
+    stopped.text("Hello").await;
+    let other = dropped(&harness, &stopped, 0).await;
+    stopped.send(Action::OptOut).await;
+    let ann = Agent::sign_in(&harness.node, "ann").await;
+    listed(&ann, &[&session, &other]).await;
+
+    assert_eq!(reach(&ann, &other).await, (json!("none"), json!("opted_out")));
+    assert_eq!(reply(&ann, &other, "a", json!({"text": "Hi"})).await.code(), "opted_out");
+    assert_eq!(reach(&ann, &session).await, (json!("template"), json!("reply_window_closed")));
+    assert_eq!(reply(&ann, &session, "b", json!({"text": "Hi"})).await.code(), "reply_window_closed");
+    let next = reply(&ann, &session, "c", json!({"template": "news"})).await.good();
+    harness.received(&late, |message| message.template.is_some()).await;
+    harness
+        .event(next["session"].as_str().unwrap(), |it| it["type"] == "assigned" && it["agent"] == "ann")
+        .await;
+    listed(&ann, &[&other]).await;
+}
+
+#[tokio::test]
+async fn an_agents_reply_later_in_the_thread_resolves_its_earlier_conversations() {
+    let harness = Harness::start(&[Kind::Telegram]).await;
+    let (phone, mut sessions) = (harness.phone(Kind::Telegram, 1), Vec::new());
+    for (earlier, text) in ["Hello", "Anybody there?"].into_iter().enumerate() {
+        phone.text(text).await;
+        sessions.push(dropped(&harness, &phone, earlier).await);
+    }
+    phone.text("Good morning").await;
+    let third =
+        || async { Some(harness.sessions(&phone).await).filter(|all| all.len() == 3)?.into_iter().next() };
+    let open = until("the third conversation", third).await;
+    let ann = harness.agent(&open).await;
+    listed(&ann, &[&sessions[0], &sessions[1]]).await;
+    assert_eq!(reach(&ann, &sessions[0]).await, (json!("none"), json!("session_open")));
+    assert_eq!(reply(&ann, &sessions[0], "a", json!({"text": "Hi"})).await.code(), "session_open");
+    ann.ask("POST", &format!("/v1/sessions/{open}/messages"))
+        .json(&json!({"text": "Hi"}))
+        .send()
+        .await
+        .good();
+    listed(&ann, &[]).await;
+}
+
+#[tokio::test]
+async fn below_level_4_there_is_no_list() {
+    let node = Plan::new().at_level_3().start().await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    assert_eq!(sue.ask("GET", "/v1/follow-ups").send().await.code(), "level_too_low");
+    assert_eq!(sue.ask("GET", "/v1/board").send().await.good().get("follow_ups"), None);
+}
