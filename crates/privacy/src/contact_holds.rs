@@ -54,7 +54,8 @@ impl ContactHolds {
             }
             Change::ImportRow(row) => {
                 let holders = self.privacy.contacts().holders(&row.identifiers).await?;
-                matches!(row.find(&holders), Ok(Some(found)) if self.covers(found) && overwrites(found, &row.attributes))
+                let found = row.find_in_unit(&self.privacy.source.center(), &holders);
+                matches!(found, Ok(Some(found)) if self.covers(found) && overwrites(found, &row.attributes))
             }
             // A merge keeps both profiles, and extends the hold.
             Change::FindOrCreate { .. }

@@ -181,6 +181,19 @@ impl ContactUser {
         Ok(editable)
     }
 
+    /// The member that the `through` conversation is linked to, or else the contact itself.
+    pub async fn member_through(&self, target: &Editable, params: &Params) -> Result<ContactId, Problem> {
+        let session = params.text("through").and_then(SessionId::parse);
+        let Some(session) = session.filter(|_| !target.contact.members().is_empty()) else {
+            return Ok(target.id);
+        };
+        let link = self.router.contacts().link(session).await.map_err(unavailable)?;
+        Ok(link
+            .map(|link| link.contact)
+            .filter(|id| target.contact.profile(*id).is_some())
+            .unwrap_or(target.id))
+    }
+
     /// Two contacts that the caller may merge or split. `through` may belong to either.
     pub async fn editable_pair(
         &self,

@@ -113,7 +113,11 @@ impl<'a> From<&'a Identified> for EventKindJson<'a> {
             contact_id: event.contact_id.to_string(),
             verified: event.verified,
             recognized: event.is_recognized(),
-            previous: event.previous.as_ref().map(PreviousJson::from),
+            previous: event
+                .previous
+                .as_ref()
+                .filter(|it| it.session != Previous::WITHHELD)
+                .map(PreviousJson::from),
             tags: &event.tags,
             blocked: event.blocked,
         }

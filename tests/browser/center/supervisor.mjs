@@ -2,14 +2,20 @@
 // supervisor's pages, in Chromium.
 
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
 import { DeskUser } from "./setup.mjs";
 
+const KEY = `hk_${"7".repeat(64)}`;
 const DEMO = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
 const CENTER = `${DEMO.replace("[agent.ann]", "[agent.ann]\nskills = { billing = 4 }")}
+[key.crm]
+key_sha256 = "${createHash("sha256").update(KEY).digest("hex")}"
+roles = ["supervisor"]
+units = ["demo"]
 [skill.billing]
 [service.billing]
 unit = "demo"
@@ -90,7 +96,41 @@ async function story(person) {
   await sue.button("Contact").click();
   await sue.dialog().getByText("+49301234567").waitFor();
   await look(page, "center-history-contact");
+  await mergeWithChosenValues(sue);
   assert.deepEqual([...sue.errors, ...ann.errors], []);
+}
+
+/** Only a supervisor sees the attributes of both contacts, and can choose between them. */
+async function mergeWithChosenValues(sue) {
+  console.log("supervisor: a merge keeps the chosen values");
+  const api = async (method, where, body, headers) => {
+    const response = await fetch(`${node.staff}/v1/contacts${where}`, {
+      method,
+      headers: { Authorization: `Bearer ${KEY}`, "Content-Type": "application/json", ...headers },
+      body: body && JSON.stringify(body),
+    });
+    assert.ok(response.ok, `${method} ${where}: ${response.status}`);
+    return response.json();
+  };
+  const own = await sue.dialog().locator(".contact-profile").getAttribute("data-contact");
+  const { version } = await api("GET", `/${own}`);
+  const email = { kind: "email", value: "leyla@example.com" };
+  const edit = { id: "edit", set: { city: "Ulm", plan: "Basic" }, add_identifiers: [email] };
+  await api("PATCH", `/${own}`, edit, { "If-Match": `${version}` });
+  const identifiers = [{ kind: "customer", value: "4711" }];
+  const { contact_id: other } = await api("POST", "", { id: "other", identifiers, attributes: { city: "Bonn", plan: "Gold" } });
+  await api("PATCH", `/${other}`, { id: "twin", add_identifiers: [email] }, { "If-Match": "1" });
+
+  await sue.page.reload();
+  await sue.button("Contact").click();
+  await sue.page.getByRole("button", { name: /^Merge: / }).click();
+  const dialog = sue.page.getByRole("dialog", { name: "Merge contacts" });
+  await dialog.getByRole("radio", { name: "Bonn" }).check();
+  await look(sue.page, "center-merge-values");
+  await sue.button("Merge", dialog).click();
+  await sue.page.getByRole("button", { name: /^Split: / }).waitFor();
+  const merged = await api("GET", `/${other}`);
+  assert.deepEqual([merged.contact_id, merged.attributes], [own, { city: "Bonn", plan: "Basic" }]);
 }
 
 test("routing reasons and takeover", async ({ startNode, person }) => {

@@ -33,12 +33,7 @@ fn identifiers(text: &str) {
         for region in [None, Some("DE"), Some("BR")] {
             let read = |text: &str| Reading::of(kind, text, region).ok().map(|read| read.identifier.value);
             let Some(value) = read(text) else { continue };
-            if kind == IdentifierKind::Phone {
-                // Each pass of libphonenumber can remove another trunk prefix from a number that is not in use.
-                assert!(value.starts_with('+') && value[1..].bytes().all(|byte| byte.is_ascii_digit()));
-            } else {
-                assert_eq!(read(&value), Some(value));
-            }
+            assert_eq!(read(&value), Some(value));
         }
     }
 }

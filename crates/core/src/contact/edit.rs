@@ -1,37 +1,72 @@
-//! Edits of a contact. Additions go to the survivor, and removals apply to every member, so that the combined
-//! view shows exactly what was asked.
+//! Edits of a contact. Additions go to the survivor or to the member that they describe, and removals
+//! apply to every member, so that the combined view shows exactly what was asked.
 
 use std::collections::BTreeMap;
 
-use super::validate::{check_attributes, too_large};
+use super::validate::{check_attributes, check_size, too_large};
 use super::{
-    Contact, ContactError, ContactTags, Edit, Identifier, NAME_ATTRIBUTE, Profile, limits, matching, names,
+    Contact, ContactError, ContactTags, Edit, Identifier, IdentifierKind, NAME_ATTRIBUTE, Profile, limits,
+    matching, names, scope,
 };
+use crate::center::Center;
 use crate::codec::{Redacted, Row};
 use crate::types::ContactId;
 
 /// The contact after an edit that was made from `version`.
 pub fn apply(contact: &Contact, version: u64, edit: &Edit) -> Result<Contact, ContactError> {
+    apply_to(contact, contact.id(), version, edit)
+}
+
+/// Like [`apply`], but one profile gets the attributes and identifiers, and takes them along in a split.
+pub(crate) fn apply_to(
+    contact: &Contact,
+    target: ContactId,
+    version: u64,
+    edit: &Edit,
+) -> Result<Contact, ContactError> {
     if version != contact.version() {
         return Err(ContactError::VersionConflict { current: contact.version() });
     }
     let mut edited = contact.clone();
     edited.profiles_mut().iter_mut().for_each(|profile| remove(profile, edit));
-    set_attributes(edited.survivor_mut(), &edit.set);
-    check_attributes("set", &edited.survivor().attributes)?;
+    edited.update(target, |profile| set_attributes(profile, &edit.set));
     for identifier in &edit.add_identifiers {
         if !edited.held().any(|held| held.is_same(identifier)) {
-            edited.survivor_mut().identifiers.push(Identifier { verified: false, ..identifier.clone() });
+            let added = Identifier { verified: false, ..identifier.clone() };
+            edited.update(target, |profile| profile.identifiers.push(added));
         }
     }
-    if edited.survivor().identifiers.len() > limits::IDENTIFIERS {
+    let profile = edited.profile(target).ok_or(ContactError::NoContact)?;
+    check_attributes("set", &profile.attributes)?;
+    if profile.identifiers.len() > limits::IDENTIFIERS {
         return Err(too_large("add_identifiers", limits::IDENTIFIERS));
     }
+    prefer_member(&mut edited, target, &edit.set)?;
     if !add_tags(&mut edited, &edit.add_tags) {
         return Err(too_large("add_tags", limits::TAGS));
     }
     edited.survivor_mut().version += 1;
     Ok(edited)
+}
+
+/// Lets a member's new attributes win while it is merged, as if staff had chosen them in the merge.
+fn prefer_member(
+    contact: &mut Contact,
+    member: ContactId,
+    attributes: &BTreeMap<String, String>,
+) -> Result<(), ContactError> {
+    let survivor = contact.id();
+    let parent = |id: &ContactId| contact.profile(*id)?.merged_into.filter(|_| *id != survivor);
+    let merged = std::iter::successors(Some(member), parent).find(|id| parent(id) == Some(survivor));
+    let Some(merged) = merged else { return Ok(()) };
+    for entry in &mut contact.survivor_mut().members {
+        entry.values.retain(|key, _| !attributes.contains_key(key));
+        if entry.contact == merged {
+            entry.values.extend(attributes.clone());
+        }
+    }
+    let chosen = contact.survivor().members.iter().flat_map(|entry| &entry.values);
+    check_size("set", chosen.map(|(key, value)| key.len() + value.len()).sum(), 2 * limits::ATTRIBUTE_BYTES)
 }
 
 /// Applies a flow's change of tags. Tags beyond the limit are dropped, because a flow cannot be rejected.
@@ -119,14 +154,65 @@ pub struct ContactRow {
 impl ContactRow {
     /// The candidate that the row describes, if any. A contact with another customer number is another person,
     /// even if the two share an email address or a phone number.
+    ///
+    /// A contact with confirmed identifiers belongs to their owner, who may have typed anyone's address, so the
+    /// row must have one of them. A contact without any belongs to nobody yet: the row takes it over, and its
+    /// conversations stay unverified, as if they had followed the import.
     pub fn find<'a>(&self, candidates: &'a [Contact]) -> Result<Option<&'a Contact>, ContactError> {
-        let matches =
-            |contact: &&Contact| matching::select(&self.identifiers, std::slice::from_ref(contact)).is_some();
-        let mut found = candidates.iter().filter(matches);
+        self.find_among(candidates.iter())
+    }
+
+    /// Like [`Self::find`], but a contact of another unit counts only if the row can share it with that unit.
+    pub fn find_in_unit<'a>(
+        &self,
+        center: &Center,
+        candidates: &'a [Contact],
+    ) -> Result<Option<&'a Contact>, ContactError> {
+        let is_own = |contact: &&Contact| contact.is_visible_in(std::slice::from_ref(&self.unit));
+        let readable = scope::readable_units(center, std::slice::from_ref(&self.unit));
+        let is_shareable = |contact: &&Contact| {
+            (!scope::separates_units(center) || contact.is_visible_in(&readable)) && self.is_known_as(contact)
+        };
+        match self.find_among(candidates.iter().filter(is_own))? {
+            Some(own) => Ok(Some(own)),
+            None => self.find_among(candidates.iter().filter(is_shareable)),
+        }
+    }
+
+    fn find_among<'a>(
+        &self,
+        candidates: impl Iterator<Item = &'a Contact>,
+    ) -> Result<Option<&'a Contact>, ContactError> {
+        let mut found = candidates.filter(|contact| {
+            self.matched_profile(contact).is_some() && !contact.may_be_anothers(&self.identifiers)
+        });
         match (found.next(), found.next()) {
             (first, None) => Ok(first),
             (_, Some(_)) => Err(ContactError::Ambiguous),
         }
+    }
+
+    fn matched_profile(&self, contact: &Contact) -> Option<ContactId> {
+        matching::select(&self.identifiers, std::slice::from_ref(contact)).map(|found| found.profile)
+    }
+
+    /// Whether another unit's contact is certainly the row's person. Each unit may have its own series of customer
+    /// numbers, so an equal one counts only if the row contradicts neither the name nor an address.
+    fn is_known_as(&self, contact: &Contact) -> bool {
+        let confirmed = contact.confirmed_identifiers();
+        let is_confirmed = |one: &&Identifier| confirmed.iter().any(|held| one.finds(held));
+        let differs =
+            |one: &Identifier| contact.held().any(|held| held.is_comparable(one)) && !contact.holds(one);
+        let known = contact.names();
+        let is_other_name = |name: &String| {
+            !known.is_empty() && known.iter().all(|held| names::words(held) != names::words(name))
+        };
+        let is_contradicted = self.identifiers.iter().any(differs)
+            || self.attributes.get(NAME_ATTRIBUTE).is_some_and(is_other_name);
+        self.identifiers
+            .iter()
+            .filter(is_confirmed)
+            .any(|one| one.kind != IdentifierKind::Customer || !is_contradicted)
     }
 
     /// A new contact with the row's values.
@@ -153,7 +239,8 @@ impl ContactRow {
             return Ok(None);
         }
         let change = Edit { set, add_identifiers: self.identifiers.clone(), ..Edit::default() };
-        let mut updated = apply(contact, contact.version(), &change)?;
+        let target = self.matched_profile(contact).unwrap_or(contact.id());
+        let mut updated = apply_to(contact, target, contact.version(), &change)?;
         updated.survivor_mut().add_unit(&self.unit);
         Ok(Some(updated))
     }

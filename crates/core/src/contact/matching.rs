@@ -1,7 +1,7 @@
 //! Selects the contact for a set of identifiers, and adds the new identifiers to it. Contacts never merge
 //! here.
 
-use super::{Contact, Identifier, Profile, limits};
+use super::{Contact, Identifier, IdentifierKind, Profile, limits};
 use crate::types::ContactId;
 
 /// An existing contact that the identifiers select.
@@ -39,8 +39,12 @@ pub(crate) fn select_in<'a>(
     let choose = |found: Vec<&'a Contact>| match found[..] {
         [single] => Some(single),
         _ => {
-            let created = found.into_iter().filter(|contact| contact.profiles().iter().any(is_origin));
-            created.min_by_key(|contact| contact.id())
+            let created = found.iter().copied().filter(|contact| contact.profiles().iter().any(is_origin));
+            let mut confirmed = found.iter().copied().filter(|contact| {
+                contact.confirmed_identifiers().into_iter().any(|held| deciding.finds(held))
+            });
+            let first = created.min_by_key(|contact| contact.id());
+            first.or_else(|| confirmed.next().filter(|_| confirmed.next().is_none()))
         }
     };
     let local = found.iter().copied().filter(|contact| contact.is_visible_in(units)).collect();
@@ -51,6 +55,21 @@ pub(crate) fn select_in<'a>(
     });
     let (profile, verified) = holders.min_by_key(|(profile, verified)| (!verified, !is_origin(profile)))?;
     Some(Match { contact, profile: profile.id, verified })
+}
+
+/// The identifiers in the order of matching. A typed customer number without a digit, such as `forgot`, may be
+/// anyone's answer, so it goes last unless staff entered it in one of the candidates.
+pub(crate) fn ranked(identifiers: &[Identifier], candidates: &[Contact]) -> Vec<Identifier> {
+    let is_doubtful = |one: &Identifier| {
+        let mut confirmed = candidates.iter().flat_map(Contact::confirmed_identifiers);
+        one.kind == IdentifierKind::Customer
+            && !one.verified
+            && !one.value.contains(char::is_numeric)
+            && !confirmed.any(|held| one.finds(held))
+    };
+    let mut ranked = identifiers.to_vec();
+    ranked.sort_by_cached_key(is_doubtful);
+    ranked
 }
 
 /// Whether the contact holds only other values of a stronger kind and scope.

@@ -229,7 +229,10 @@ pub fn search_identifiers(center: &Center, kind: Option<IdentifierKind>, typed: 
     }
     let texts = [IdentifierKind::Customer, IdentifierKind::Email].into_iter().flat_map(|kind| {
         let read = Reading::as_written(kind, typed, None).map(|reading| reading.identifier);
-        read.into_iter().chain(Identifier::normalize(kind, typed, None))
+        // An address is often pasted with the punctuation that followed it.
+        let trimmed = Identifier::normalize(kind, typed.trim_end_matches(['.', ',', ';']), None);
+        let trimmed = trimmed.ok().filter(|_| kind == IdentifierKind::Email);
+        read.into_iter().chain(Identifier::normalize(kind, typed, None)).chain(trimmed)
     });
     let folded = fold(typed);
     let numbers = regions.into_iter().flat_map(|region| phone::readings(&folded, region));

@@ -205,6 +205,11 @@ impl Profile {
     /// Records that the contact has a history entry in this unit and year.
     pub fn add_history(&mut self, unit: &str, at: Time) {
         self.add_unit(unit);
+        self.add_year(at);
+    }
+
+    /// Like [`Self::add_history`], for a unit that may only read the contact.
+    pub(crate) fn add_year(&mut self, at: Time) {
         let year = Year::of(at);
         if !self.years.contains(&year) {
             self.years.push(year);

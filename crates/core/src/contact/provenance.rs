@@ -133,6 +133,16 @@ impl Profile {
         was_created_by_staff && held.scope.is_empty() && (is_untouched || self.is_origin(held))
     }
 
+    /// Whether an identifier that the profile holds is more than a value that a customer typed.
+    fn is_confirmed(&self, held: &Identifier) -> bool {
+        // Without sources, an import or a lookup may have added any identifier.
+        let was_imported = !self.attributes.is_empty()
+            || self.requests.iter().any(|request| request.is_by_staff() && request.decision.is_some());
+        held.verified
+            || self.is_entered(held)
+            || was_imported && self.source(&Value::Identifier(held.clone())).is_none()
+    }
+
     pub(super) fn is_origin(&self, identifier: &Identifier) -> bool {
         self.origin.as_ref().is_some_and(|origin| origin.is_same(identifier))
     }
@@ -177,6 +187,31 @@ impl Profile {
 }
 
 impl Contact {
+    /// The identifiers that are verified, or that staff, an integration or an import entered.
+    pub(super) fn confirmed_identifiers(&self) -> Vec<&Identifier> {
+        let profiles = self.profiles().iter();
+        profiles.flat_map(|it| it.identifiers.iter().filter(move |held| it.is_confirmed(held))).collect()
+    }
+
+    /// Whether it has confirmed identifiers, but none of these. Their owner may have typed anyone's address.
+    pub(super) fn may_be_anothers(&self, identifiers: &[Identifier]) -> bool {
+        let confirmed = self.confirmed_identifiers();
+        !confirmed.is_empty() && !confirmed.iter().any(|held| identifiers.iter().any(|one| one.finds(held)))
+    }
+
+    /// Whether a lookup by staff may select the contact, which adds the identifiers that it lacks.
+    pub(crate) fn accepts_lookup(&self, identifiers: &[Identifier]) -> bool {
+        identifiers.iter().all(|one| self.holds(one)) || !self.may_be_anothers(identifiers)
+    }
+
+    /// Whether the contact was only typed, and would show nothing new to someone who has these values.
+    pub(super) fn has_only(&self, supplied: &Supplied) -> bool {
+        self.confirmed_identifiers().is_empty()
+            && self.attributes().is_empty()
+            && self.tags().is_empty()
+            && self.profiles().iter().flat_map(Profile::values).all(|value| supplied.has(&value))
+    }
+
     /// Records that staff or an import entered these identifiers, so that no conversation takes them along.
     pub(crate) fn enter(&mut self, identifiers: &[Identifier]) {
         for profile in self.profiles_mut() {

@@ -80,6 +80,23 @@ pub struct Identification {
     pub disclosure: Option<Box<Disclosure>>,
 }
 
+impl Identification {
+    /// Hides the previous conversation and the tags from those who read the conversation's events. Routing keeps
+    /// the previous agent, and the flow keeps its view if the level can store that.
+    pub(crate) fn withhold(&mut self, stores_disclosure: bool) {
+        let tags = std::mem::take(&mut self.tags);
+        if self.verified {
+            let all = || Box::new(Disclosure { previous: self.previous.clone(), tags });
+            let part = self.disclosure.take().unwrap_or_else(all);
+            self.previous.clone_from(&part.previous);
+            self.disclosure = stores_disclosure.then_some(part);
+        }
+        if let Some(previous) = &mut self.previous {
+            previous.session = Previous::WITHHELD;
+        }
+    }
+}
+
 /// Changes to a contact's profile. Removals are applied first.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct Edit {
@@ -121,6 +138,7 @@ pub struct NewItem {
 
 /// A change by staff or an integration. A contact that was merged stands for its survivor, and the id of an
 /// unlinked conversation for that conversation's own contact. Identifiers are listed strongest first.
+/// A request that finds or creates a contact without any identifier creates one.
 #[rustfmt::skip]
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 #[peer(tag = 1)]

@@ -12,6 +12,9 @@ impl Change {
     /// Checks sizes and forms.
     pub fn validate(&self, now: Time) -> Result<(), ContactError> {
         match self {
+            Self::ImportRow(row) if row.identifiers.is_empty() => {
+                Err(malformed("identifiers", "must list at least one identifier"))
+            }
             Self::FindOrCreate { identifiers, attributes, .. }
             | Self::ImportRow(ContactRow { identifiers, attributes, .. }) => {
                 check_identifiers(identifiers)?;
@@ -57,9 +60,6 @@ fn is_key(key: &str) -> bool {
 }
 
 fn check_identifiers(identifiers: &[Identifier]) -> Result<(), ContactError> {
-    if identifiers.is_empty() {
-        return Err(malformed("identifiers", "must list at least one identifier"));
-    }
     check_size("identifiers", identifiers.len(), limits::IDENTIFIERS)
 }
 

@@ -88,6 +88,12 @@ impl Contact {
         all
     }
 
+    /// The identifiers without the placeholders that earlier releases stored.
+    #[must_use]
+    pub fn usable_identifiers(&self) -> Vec<Identifier> {
+        self.identifiers().into_iter().filter(|held| !held.is_placeholder()).collect()
+    }
+
     /// The names of all profiles, each once.
     #[must_use]
     pub fn names(&self) -> Vec<String> {

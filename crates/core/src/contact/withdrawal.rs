@@ -118,14 +118,19 @@ impl Profile {
     }
 
     /// Adds what a conversation brings along when staff link it to this profile.
-    pub(crate) fn receive(&mut self, visit: &Visit, withdrawn: Withdrawn) {
+    pub(crate) fn receive(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
         let as_supplied = |moved: Identifier| Identifier { verified: visit.supplied.proves(&moved), ..moved };
-        let identifiers = withdrawn.identifiers.into_iter().map(as_supplied).collect();
+        let identifiers = withdrawn.identifiers.drain(..).map(as_supplied).collect();
         let supplied = Supplied { identifiers, name: visit.supplied.name.clone() };
         self.contribute(&Visit { session: visit.session, verified: true, supplied });
-        for source in withdrawn.tags {
+        for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(TagSource { verified: true, ..source });
         }
+        self.receive_blocks(withdrawn);
+    }
+
+    /// Adds only the blocks, which concern the conversation's unit alone.
+    pub(crate) fn receive_blocks(&mut self, withdrawn: Withdrawn) {
         for block in withdrawn.blocks {
             if !self.blocks.contains(&block) && self.blocks.len() < 2 * limits::UNITS {
                 self.blocks.push(block);

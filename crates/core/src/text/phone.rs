@@ -11,6 +11,8 @@ use super::number;
 const INTERNATIONAL_DIGITS: usize = 10;
 /// Fixed lines rarely have this many digits after the trunk prefix.
 const LONG_DIGITS: usize = 11;
+/// How often a number is read again before it counts as invalid.
+const REREADS_MAX: usize = 8;
 
 /// How digits without a plus sign were read, if they allow both readings or only the unusual one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,10 +49,32 @@ pub fn without_country_code(number: &str) -> Option<&str> {
 }
 
 /// The E.164 form that was most likely meant. Providers and spreadsheets omit the plus sign, so digits that are
-/// implausible in `region` are read as an international number. Without a region, the plus sign is required.
+/// implausible in `region` are read as an international number. Without a region, `+` or `00` is required.
+/// Reading the result again does not change it.
 #[must_use]
 pub fn read(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>)> {
+    let (mut number, guess) = read_once(typed, region)?;
+    if number == typed {
+        return Some((number, guess));
+    }
+    // Each pass of libphonenumber can remove another trunk prefix or carrier code.
+    for _ in 0..REREADS_MAX {
+        let again = complete(&number, region)?;
+        if again == number {
+            return Some((number, guess));
+        }
+        number = again;
+    }
+    None
+}
+
+fn read_once(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>)> {
     let typed = number::digits(typed).unwrap_or_else(|| typed.to_owned());
+    if region.is_none()
+        && let Some(rest) = typed.strip_prefix("00")
+    {
+        return with_plus(rest).filter(|number| is_in_use(number)).map(|number| (number, None));
+    }
     let as_typed = complete(&typed, region);
     let other = region.and_then(|_| with_plus(&typed)).filter(|other| Some(other) != as_typed.as_ref());
     let Some(other) = other else { return as_typed.map(|number| (number, None)) };
@@ -201,7 +225,22 @@ mod tests {
             assert_eq!(e164(typed, Some("US")), None, "{typed}");
         }
         assert_eq!(e164("030 23125007", None), None);
+        assert_eq!(read("0049 171 3920012", None), Some(("+491713920012".to_owned(), None)));
+        assert_eq!(read("0012345", None), None);
         assert!(!["UK", "AQ", "ZZ", ""].into_iter().any(is_region));
+    }
+
+    #[test]
+    fn reading_a_result_again_does_not_change_it() {
+        for region in ["BR", "DE", "AR", "MX", "US", "RU", "HU", "CO", "GB"].map(Some) {
+            for prefix in ["", "0", "00", "000", "0015", "90", "1", "88", "06", "+550", "+4900"] {
+                for digits in ["4930901820", "30901820", "11987654321", "8005550143"] {
+                    let Some((number, _)) = read(&format!("{prefix}{digits}"), region) else { continue };
+                    assert_eq!(read(&number, region), Some((number, None)), "{prefix}{digits} in {region:?}");
+                }
+            }
+        }
+        assert!(read("004930901820", Some("BR")).is_some());
     }
 
     /// `HOLDFAST_PHONES` may name a CSV file with the columns region, country_code, type, national,

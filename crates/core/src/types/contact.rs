@@ -56,6 +56,11 @@ pub struct Previous {
     pub at: Time,
 }
 
+impl Previous {
+    /// The `session` of a conversation that only routing may know of.
+    pub const WITHHELD: SessionId = SessionId([0; 16]);
+}
+
 /// The part of a contact that one conversation's flow may see.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Disclosure {

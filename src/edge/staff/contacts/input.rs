@@ -73,16 +73,16 @@ impl<'a> Sanitizer<'a> {
         Policy::new(self.center, None).read(kind, &self.mask(kind.name(), typed))
     }
 
-    /// The identifiers by which a contact is found: at least one, strongest first.
+    /// The identifiers by which a contact is found, strongest first. The request must list one, but the result
+    /// is empty if all are placeholders.
     pub(super) fn required_identifiers(&self, typed: &[IdentifierInput]) -> Result<Vec<Identifier>, Problem> {
-        let identifiers = self.identifiers("identifiers", typed)?;
-        if identifiers.is_empty() {
+        if typed.is_empty() {
             return Err(Problem::malformed(
                 "identifiers",
-                "`identifiers` must list at least one identifier that is not a placeholder or a rounded number.",
+                "`identifiers` must list at least one identifier.",
             ));
         }
-        Ok(identifiers)
+        self.identifiers("identifiers", typed)
     }
 
     fn identifiers(

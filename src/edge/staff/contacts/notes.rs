@@ -56,7 +56,8 @@ async fn add_contact_note(
         let target = user.editable(contact, &params).await?;
         let text = Sanitizer::new(&user.center, &target.units).text(&body.text)?;
         let unit = target.units.first().ok_or(Code::Internal)?.clone();
-        user.change(id, Change::AddNote { contact: target.id, unit, text }).await
+        let contact = user.member_through(&target, &params).await?;
+        user.change(id, Change::AddNote { contact, unit, text }).await
     };
     let written = user.audited("contact_note", contact, outcome.await)?;
     let note_id = written.entry.ok_or(Code::Internal)?.to_string();

@@ -94,6 +94,9 @@ async fn every_address_of_an_address_book_finds_its_contact() {
     let more = preview(&node, "contacts", "Primary Email\nida@example.com ::: new@example.com\n").await;
     assert_eq!(more["rows"][0]["changed"], json!(["email.1"]));
 
+    import(&node, "c", "First Name,Last Name,Email\nNan,n/a,nan@example.com\n").await;
+    assert_eq!(find(&node, "email=nan@example.com").await[0]["attributes"]["name"], "Nan");
+
     let file = "First Name,Middle Name,Email,Secondary Email\nAl,NULL,al@example.com,info@example.com\n\
         Bo,,bo@example.com,info@example.com\n";
     assert_eq!(import(&node, "b", file).await.1["imported"], 2);

@@ -3,7 +3,7 @@
 use holdfast_simulator::Kind;
 use serde_json::{Value, json};
 
-use super::{Chat, chat, find, get, identified, import, plan, post, string, tables, tag, token};
+use super::{Chat, chat, find, get, identified, import, plan, post, released_plan, string, tag, token};
 use crate::messaging::support::Harness;
 use crate::support::http::ask;
 use crate::support::wait::until;
@@ -64,7 +64,7 @@ async fn only_a_verified_claim_opens_an_imported_profile() {
 
 #[tokio::test]
 async fn a_channel_address_opens_an_imported_number_but_not_a_typed_one() {
-    let harness = Harness::builder(&[Kind::WhatsApp]).tables(&tables()).start().await;
+    let harness = Harness::builder(&[Kind::WhatsApp]).tables(&super::released_tables()).start().await;
     let (node, phones) = (&harness.node, [1, 2].map(|number| harness.phone(Kind::WhatsApp, number)));
     let [own, typed] = phones.each_ref().map(|phone| format!("+{}", phone.address().trim_start_matches('+')));
     import(node, &format!("v-1,Vera,vera@example.com,{own}")).await;
@@ -79,7 +79,7 @@ async fn a_channel_address_opens_an_imported_number_but_not_a_typed_one() {
 
 #[tokio::test]
 async fn a_tag_that_may_describe_an_unverified_customer_reaches_no_other_flow() {
-    let node = plan().start().await;
+    let node = released_plan().start().await;
     let eve = async || as_vera(&node, json!({"sub": "eve"})).await;
     let contact = eve().await.contact;
     tag(&node, &contact, None, "partner").await;
@@ -95,8 +95,17 @@ async fn a_tag_that_may_describe_an_unverified_customer_reaches_no_other_flow() 
 
 #[tokio::test]
 async fn claims_open_nothing_unless_the_service_trusts_them() {
-    let node = super::released_plan().start().await;
+    let node = released_plan().start().await;
     import(&node, "4711,Vera,vera@example.com,").await;
     tag(&node, &find(&node, "customer=4711").await[0], None, "vip").await;
     assert_eq!(as_vera(&node, json!({"sub": "eve", "email": "vera@example.com"})).await.greeting, NOTHING);
+}
+
+#[tokio::test]
+async fn a_customer_who_signs_in_after_an_anonymous_chat_gets_their_own_tags() {
+    let node = released_plan().start().await;
+    as_vera(&node, Value::Null).await;
+    let first = as_vera(&node, json!({"sub": "vera"})).await;
+    tag(&node, &first.contact, Some(&first.session), "vip").await;
+    assert_eq!(as_vera(&node, json!({"sub": "vera"})).await.greeting, "agent= tags=vip");
 }

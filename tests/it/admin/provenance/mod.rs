@@ -1,6 +1,7 @@
 //! What a conversation adds to a profile stays tied to it, and flows learn only their own customer's data.
 
 mod flows;
+mod imports;
 mod random;
 mod values;
 
@@ -49,8 +50,12 @@ fn tables() -> String {
 }
 
 /// The configuration as it was written for the previous release.
+fn released_tables() -> String {
+    tables().replace(TRUST_CLAIMS, "")
+}
+
 fn released_plan() -> Plan {
-    Plan::new().center(&(center() + &tables().replace(TRUST_CLAIMS, "")))
+    Plan::new().center(&(center() + &released_tables()))
 }
 
 fn plan() -> Plan {

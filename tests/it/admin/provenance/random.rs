@@ -97,9 +97,14 @@ impl World {
     async fn chat(&mut self) {
         let person = self.person();
         let owner = if self.below(2) == 0 { self.person() } else { person };
-        let [name, phone, sub, _] = person.values();
+        let [_, phone, sub, _] = person.values();
         let claims = [Value::Null, json!({"sub": sub}), json!({"sub": sub, "phone_number": phone})];
         let claims = claims[self.below(3)].clone();
+        self.chat_as(person, owner, claims).await;
+    }
+
+    async fn chat_as(&mut self, person: Person, owner: Person, claims: Value) {
+        let [name, phone, ..] = person.values();
         println!("{person:?} chats as {owner:?} with {claims}");
         let chat = chat(&self.node, &name, claims, json!({"email": owner.email(), "phone": phone})).await;
         let tags = chat.greeting.trim_start_matches("agent= tags=");
@@ -109,12 +114,17 @@ impl World {
         self.chats.push((person, chat.session));
     }
 
-    /// An import trusts the addresses in its file, so it omits one that may lead to another person's contact.
+    /// Imports a person, whose values must not reach a contact that another person opens by signing in.
     async fn import(&self, person: Person) {
-        let is_mixed = self.typed.iter().any(|(who, whose)| who != whose && [*who, *whose].contains(&person));
-        let email = if is_mixed || !self.merges.is_empty() { String::new() } else { person.email() };
         let [name, _, _, number] = person.values();
-        import(&self.node, &format!("{number},{name},{email},")).await;
+        import(&self.node, &format!("{number},{name},{},", person.email())).await;
+        for contact in find(&self.node, &format!("customer={number}")).await {
+            let profile = get(&self.node, &format!("/v1/contacts/{contact}")).await;
+            for held in profile["identifiers"].as_array().expect("identifiers") {
+                let is_own = person.values().contains(&string(&held["value"]));
+                assert!(is_own || held["verified"] == false, "{person:?} was imported into {profile}");
+            }
+        }
     }
 
     /// Merges a conversation's contact into the person's, and undoes that if it involves someone else.
@@ -208,6 +218,10 @@ async fn run(seed: u64) {
         typed: Vec::new(),
         merges: Vec::new(),
     };
+    // Every run has an import of an address that another person has typed.
+    let [first, second, _] = world.people;
+    world.chat_as(first, second, json!({"sub": first.values()[2]})).await;
+    world.import(second).await;
     for step in 0..STEPS {
         world.step().await;
         if step == STEPS * 2 / 3 {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Chat, admin, chat, erase, exported, find, get, import, link, plan, post, tag};
+use super::{Chat, admin, chat, erase, exported, find, get, import, link, post, released_plan, tag};
 use crate::support::Node;
 use crate::support::wait::until;
 
@@ -43,7 +43,7 @@ async fn assert_moves(node: &Node, stranger: &Chat) {
 
 #[tokio::test]
 async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
-    let node = plan().start().await;
+    let node = released_plan().start().await;
     let (cora, stranger) = (cora(&node).await, stranger(&node).await);
     assert_eq!(holders(&node).await, [cora.contact]);
     assert_excluded(&node, &stranger).await;
@@ -52,7 +52,7 @@ async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
 
 #[tokio::test]
 async fn a_number_that_an_unverified_customer_tells_the_agent_moves_with_the_conversation() {
-    let node = plan().start().await;
+    let node = released_plan().start().await;
     cora(&node).await;
     let stranger = chat(&node, "Stanley", Value::Null, json!({"email": "cora@example.com"})).await;
     let path = format!("/v1/contacts/{}?through={}", stranger.contact, stranger.session);
@@ -64,7 +64,7 @@ async fn a_number_that_an_unverified_customer_tells_the_agent_moves_with_the_con
 
 #[tokio::test]
 async fn a_value_stays_until_its_last_conversation_is_erased() {
-    let node = plan().start().await;
+    let node = released_plan().start().await;
     import(&node, "c-1,Cora,cora@example.com,").await;
     let (first, second) = (stranger(&node).await, stranger(&node).await);
     erase(&node, json!({"session": first.session})).await;
@@ -76,7 +76,7 @@ async fn a_value_stays_until_its_last_conversation_is_erased() {
 
 #[tokio::test]
 async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_contact() {
-    for plan in [plan(), super::released_plan().at_level_3()] {
+    for plan in [released_plan(), released_plan().at_level_3()] {
         let node = plan.start().await;
         let moved = stranger(&node).await;
         let notes = format!("/v1/contacts/{}/notes", moved.contact);
@@ -90,7 +90,7 @@ async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_co
 
 #[tokio::test]
 async fn values_from_level_3_are_traced_to_their_conversation() {
-    let node = super::released_plan().at_level_3().start().await;
+    let node = released_plan().at_level_3().start().await;
     import(&node, "c-1,Cora,cora@example.com,").await;
     import(&node, "c-2,Ida,ida@example.com,").await;
     let stranger = stranger(&node).await;
@@ -108,7 +108,7 @@ async fn values_from_level_3_are_traced_to_their_conversation() {
 
 #[tokio::test]
 async fn sources_survive_a_records_export_and_import() {
-    let (source, target) = (plan().start().await, plan().start().await);
+    let (source, target) = (released_plan().start().await, released_plan().start().await);
     let (own, stranger) = (cora(&source).await, stranger(&source).await);
     for (chat, name) in [(&own, "vip"), (&stranger, "debtor")] {
         tag(&source, &chat.contact, Some(&chat.session), name).await;

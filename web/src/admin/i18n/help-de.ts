@@ -234,6 +234,8 @@ export default {
   "reports.zone": "Die IANA-Zeitzone für Berichte ohne eigene Angabe, die Summen des Wallboards und den nächtlichen Export.",
   "privacy.retention_delay":
     "So lange wartet eine neue oder kürzere Frist, bis sie gilt, damit sich ein Fehler korrigieren lässt.",
+  "privacy.separate_units":
+    "Ein Kunde hat in jeder Einheit einen eigenen Kontakt, außer mit `reads` oder gemeinsamem `identity_realm`.",
   "privacy.contacts_keep": "Gilt für Kontakte ohne Gespräche, ab ihrer letzten Änderung. Standardmäßig unbegrenzt.",
   "privacy.agent_days_keep": "Gilt für die Journale der Arbeitstage von Agenten. Standardmäßig unbegrenzt.",
   "privacy.audit_keep": "Standardmäßig unbegrenzt.",

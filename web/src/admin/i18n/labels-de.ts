@@ -45,6 +45,7 @@ export default {
   consult_weight: "Gewicht einer Rückfrage",
   consumer_key: "Consumer-Key",
   consumer_secret: "Consumer-Secret",
+  separate_units: "Getrennte Kontakte je Einheit",
   contacts_keep: "Kontakte aufbewahren",
   content: "Unterstützte Inhalte",
   context: "Kontexteinträge",

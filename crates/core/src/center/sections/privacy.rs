@@ -1,7 +1,7 @@
-//! `[privacy]`: how long data other than conversations is kept.
+//! `[privacy]`: how long data other than conversations is kept, and whether units share contacts.
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::Duration;
+use crate::center::reader::formats::{Duration, Flag};
 
 const SECOND: u64 = 1000;
 const DAY: u64 = 86_400 * SECOND;
@@ -33,4 +33,8 @@ pub struct Privacy {
     /// How long erased data can remain in your backups and uncompacted files. Erasure certificates quote it.
     #[key(PERIOD)]
     pub residual_period: Option<u64>,
+    /// Gives a customer a separate contact in each unit, unless one unit `reads` the other or both use the same
+    /// `identity_realm`.
+    #[key(Flag)]
+    pub separate_units: bool,
 }

@@ -139,7 +139,10 @@ fn malformed_changes_name_their_field() {
     for (change, field) in [
         (note(" \n"), "text"),
         (note(&"x".repeat(limits::NOTE_BYTES + 1)), "text"),
-        (Change::AddItem { identifiers: Vec::new(), item: call.clone() }, "identifiers"),
+        (
+            Change::AddItem { identifiers: vec![email("a@example.com"); 33], item: call.clone() },
+            "identifiers",
+        ),
         (item(NewItem { url: Some("javascript:alert(1)".into()), ..call.clone() }), "url"),
         (item(NewItem { at: Some(now.plus(100_000_000)), ..call.clone() }), "at"),
         (item(NewItem { kind: String::new(), ..call }), "kind"),

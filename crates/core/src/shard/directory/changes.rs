@@ -36,7 +36,13 @@ impl Directory {
             Change::Merge { contact, from, values } => self.merge([*contact, *from], values, applied).await,
             Change::Split { contact, member } => self.split([*contact, *member], applied).await,
             Change::Relink { conversation, contact, identifiers } => {
-                self.relink(&scope(&conversation.unit), conversation, (*contact, identifiers), applied).await
+                self.relink(
+                    &scope(&conversation.unit).for_link(),
+                    conversation,
+                    (*contact, identifiers),
+                    applied,
+                )
+                .await
             }
             Change::AddItem { identifiers, item } => {
                 self.add_item(&scope(&item.unit), identifiers, item, applied).await
@@ -111,7 +117,11 @@ impl Directory {
                 None if notes.len() >= limits::NOTES => {
                     return Err(ContactError::TooLarge { field: "notes", limit: limits::NOTES as u64 }.into());
                 }
-                None => self.write(vec![rows::put_note(before.id(), &note)]).await,
+                None => {
+                    // A member takes its notes along in a split.
+                    let owner = before.profile(id).unwrap_or(before.survivor()).id;
+                    self.write(vec![rows::put_note(owner, &note)]).await;
+                }
             }
             after.update(before.id(), |survivor| survivor.remember(request));
         }

@@ -47,7 +47,8 @@ impl Directory {
         })
     }
 
-    /// Stores the target's profile with the conversation's unit and year.
+    /// Stores the target's profile with the conversation's year, and with its unit unless the author may only
+    /// read the contact.
     async fn relink_target(
         &self,
         scope: &Scope<'_>,
@@ -64,7 +65,11 @@ impl Directory {
         let (_guard, [before]) = self.lock_contacts([target]).await?;
         let mut after = before.clone();
         after.update(target, |profile| {
-            fill(profile, false);
+            if scope.owns(&before) {
+                fill(profile, false);
+            } else {
+                profile.add_year(conversation.started);
+            }
             profile.remember(request);
         });
         self.store(Some(&before), after).await?;
@@ -100,6 +105,9 @@ impl Directory {
             left = Some((previous, remainder));
         }
         after.update(target, |profile| {
+            if !before.is_visible_in(std::slice::from_ref(&conversation.unit)) {
+                return profile.receive_blocks(withdrawn);
+            }
             profile.receive(&visit, withdrawn);
             matching::confirm(profile, &visit.supplied.identifiers);
         });

@@ -3,7 +3,7 @@
 
 use super::{Attempt, Directory};
 use crate::contact::import::{ContactImport, ContactImported, ProfileImport};
-use crate::contact::{Item, Link};
+use crate::contact::{Item, Link, scope};
 use crate::store::contacts::rows;
 use crate::types::{ContactId, SessionId, Time};
 
@@ -104,7 +104,11 @@ impl Directory {
         let (guard, mut found) = self.lock_candidates(&[id]).await?;
         let Some(before) = found.pop() else { return Ok(None) };
         let mut after = before.clone();
-        after.update(id, |profile| profile.add_history(unit, at));
+        let is_read_only = scope::is_read_only(&self.services.centers.current(), unit, &before);
+        after.update(
+            id,
+            |profile| if is_read_only { profile.add_year(at) } else { profile.add_history(unit, at) },
+        );
         self.store(Some(&before), after).await?;
         Ok(Some(guard))
     }

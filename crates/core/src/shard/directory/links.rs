@@ -3,9 +3,10 @@
 use super::selection::Selection;
 use super::{Attempt, Directory};
 use crate::contact::provenance::{Supplied, Visit};
-use crate::contact::scope::Scope;
+use crate::contact::scope::{self, Scope};
 use crate::contact::{
-    Applied, Contact, Conversation, Identification, Identify, Link, Profile, SharedNumbers, limits,
+    Applied, Contact, Conversation, Identification, IdentifierKind, Identify, Link, Profile, SharedNumbers,
+    limits,
 };
 use crate::session::Head;
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
@@ -37,11 +38,21 @@ impl Directory {
         };
         let link = self.add_late_name(conversation, link, &mut contact).await?;
         let visit = link.visit(conversation);
-        if let Some(tags) = request.tags.as_ref().filter(|_| self.is_verified(&visit)) {
+        let may_change =
+            self.is_verified(&visit) && contact.is_visible_in(std::slice::from_ref(&conversation.unit));
+        if let Some(tags) = request.tags.as_ref().filter(|_| may_change) {
             contact = self.change_tags(&visit, link.contact, tags).await?;
         }
         drop(guard);
-        self.identification(conversation, &link, &contact).await
+        let mut result = self.identification(conversation, &link, &contact).await?;
+        // An agent can create a conversation with anyone's address, and read its events.
+        let is_signed =
+            link.verified && conversation.identifiers.iter().any(|it| it.kind == IdentifierKind::Identity);
+        let center = self.services.centers.current();
+        if !is_signed && request.author.as_ref().is_some_and(|author| scope::is_agent(&center, author)) {
+            result.withhold(self.tracks_sources());
+        }
+        Ok(result)
     }
 
     /// The conversation's link and contact, after creating the link if necessary; `None` if the conversation
@@ -83,7 +94,7 @@ impl Directory {
                 Some(author) => {
                     Scope::of_author(&self.services.centers.current(), author, &conversation.unit)
                 }
-                None => Scope::of_customer(&conversation.unit),
+                None => Scope::of_customer(&self.services.centers.current(), &conversation.unit),
             };
             let Selection { contact, profile, decision } =
                 self.select_for(&scope, Some(conversation), &conversation.identifiers, request, fill).await?;
@@ -128,8 +139,12 @@ impl Directory {
     ) -> Attempt<(Contact, bool)> {
         let (_guard, [before]) = self.lock_contacts([link.contact]).await?;
         let (mut after, mut verified) = (before.clone(), link.verified);
+        let is_read_only = scope::is_read_only(&self.services.centers.current(), &conversation.unit, &before);
         after.update(link.contact, |profile| {
             verified |= self.tracks_sources() && profile.admits(&conversation.identifiers);
+            if is_read_only {
+                return profile.add_year(conversation.started);
+            }
             let supplied = Supplied { identifiers: Vec::new(), ..Supplied::by(conversation) };
             profile.contribute(&Visit { session: conversation.session, verified, supplied });
             profile.add_history(&conversation.unit, conversation.started);

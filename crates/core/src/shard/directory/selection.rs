@@ -43,13 +43,20 @@ impl Directory {
         request: Applied,
         fill: impl FnOnce(&mut Profile, bool) + Send,
     ) -> Attempt<Selection> {
-        let (_guard, mut candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
+        let own_id = self.services.hasher.unidentified(request.id);
+        let ids = if identifiers.is_empty() { vec![own_id] } else { self.candidates(identifiers).await? };
+        let (_guard, mut candidates) = self.lock_candidates(&ids).await?;
         if let Some((before, profile, decision)) = earlier_attempt(&candidates, request)? {
             let mut after = before.clone();
             after.update(profile, |profile| fill(profile, false));
             return Ok(Selection { contact: self.store(Some(before), after).await?, profile, decision });
         }
-        candidates.retain(|contact| scope.admits(contact));
+        let entered = || Supplied { identifiers: identifiers.to_vec(), name: None };
+        let supplied = conversation.map_or_else(entered, Supplied::by);
+        let is_lookup = conversation.is_none() && scope.is_staff();
+        candidates.retain(|it| scope.admits(it, &supplied) && (!is_lookup || it.accepts_lookup(identifiers)));
+        let ranked = conversation.map(|_| matching::ranked(identifiers, &candidates));
+        let identifiers = ranked.as_deref().unwrap_or(identifiers);
         let mut found = matching::select_in(&[scope.unit.to_owned()], identifiers, &candidates);
         if self.tracks_sources() && !found.is_some_and(|found| found.verified) {
             found = disclosure::opened(identifiers, &candidates).or(found);
@@ -60,21 +67,25 @@ impl Directory {
                 let id = self.free_id(strongest, request).await?;
                 (matching::create(id, strongest), id, strongest.verified)
             }
-            (None, None) => return Err(ContactError::NoContact.into()),
+            (None, None) if self.services.contacts().profile(own_id).await?.is_none() => {
+                (Contact::single(Profile::new(own_id)), own_id, false)
+            }
+            // The contact is erased, or has forgotten the request.
+            (None, None) => return Err(ContactError::IdReused.into()),
         };
         let before = found.map(|found| found.contact);
         let decision = Decision { position: self.next_decision(), verified, created: before.is_none() };
-        match (conversation, self.tracks_sources()) {
-            (Some(conversation), true) => {
-                let visit =
-                    Visit { session: conversation.session, verified, supplied: Supplied::by(conversation) };
+        match conversation {
+            Some(conversation) if self.tracks_sources() => {
+                let visit = Visit { session: conversation.session, verified, supplied };
                 after.update(profile, |profile| profile.contribute(&visit));
             }
-            (None, true) => {
+            None if before.is_some() && !scope.adds_identifiers() => {}
+            None if self.tracks_sources() => {
                 matching::absorb(&mut after, profile, identifiers, verified);
                 after.record_lookup(before, identifiers);
             }
-            (_, false) => {
+            Some(_) | None => {
                 matching::absorb(&mut after, profile, identifiers, verified);
                 after.update(profile, |profile| {
                     profile.add_name(conversation.and_then(|it| it.name.as_deref()))
@@ -106,7 +117,7 @@ impl Directory {
         }
         let (_guard, candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
         let (own, mut others): (Vec<_>, Vec<_>) =
-            candidates.into_iter().partition(|contact| scope.admits(contact));
+            candidates.into_iter().partition(|contact| scope.owns(contact));
         others.retain(|contact| contact.is_visible_in(&units));
         let found =
             matching::select(identifiers, &others).filter(|_| matching::select(identifiers, &own).is_none());

@@ -9,7 +9,7 @@ impl Directory {
     pub(super) async fn import_row(&self, row: &ContactRow, request: Applied) -> Attempt<Written> {
         let _subjects = self.lock_subjects(&[], &row.identifiers).await;
         let (_guard, candidates) = self.lock_candidates(&self.candidates(&row.identifiers).await?).await?;
-        let before = row.find(&candidates)?;
+        let before = row.find_in_unit(&self.services.centers.current(), &candidates)?;
         let mut after = match (before, row.identifiers.first()) {
             (Some(before), _) if is_retry(before, request)? => None,
             (Some(before), _) => row.update(before)?,

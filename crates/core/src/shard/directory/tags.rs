@@ -42,7 +42,8 @@ impl Directory {
         // What an unverified customer tells an agent is no more certain than what they type.
         let is_unverified = through.as_ref().is_some_and(|(_, visit)| !visit.verified);
         let told = if is_unverified { std::mem::take(&mut rest.add_identifiers) } else { Vec::new() };
-        let mut after = edit::apply(before, version, &rest)?;
+        let target = through.as_ref().map_or(before.id(), |(profile, _)| *profile);
+        let mut after = edit::apply_to(before, target, version, &rest)?;
         after.enter(&rest.add_identifiers);
         if let Some((profile, visit)) = through {
             change.add_tags.iter().for_each(|tag| after.add_tag(profile, TagSource::of_visit(tag, &visit)));

@@ -87,6 +87,11 @@ impl Hasher {
         self.hash("identify", &[&session.0, &0_u64.to_be_bytes()])
     }
 
+    /// The contact that a request without identifiers creates, by which its retry finds it.
+    pub(crate) fn unidentified(&self, request: u128) -> ContactId {
+        ContactId(self.hash("unidentified", &[&request.to_be_bytes()]).to_be_bytes())
+    }
+
     /// The name of the list in `record_index` that holds the records with this attribute value.
     #[must_use]
     pub fn record_list(&self, key: &str, value: &str) -> String {

@@ -133,7 +133,7 @@ impl ContactReader {
 
     /// Other contacts of these units that share an identifier with this one.
     pub async fn duplicates(&self, contact: &Contact, units: &[String]) -> Result<Vec<Contact>, ReadError> {
-        let identifiers = contact.identifiers();
+        let identifiers = contact.usable_identifiers();
         let listed = self.listed_under(&identifiers, limits::CANDIDATES + contact.profiles().len()).await?;
         let is_wanted = |other: &Contact| {
             other.id() != contact.id()

@@ -68,17 +68,22 @@ fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked
 /// A display name counts last, because address books also put "Lind, Ada" or an email address there.
 fn attributes(row: &Row) -> BTreeMap<String, String> {
     let middle = row.get("middle_name").filter(|name| !is_placeholder(name));
-    let parts: Vec<&str> =
-        [row.get("first_name"), middle, row.get("last_name")].into_iter().flatten().collect();
+    // Many placeholders, such as `Nan` and `Null`, are also names.
+    let part = |field: &str| {
+        row.get(field).filter(|name| {
+            !is_placeholder(name) || name.starts_with(char::is_alphabetic) && !name.contains('/')
+        })
+    };
+    let parts: Vec<&str> = [part("first_name"), middle, part("last_name")].into_iter().flatten().collect();
     let joined = (!parts.is_empty()).then(|| parts.join(" "));
-    let name = row.get("name").or(joined.as_deref()).or(row.get("display_name"));
+    let name = part("name").or(joined.as_deref()).or(part("display_name"));
     let all = row.family("attribute.").chain(name.map(|name| (NAME_ATTRIBUTE, name)));
     all.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
-/// Two rows that share an identifier are the same person, unless a stronger one tells them apart.
+/// Two rows of a unit that share an identifier are the same person, unless a stronger one tells them apart.
 fn reject_same_person(rows: &mut [Planned], contacts: &[(usize, ContactRow)]) {
-    let mut holders: HashMap<(&str, &str), Vec<&(usize, ContactRow)>> = HashMap::new();
+    let mut holders: HashMap<(&str, &str, &str), Vec<&(usize, ContactRow)>> = HashMap::new();
     for entry @ (index, contact) in contacts {
         for (rank, shared) in contact.identifiers.iter().enumerate() {
             let stronger = || contact.identifiers[..rank].iter().filter(|own| own.kind != shared.kind);
@@ -86,7 +91,8 @@ fn reject_same_person(rows: &mut [Planned], contacts: &[(usize, ContactRow)]) {
                 other.identifiers.iter().any(|theirs| theirs.kind == own.kind)
                     && !other.identifiers.contains(own)
             };
-            let earlier = holders.entry((shared.kind.name(), &shared.value)).or_default();
+            let earlier =
+                holders.entry((contact.unit.as_str(), shared.kind.name(), &shared.value)).or_default();
             if let Some((other, _)) =
                 earlier.iter().find(|(_, other)| !stronger().any(|own| differs(own, other)))
             {
@@ -119,12 +125,15 @@ fn compare(
     planned: &mut Planned,
     mut row: ContactRow,
     holders: &[Contact],
+    (center, is_unit_chosen): (&Center, bool),
 ) -> Result<Option<ContactId>, ContactError> {
-    let found = row.find(holders)?;
+    let has_unit = planned.row.get("unit").is_some();
+    let found =
+        if has_unit || is_unit_chosen { row.find_in_unit(center, holders) } else { row.find(holders) }?;
     // The default unit is for new contacts. An existing one must not become visible in it.
     if let Some(own) = found
+        .filter(|contact| !has_unit && !contact.is_visible_in(std::slice::from_ref(&row.unit)))
         .and_then(|contact| contact.survivor().units.first())
-        .filter(|_| planned.row.get("unit").is_none())
     {
         row.unit.clone_from(own);
     }
@@ -153,9 +162,15 @@ fn compare(
     Ok(Some(contact.id()))
 }
 
-pub(super) async fn preview(import: &Import, rows: Vec<Planned>, unit: &str) -> Result<Plan, Problem> {
+/// `unit` is for rows without one. Unless the caller has chosen it, those rows match the contacts of any unit.
+pub(super) async fn preview(
+    import: &Import,
+    rows: Vec<Planned>,
+    (unit, is_unit_chosen): (&str, bool),
+) -> Result<Plan, Problem> {
     let (center, unit) = (import.shared.center(), unit.to_owned());
-    let (mut plan, contacts) = import.compute(move || check(&center, rows, &unit)).await?;
+    let rules = center.clone();
+    let (mut plan, contacts) = import.compute(move || check(&rules, rows, &unit)).await?;
     let contacts = without_held(import, &mut plan, contacts).await?;
     let reader = Arc::new(import.router.contacts());
     let look_up = |(index, row): (usize, ContactRow)| {
@@ -164,7 +179,7 @@ pub(super) async fn preview(import: &Import, rows: Vec<Planned>, unit: &str) -> 
     };
     let (mut found, mut matched) = (stream::iter(contacts).map(look_up).buffered(IN_FLIGHT), BTreeMap::new());
     while let Some((index, row, holders)) = found.try_next().await.map_err(unavailable)? {
-        match compare(&mut plan.rows[index], row, &holders)
+        match compare(&mut plan.rows[index], row, &holders, (&*center, is_unit_chosen))
             .map(|id| id.map(|id| *matched.entry(id).or_insert(index)))
         {
             Ok(Some(earlier)) if earlier != index => reject_pair(&mut plan.rows, None, [earlier, index]),

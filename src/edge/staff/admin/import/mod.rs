@@ -156,7 +156,9 @@ async fn preview_import(
     let rows = sheet.rows.drain(..).map(Planned::new).collect();
     let plan = match kind {
         Kind::Agents => agents::preview(&import, rows, &unit, passwords).await?,
-        Kind::Contacts => contacts::preview(&import, rows, &unit).await?,
+        Kind::Contacts => {
+            contacts::preview(&import, rows, (unit.as_str(), params.text("unit").is_some())).await?
+        }
         Kind::Responses => responses::preview(&import, rows).await?,
     };
     import.compute(move || Json(describe(kind, sheet, plan, &center, unit)).into_response()).await

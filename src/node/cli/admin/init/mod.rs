@@ -148,6 +148,8 @@ ask_rating = true
 
 # Retention periods go here and into each service. Nothing is deleted without one.
 [privacy]
+# A customer of two units has a contact in each.
+separate_units = true
 "#,
         quoted(admin)
     )

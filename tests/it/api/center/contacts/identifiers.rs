@@ -1,9 +1,11 @@
 //! Every entry point reads a customer number, an email address and a phone number in the same way.
 
+use std::collections::BTreeSet;
+
 use serde_json::json;
 
 use super::search::{add, found};
-use super::{contact_of, customer, post, start};
+use super::{contact_of, customer, get, post, start};
 use crate::support::wait::until;
 
 #[tokio::test]
@@ -18,10 +20,44 @@ async fn placeholders_do_not_join_strangers() {
     }
     let ida = add(&staff, "Ida", &[("email", "na@na.com"), ("phone", "0171 3920071")]).await;
     assert_ne!(add(&staff, "Jo", &[("email", "na@na.com"), ("phone", "0171 3920072")]).await, ida);
-    for (kind, value) in [("customer", "N/A"), ("phone", "+1 999 999 9999")] {
-        let body = json!({"identifiers": [{"kind": kind, "value": value}]});
-        assert_eq!(post(&staff, "/v1/contacts", body).await.code(), "malformed_field", "{value}");
+}
+
+#[tokio::test]
+async fn a_request_with_only_a_placeholder_gets_a_contact_of_its_own() {
+    let (node, staff) = start().await;
+    let identify = format!("/v1/sessions/{}/identify", customer(&node, "support", json!({})).await.session);
+    let mut contacts = BTreeSet::new();
+    for (kind, value) in [("customer", "N/A"), ("customer", "n/a"), ("phone", "+1 999 999 9999")] {
+        for (path, mut body) in [
+            ("/v1/contacts", json!({"attributes": {"name": "Ida"}})),
+            ("/v1/contacts/items", json!({"kind": "call", "title": "Call"})),
+            (identify.as_str(), json!({})),
+        ] {
+            body["id"] = json!(format!("request-{}", contacts.len()));
+            body["identifiers"] = json!([{"kind": kind, "value": value}]);
+            let contact = post(&staff, path, body.clone()).await.good()["contact_id"].clone();
+            assert_eq!(post(&staff, path, body).await.good()["contact_id"], contact, "a retry of {path}");
+            let contact = contact.as_str().expect("an id").to_owned();
+            assert_eq!(get(&staff, &format!("/v1/contacts/{contact}")).await["duplicates"], json!([]));
+            assert!(contacts.insert(contact), "{value} joins two people in {path}");
+        }
     }
+    assert_eq!(found(&staff, "/v1/contacts", "ida").await.len(), 3);
+    assert_eq!(post(&staff, "/v1/contacts", json!({"identifiers": []})).await.code(), "malformed_field");
+}
+
+#[tokio::test]
+async fn words_in_place_of_a_customer_number_do_not_outweigh_an_address() {
+    let (node, staff) = start().await;
+    let chat = async |number: &str, address: &str| {
+        let chat = customer(&node, "support", json!({"customer": number, "email": address})).await;
+        contact_of(&staff, &chat.session).await
+    };
+    let known = add(&staff, "Kim", &[("customer", "kimlee"), ("email", "kim@example.com")]).await;
+    assert_ne!(chat("no idea", "ida@example.com").await, chat("no idea", "jo@example.com").await);
+    assert_eq!(chat("no idea", "kim@example.com").await, known);
+    assert_eq!(chat("kimlee", "new@example.com").await, known, "staff entered this one");
+    assert_eq!(found(&staff, "/v1/contacts", "kim@example.com.").await, [known]);
 }
 
 #[tokio::test]

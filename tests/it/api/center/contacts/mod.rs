@@ -6,6 +6,7 @@ mod identification;
 mod identifiers;
 mod policy;
 mod search;
+mod units;
 
 use serde_json::{Value, json};
 

@@ -112,6 +112,62 @@ async fn a_unit_that_reads_a_contact_finds_it_without_changing_it() {
 }
 
 #[tokio::test]
+async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_address() {
+    let keys = center().replace("roles = [\"admin\"]", "roles = [\"agent\"]");
+    for plan in [Plan::new(), Plan::new().at_level_3()] {
+        let node = plan.center(&keys).start().await;
+        let (staff, attributes) = (Agent::with_token(&node, KEY), json!({"email": "cleo@example.com"}));
+        let (ann, earlier, _socket) = held(&node, attributes.clone()).await;
+        let path = format!("/v1/contacts/{}", contact_of(&staff, &earlier).await);
+        staff
+            .ask("PATCH", &path)
+            .header("if-match", "1")
+            .json(&json!({"add_tags": ["vip"]}))
+            .send()
+            .await
+            .good();
+        post(&ann, &format!("/v1/sessions/{earlier}/conclude"), json!({})).await.good();
+        until("the record", || async {
+            listed(&staff, "state=closed").await.contains(&earlier).then_some(())
+        })
+        .await;
+
+        let (ben, key) = (Agent::sign_in(&node, "ben").await, Agent::with_token(&node, ADMIN_KEY));
+        for (creator, may_read) in [(&ben, false), (&key, false), (&staff, true)] {
+            let body = json!({"service": "sales", "contact": attributes});
+            let created = post(creator, "/v1/sessions", body).await.good();
+            let events = format!("/v1/sessions/{}/events", created["session"].as_str().expect("an id"));
+            let link = until("the link", || async {
+                let page = get(&staff, &events).await;
+                page["events"].as_array()?.iter().find(|event| event["type"] == "identified").cloned()
+            })
+            .await;
+            assert_eq!(
+                (link.get("previous").is_some(), link["tags"] != json!([])),
+                (may_read, may_read),
+                "{link}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_agent_who_finds_a_contact_adds_no_identifier_to_it() {
+    let (node, staff) = start().await;
+    let contact = create(&staff, "vera@example.com", json!({})).await;
+    let both =
+        json!([{"kind": "email", "value": "vera@example.com"}, {"kind": "phone", "value": "+4930901820"}]);
+    for (caller, count) in [(&Agent::sign_in(&node, "ann").await, 1), (&staff, 2)] {
+        assert_eq!(
+            post(caller, "/v1/contacts", json!({"identifiers": both})).await.good()["contact_id"],
+            contact
+        );
+        let profile = get(&staff, &format!("/v1/contacts/{contact}")).await;
+        assert_eq!(column(&profile["identifiers"], "/value").len(), count);
+    }
+}
+
+#[tokio::test]
 async fn the_role_admin_neither_reads_nor_enters_a_conversation() {
     let accounts = account("root", "['admin']") + &account("both", "['agent', 'admin']");
     let node = Plan::new().center(&(center() + &accounts)).start().await;

@@ -1,0 +1,141 @@
+//! Which profile an imported row joins.
+
+use holdfast_simulator::Kind;
+use serde_json::{Value, json};
+
+use super::{
+    admin, center, chat, exported, find, get, identified, import, post, released_plan, released_tables,
+    string, tag,
+};
+use crate::messaging::support::Harness;
+use crate::support::Node;
+use crate::support::node::Plan;
+
+const VERA: &str = "v-1,Vera,vera@example.com,";
+const OTHER_UNIT: &str = "[unit.other]\ntitle = 'Other'\n";
+
+#[tokio::test]
+async fn an_import_does_not_join_a_signed_in_customer_who_typed_its_address() {
+    for plan in [released_plan(), released_plan().at_level_3()] {
+        let node = plan.start().await;
+        let typed = json!({"email": "vera@example.com"});
+        let eve = chat(&node, "Eve", json!({"sub": "eve"}), typed.clone()).await;
+        import(&node, VERA).await;
+        import(&node, VERA).await;
+        let [vera] = &find(&node, "customer=v-1").await[..] else { panic!("Vera has one contact") };
+        tag(&node, vera, None, "vip").await;
+        assert_eq!(chat(&node, "Eve", json!({"sub": "eve"}), typed.clone()).await.greeting, "agent= tags=");
+        assert!(!exported(&node, &eve.contact, &[]).await.contains("Vera"));
+        assert!(!exported(&node, vera, &[]).await.contains("Eve"));
+        assert_eq!(&chat(&node, "Guest", Value::Null, typed).await.contact, vera);
+    }
+}
+
+#[tokio::test]
+async fn an_import_does_not_join_a_known_customer_through_a_number_that_was_typed_in_their_chat() {
+    let node = released_plan().start().await;
+    import(&node, ",Eve,eve@example.com,").await;
+    let eve =
+        chat(&node, "Eve", Value::Null, json!({"email": "eve@example.com", "phone": "+4930901820"})).await;
+    import(&node, "v-1,Vera,,+4930901820").await;
+    assert_ne!(find(&node, "customer=v-1").await, [eve.contact]);
+}
+
+#[tokio::test]
+async fn an_import_takes_over_a_profile_that_was_only_typed_and_its_conversations_stay_unverified() {
+    let node = released_plan().start().await;
+    let stranger = chat(&node, "Stanley", Value::Null, json!({"email": "vera@example.com"})).await;
+    import(&node, VERA).await;
+    assert_eq!(find(&node, "customer=v-1").await, [stranger.contact.as_str()]);
+    tag(&node, &stranger.contact, None, "vip").await;
+    let again = chat(&node, "Stanley", json!({"sub": "stanley"}), json!({"email": "vera@example.com"})).await;
+    assert_eq!(again.greeting, "agent= tags=");
+    let text = exported(&node, &stranger.contact, &[&stranger.session, &again.session]).await;
+    assert!(text.contains("Vera") && !text.to_lowercase().contains("stanley"), "{text}");
+}
+
+/// Imports a file with a query, and returns the status of its first row.
+async fn import_file(node: &Node, query: &str, file: &str) -> String {
+    let path = format!("/v1/admin/import/contacts/preview?{query}");
+    let preview = admin(node, "POST", &path).text_body(file.as_bytes().to_vec()).send().await.good();
+    let apply = admin(node, "POST", "/v1/admin/import/contacts/apply");
+    let apply =
+        apply.header("If-Match", &preview["version"].to_string()).json(&json!({"rows": preview["rows"]}));
+    assert_eq!(apply.send().await.good()["rejected"], json!([]));
+    string(&preview["rows"][0]["status"])
+}
+
+#[tokio::test]
+async fn a_row_joins_a_contact_of_another_unit_only_if_it_is_certainly_the_same_person() {
+    let node = Plan::new().center(&(center() + &released_tables() + OTHER_UNIT)).start().await;
+    chat(&node, "Stanley", Value::Null, json!({"email": "vera@example.com"})).await;
+    import(&node, "20001,Alma,alma@example.com,").await;
+    import(&node, "20002,Cora,cora@example.com,").await;
+    for (row, status) in [
+        (",Vera,vera@example.com,other", "new"),
+        ("20001,Berta,berta@example.com,", "new"),
+        ("20001,Berta,berta@example.com,", "unchanged"),
+        ("20002,Cora,,other", "changed"),
+        ("20003,Dora,,demo\n20003,Emil,,other", "new"),
+    ] {
+        let file = format!("customer,name,email,unit\n{row}\n");
+        assert_eq!(import_file(&node, "unit=other", &file).await, status, "{row}");
+    }
+    assert_eq!(find(&node, "q=alma").await, find(&node, "customer=20001").await);
+}
+
+#[tokio::test]
+async fn separate_units_share_no_contact_through_an_import_or_a_channel() {
+    for (privacy, is_shared) in [("", true), ("[privacy]\nseparate_units = true\n", false)] {
+        let harness =
+            Harness::builder(&[Kind::WhatsApp]).tables(&format!("{OTHER_UNIT}{privacy}")).start().await;
+        let (node, phone) = (&harness.node, harness.phone(Kind::WhatsApp, 1));
+        let number = phone.address().trim_start_matches('+').to_owned();
+        let file = format!("name,phone,email\nCora,+{number},\nIda,,ida@example.com\n");
+        import_file(node, "unit=other", &file).await;
+        phone.text("Hello").await;
+        let contact = string(&identified(node, &harness.session(&phone).await).await["contact_id"]);
+        let profile = get(node, &format!("/v1/contacts/{contact}")).await;
+        assert_eq!(profile["attributes"]["name"] == "Cora", is_shared, "{profile}");
+        let status = import_file(node, "", "email,unit\nida@example.com,demo\n").await;
+        assert_eq!(status, if is_shared { "changed" } else { "new" });
+    }
+}
+
+#[tokio::test]
+async fn a_split_returns_what_was_added_for_the_member_while_it_was_merged() {
+    let node = released_plan().start().await;
+    import(&node, ",Anna,anna@example.com,").await;
+    import(&node, ",Bert,bert@example.com,").await;
+    let [anna, bert] = [find(&node, "q=anna").await.remove(0), find(&node, "q=bert").await.remove(0)];
+    post(&node, &format!("/v1/contacts/{anna}/merge"), json!({"from": bert})).await;
+    let session = chat(&node, "Bert", Value::Null, json!({"email": "bert@example.com"})).await.session;
+    post(&node, &format!("/v1/contacts/{anna}/notes?through={session}"), json!({"text": "In arrears"})).await;
+    import(&node, ",Bert Zwei,bert@example.com,+4930901820").await;
+    let path = format!("/v1/contacts/{anna}?through={session}");
+    let merged = get(&node, &path).await;
+    assert_eq!(merged["attributes"]["name"], "Bert Zwei");
+    let edit = admin(&node, "PATCH", &path).header("If-Match", &merged["version"].to_string());
+    edit.json(&json!({"set": {"city": "Bonn"}})).send().await.good();
+
+    post(&node, &format!("/v1/contacts/{anna}/split"), json!({"member": bert})).await;
+    let (of_anna, of_bert) = (exported(&node, &anna, &[]).await, exported(&node, &bert, &[]).await);
+    for value in ["Bert Zwei", "+4930901820", "In arrears", "Bonn"] {
+        assert!(of_bert.contains(value) && !of_anna.contains(value), "{value}");
+    }
+    assert!(of_anna.contains("Anna"));
+}
+
+#[tokio::test]
+async fn an_integration_adds_no_identifier_to_a_signed_in_customer_who_typed_the_address() {
+    let node = released_plan().start().await;
+    let eve = chat(&node, "Eve", json!({"sub": "eve"}), json!({"email": "vera@example.com"})).await;
+    let (email, number) =
+        (json!({"kind": "email", "value": "vera@example.com"}), json!({"kind": "customer", "value": "v-1"}));
+    for (identifiers, is_eve) in
+        [(json!([email]), true), (json!([number, email]), false), (json!([email]), false)]
+    {
+        let written = post(&node, "/v1/contacts", json!({"identifiers": identifiers})).await;
+        assert_eq!(written["contact_id"] == eve.contact, is_eve, "{identifiers}");
+    }
+}

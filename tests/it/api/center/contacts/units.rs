@@ -1,0 +1,121 @@
+//! When units share a contact, and what a unit that only reads one can do.
+
+use serde_json::{Value, json};
+
+use super::{
+    AUDIT_KEY, IDENTITY_KEY, OTHER_KEY, center, contact_of, create, customer, expect_history, finish, get,
+    post,
+};
+use crate::support::node::{KEY, Plan};
+use crate::support::{Agent, Customer, Node};
+
+const SERVICES: &str = r#"
+[queue.audit]
+unit = "audit"
+
+[service.audit]
+unit = "audit"
+queue = "audit"
+async = true
+reopen_within = "1h"
+
+[service.other-portal]
+unit = "other"
+queue = "other"
+identity_realm = "portal"
+"#;
+
+fn configuration() -> String {
+    format!("{}{SERVICES}identity_key = \"{IDENTITY_KEY}\"\n", center())
+}
+
+/// Supervisors of the units `demo`, `other` and `audit`.
+fn supervisors(node: &Node) -> [Agent; 3] {
+    [KEY, OTHER_KEY, AUDIT_KEY].map(|key| Agent::with_token(node, key))
+}
+
+async fn patch(caller: &Agent, contact: &str, body: Value) -> String {
+    let path = format!("/v1/contacts/{contact}");
+    let version = get(caller, &path).await["version"].to_string();
+    caller.ask("PATCH", &path).header("if-match", &version).json(&body).send().await.code()
+}
+
+async fn signed(node: &Node, service: &str, subject: &str, address: &str) -> Customer {
+    let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes());
+    let claims = json!({"sub": subject, "exp": 9_999_999_999_u64});
+    let token = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
+    Customer::create_with(
+        node,
+        &json!({"service": service, "identity": token, "contact": {"email": address}}),
+    )
+    .await
+}
+
+#[tokio::test]
+async fn an_address_that_a_customer_types_shows_nothing_that_another_unit_stored() {
+    for plan in [Plan::new(), Plan::new().at_level_3()] {
+        let node = plan.center(&configuration()).start().await;
+        let [staff, other, _] = supervisors(&node);
+        let edits = [
+            json!({"set": {"plan": "gold"}}),
+            json!({"add_tags": ["vip"]}),
+            json!({"add_identifiers": [{"kind": "phone", "value": "+4930901820"}]}),
+        ];
+        for (index, edit) in edits.into_iter().enumerate() {
+            let typed = json!({"email": format!("cleo{index}@example.com")});
+            let ours = contact_of(&staff, &customer(&node, "support", typed.clone()).await.session).await;
+            assert_eq!(patch(&staff, &ours, edit).await, "");
+            let theirs = contact_of(&other, &customer(&node, "other", typed.clone()).await.session).await;
+            assert_eq!(other.ask("GET", &format!("/v1/contacts/{ours}")).send().await.code(), "no_contact");
+            for (caller, service, contact) in [(&staff, "support", ours), (&other, "other", theirs)] {
+                assert_eq!(
+                    contact_of(caller, &customer(&node, service, typed.clone()).await.session).await,
+                    contact
+                );
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn separate_units_share_a_contact_only_by_a_common_realm_or_by_reads() {
+    let text = configuration() + "[privacy]\nseparate_units = true\n";
+    let node = Plan::new().center(&text).start().await;
+    let [staff, other, audit] = supervisors(&node);
+    let typed = json!({"email": "cleo@example.com"});
+    let first = json!({"email": "ida@example.com"});
+    let theirs = contact_of(&other, &customer(&node, "other", first.clone()).await.session).await;
+    assert_ne!(contact_of(&staff, &customer(&node, "support", first).await.session).await, theirs);
+    let ours = contact_of(&staff, &customer(&node, "support", typed.clone()).await.session).await;
+    assert_ne!(contact_of(&other, &customer(&node, "other", typed.clone()).await.session).await, ours);
+    assert_eq!(patch(&staff, &ours, json!({"set": {"plan": "gold"}})).await, "");
+    assert_eq!(contact_of(&audit, &customer(&node, "audit", typed).await.session).await, ours);
+
+    let vera = contact_of(&staff, &signed(&node, "portal", "vera", "vera@example.com").await.session).await;
+    for (subject, is_shared) in [("eve", false), ("vera", true)] {
+        let chat = signed(&node, "other-portal", subject, "vera@example.com").await;
+        assert_eq!(contact_of(&other, &chat.session).await == vera, is_shared, "{subject}");
+    }
+}
+
+#[tokio::test]
+async fn a_link_does_not_let_a_unit_change_a_contact_that_it_only_reads() {
+    let node = Plan::new().center(&configuration()).start().await;
+    let [staff, _, audit] = supervisors(&node);
+    let contact = create(&staff, "a@example.com", json!({})).await;
+    let path = format!("/v1/contacts/{contact}");
+    let before = get(&staff, &path).await;
+    let chat = customer(&node, "audit", json!({"email": "b@example.com"})).await;
+    contact_of(&audit, &chat.session).await;
+    post(&audit, &format!("/v1/sessions/{}/identify", chat.session), json!({"contact_id": contact}))
+        .await
+        .good();
+    expect_history(&audit, &contact, &[&chat.session]).await;
+    assert_eq!(patch(&audit, &contact, json!({"set": {"plan": "free"}})).await, "not_allowed");
+
+    finish(&audit, &chat, None).await;
+    let reopened = chat.ask("POST", "/reopen").send().await.good();
+    expect_history(&audit, &contact, &[reopened["session"].as_str().expect("an id"), &chat.session]).await;
+    assert_eq!(patch(&audit, &contact, json!({"set": {"plan": "free"}})).await, "not_allowed");
+    assert_eq!(get(&staff, &path).await, before);
+}
