@@ -40,6 +40,14 @@ export class StaffConversationModel extends ConversationModel {
     this.events.value = [...this.eventList];
   }
 
+  /** Replaces events by what the server stores now, which may have been redacted since. */
+  showStored(stored: readonly Event[]): void {
+    const bySeq = new Map(stored.map((event) => [event.seq, event]));
+    this.eventList = this.eventList.map((event) => bySeq.get(event.seq) ?? event);
+    // A redaction of nicknames in no event makes the parties and the page's facts be derived again.
+    this.showRedaction({ of: 0, ranges: [], field: "nick" });
+  }
+
   override dispose(): void {
     for (const timer of this.originalTimers.values()) clearTimeout(timer);
     super.dispose();

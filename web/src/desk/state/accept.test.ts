@@ -58,3 +58,34 @@ test("a conversation that was erased leaves the desk", () => {
   expect(desk.conversations.value.has("s")).toBe(false);
   desk.stop();
 });
+
+/** A desk with the finished conversation `s`, and a server that responds to reads with `body`. */
+async function withFinished(body: object, status: number) {
+  const desk = new Desk({ token: "t", agent: "ann" });
+  desk.start();
+  Socket.last.onopen?.();
+  const events = [{ type: "message", by: 1, text: "PIN 4711" }, { type: "closed", why: "asked" }, { type: "stopped" }];
+  for (const [at, event] of events.entries())
+    Socket.last.says({ event: { seq: at + 1, at: "2026-01-01T00:00:00Z", ...event }, session: "s" });
+  vi.stubGlobal("fetch", async () => Response.json(body, { status }));
+  await vi.advanceTimersByTimeAsync(100);
+  return desk;
+}
+
+test("choosing a finished conversation shows what was redacted since", async () => {
+  const desk = await withFinished(
+    { events: [{ seq: 1, type: "message", by: 1, text: "PIN ****", masked: 1 }], more: false },
+    200,
+  );
+  desk.choose("s");
+  await vi.waitFor(() => expect(desk.current.value?.model.events.value[0]).toMatchObject({ text: "PIN ****" }));
+  desk.stop();
+});
+
+test("a conversation that an erasure has stopped leaves the desk with its draft", async () => {
+  const desk = await withFinished({ status: 410, code: "session_erased" }, 410);
+  desk.store.set("session.s.draft.all", "Dear Cora");
+  await vi.advanceTimersByTimeAsync(5000);
+  await vi.waitFor(() => expect([desk.conversations.value.size, desk.store.keys("session.s.")]).toEqual([0, []]));
+  desk.stop();
+});

@@ -14,6 +14,14 @@ export type To = "all" | "staff";
 type Draft = To | "quote" | "choices" | "content" | "file" | "note" | "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
+interface Owner {
+  socket: Pick<StaffSocket, "open">;
+  store: Store;
+  agent: string;
+  /** Called when the server itself has closed a conversation at someone's request, as an erasure does. */
+  onClosedByServer?: (session: string) => void;
+}
+
 export class Conversation {
   readonly session: string;
   readonly model: ConversationModel;
@@ -30,12 +38,13 @@ export class Conversation {
   private readonly seen = signal(0);
   private next: Facts = NOTHING;
 
-  constructor(session: string, desk: { socket: Pick<StaffSocket, "open">; store: Store; agent: string }, serverStarts: boolean) {
+  constructor(session: string, desk: Owner, serverStarts: boolean) {
     this.session = session;
     this.store = desk.store;
     this.model = desk.socket.open(session, {
       serverStarts,
       onEvent: (event) => {
+        if (event.type === "closed" && event.why === "asked" && event.by === undefined) desk.onClosedByServer?.(session);
         // A redacted field can be the source of any fact, and `created` starts them again.
         const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
         this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);
