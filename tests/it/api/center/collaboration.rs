@@ -16,6 +16,9 @@ title = "Other"
 unit = "demo"
 pull = true
 
+[queue.foreign]
+unit = "other"
+
 [queue.experts]
 unit = "demo"
 
@@ -185,6 +188,14 @@ async fn a_conference_participant_inherits_the_conversation() {
     has_load(&pat, 1).await;
     post(&pat, &customer, "conclude", json!({})).await.good();
     has_load(&pat, 0).await;
+}
+
+#[tokio::test]
+async fn a_transfer_to_a_queue_whose_agents_cannot_see_the_conversation_is_rejected() {
+    let node = start().await;
+    let (customer, pia) = pulled(&node).await;
+    assert_eq!(error(&post(&pia, &customer, "transfer", json!({"queue": "foreign"})).await), "422 no_target");
+    has_load(&pia, 1).await;
 }
 
 #[tokio::test]

@@ -214,7 +214,15 @@ impl DecisionBuilder<'_> {
             }
         };
         let found = center.queues.get(queue).ok_or(Refusal::NoTarget)?;
-        Ok((queue.clone(), found.priority))
+        // Only an agent of the conversation's unit is ever offered it. Sign-in groups can add such agents later.
+        let unit = self.state.unit();
+        let can_be_served = found.unit == unit
+            || center.sign_in.values().any(|provider| !provider.group.is_empty())
+            || center
+                .agents
+                .values()
+                .any(|agent| agent.queues.contains(queue) && agent.units.iter().any(|own| own == unit));
+        if can_be_served { Ok((queue.clone(), found.priority)) } else { Err(Refusal::NoTarget) }
     }
 
     pub(crate) fn note(&mut self, caller: &Caller<'_>, text: &str) -> Result<(), Refusal> {
