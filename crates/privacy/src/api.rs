@@ -99,6 +99,8 @@ pub struct ErasureCandidate {
     pub started: String,
     /// Whether the customer's identity was verified. Otherwise someone else may have typed the identifier.
     pub verified: bool,
+    /// The name and the identifiers that its customer gave, which show whose conversation it is.
+    pub supplied: Vec<String>,
     /// Whether it is still running. Erasure ends it.
     pub open: bool,
     /// Whether a legal hold protects it.

@@ -12,16 +12,22 @@ use crate::{Privacy, Result};
 pub struct ContactHolds {
     privacy: Privacy,
     named: Vec<ContactId>,
+    /// The conversations that have a hold of their own.
+    sessions: Vec<SessionId>,
 }
 
 impl Privacy {
     /// Reads the holds once, for any number of changes.
     pub async fn contact_holds(&self) -> Result<ContactHolds> {
-        let named = self.state().await?.holds.into_iter().filter_map(|hold| match hold.target {
-            HoldTarget::Contact { contact } => Some(contact),
-            HoldTarget::Session { .. } | HoldTarget::Service { .. } => None,
-        });
-        Ok(ContactHolds { privacy: self.clone(), named: named.collect() })
+        let mut holds = ContactHolds { privacy: self.clone(), named: Vec::new(), sessions: Vec::new() };
+        for hold in self.state().await?.holds {
+            match hold.target {
+                HoldTarget::Contact { contact } => holds.named.push(contact),
+                HoldTarget::Session { session } => holds.sessions.push(session),
+                HoldTarget::Service { .. } => {}
+            }
+        }
+        Ok(holds)
     }
 }
 
@@ -50,7 +56,8 @@ impl ContactHolds {
                 *member != held.id() && held.profile(*member).is_some() && !both_stay_held
             }),
             Change::Relink { conversation, contact, identifiers } => {
-                self.leaves_hold(conversation.session, *contact, identifiers).await?
+                !self.sessions.contains(&conversation.session)
+                    && self.leaves_hold(conversation.session, *contact, identifiers).await?
             }
             Change::ImportRow(row) => {
                 let holders = self.privacy.contacts().holders(&row.identifiers).await?;

@@ -129,6 +129,27 @@ async fn nothing_leaves_a_held_contact_until_the_release() {
 }
 
 #[tokio::test]
+async fn a_mix_up_with_a_held_contact_is_repaired_under_a_second_hold() {
+    let node = start("").await;
+    let (session, contact) = chat(&node, "support", "quokka").await;
+    let (_, member) = chat(&node, "support", "wombat").await;
+    hold(&node, "contact_id", &contact).await;
+    post(&node, &format!("contacts/{contact}/merge"), json!({"from": member})).await.good();
+    hold(&node, "contact_id", &member).await;
+    post(&node, &format!("contacts/{contact}/split"), json!({"member": member})).await.good();
+    hold(&node, "session", &session).await;
+    post(&node, &format!("sessions/{session}/identify"), json!({"contact_id": member})).await.good();
+}
+
+#[tokio::test]
+async fn the_preview_shows_what_each_conversation_supplied() {
+    let node = start("").await;
+    let (_, contact) = chat(&node, "support", "quokka").await;
+    let preview = post(&node, "admin/erasures?dry_run=true", json!({"contact_id": contact})).await.good();
+    assert_eq!(preview["conversations"][0]["supplied"], json!(["Cleo", "quokka@example.com"]));
+}
+
+#[tokio::test]
 async fn an_erased_message_is_dropped_whatever_time_its_redelivery_has() {
     let harness = Harness::start(&[Kind::Open]).await;
     let (node, phone) = (&harness.node, harness.phone(Kind::Open, 1));

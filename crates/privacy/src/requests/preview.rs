@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_core::center::Center;
 use holdfast_core::center::flow::steps::StepAction;
+use holdfast_core::contact::provenance::Supplied;
 use holdfast_core::contact::{Contact, limits};
 use holdfast_core::session::{Head, RecordState};
 use holdfast_core::store::contacts::{HistoryEntry, HistoryQuery};
@@ -69,12 +70,15 @@ impl Privacy {
         candidates.sort_by_key(|candidate| Reverse(candidate.head.started));
         let checks = candidates.iter().map(|candidate| coverage.covers_session(candidate.head.id)).collect();
         let held = try_concurrently(checks).await?;
+        let supplied =
+            try_concurrently(candidates.iter().map(|it| self.supplied(&it.head)).collect()).await?;
         let contact_held = match selection.contacts.first() {
             Some(contact) => coverage.covers_contact(*contact).await?,
             None => false,
         };
-        let describe =
-            |(Candidate { head, is_verified, is_excluded }, held): (&Candidate, bool)| ErasureCandidate {
+        let describe = |(Candidate { head, is_verified, is_excluded }, (held, supplied)): (&Candidate, _)| {
+            ErasureCandidate {
+                supplied,
                 session: head.id.to_string(),
                 service: head.service.clone(),
                 unit: head.unit.clone(),
@@ -83,14 +87,24 @@ impl Privacy {
                 open: head.state != RecordState::Closed,
                 held,
                 excluded: *is_excluded,
-            };
+            }
+        };
         Ok(ErasurePreview {
             contacts: selection.contacts.iter().map(ContactId::to_string).collect(),
             duplicates,
             contact_held,
             count: selection.heads().count() as u64,
-            conversations: candidates.into_iter().zip(held).map(describe).collect(),
+            conversations: candidates.into_iter().zip(held.into_iter().zip(supplied)).map(describe).collect(),
         })
+    }
+
+    /// A link from before level 4 does not record the values, so the head's attributes stand in.
+    async fn supplied(&self, head: &Head) -> Result<Vec<String>> {
+        let reader = self.contacts();
+        let recorded = reader.link(head.id).await?.and_then(|link| link.supplied);
+        let Supplied { identifiers, name } =
+            recorded.unwrap_or_else(|| Supplied::by(&reader.conversation(head)));
+        Ok(name.into_iter().chain(identifiers.into_iter().map(|identifier| identifier.value)).collect())
     }
 
     /// An excluded id that is not in the list is an error: if it is mistyped, the intended one would be

@@ -36,7 +36,9 @@ export function Preview({ preview: { resource, excluded, toggle } }: { preview: 
   const { value } = resource.data;
   if (resource.problem.value) return <ReadError problem={resource.problem.value} />;
   if (!value) return <p class="soft">{t("loading")}</p>;
-  const columns = [t("preview.include"), t("preview.started"), t("kind.service"), t("preview.unit"), t("status")];
+  const columns = (
+    ["preview.include", "preview.started", "preview.supplied", "kind.service", "preview.unit", "status"] as const
+  ).map((key) => t(key));
   return (
     <>
       {value.contacts.length > 1 && <p>{t("preview.merged", { count: value.contacts.length })}</p>}
@@ -64,6 +66,7 @@ export function Preview({ preview: { resource, excluded, toggle } }: { preview: 
                 <td>
                   <SessionLink session={session}>{dateTime(started)}</SessionLink>
                 </td>
+                <td dir="auto">{conversation.supplied?.join(", ")}</td>
                 <td>{service}</td>
                 <td>{unit}</td>
                 <td>{marks(conversation)}</td>

@@ -33,6 +33,7 @@ export default {
   "preview.include": "Einbeziehen",
   "preview.includeOne": "Gespräch vom {time} einbeziehen",
   "preview.started": "Beginn",
+  "preview.supplied": "Angaben des Kunden",
   "preview.unit": "Bereich",
   "preview.verified": "Bestätigt",
   "preview.unverified": "Unbestätigt",

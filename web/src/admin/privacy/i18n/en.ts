@@ -30,6 +30,7 @@ export default {
   "preview.include": "Include",
   "preview.includeOne": "Include the conversation of {time}",
   "preview.started": "Started",
+  "preview.supplied": "Given by the customer",
   "preview.unit": "Unit",
   "preview.verified": "Verified",
   "preview.unverified": "Unverified",
