@@ -31,6 +31,7 @@ pub(crate) fn routes() -> Router<Simulator> {
         .route("/control/nodes", post(connect))
         .route("/control/phones/{channel}/{number}", get(phone).post(act))
         .route("/control/faults", get(faults).post(inject).delete(clear_faults))
+        .route("/control/receipts", post(release_receipts))
         .route("/control/rejections", get(rejections))
         .route("/control/consumer", get(consumed))
         .route("/control/devices", post(add_device))
@@ -155,6 +156,11 @@ async fn inject(
 
 async fn clear_faults(State(simulator): State<Simulator>) -> StatusCode {
     simulator.clear_faults();
+    StatusCode::NO_CONTENT
+}
+
+async fn release_receipts(State(simulator): State<Simulator>) -> StatusCode {
+    simulator.release_receipts().await;
     StatusCode::NO_CONTENT
 }
 

@@ -22,6 +22,16 @@ pub enum Fault {
     Timeout,
     /// Cannot reach the recipient.
     Undeliverable,
+    /// Accepts a send, and responds 500, 502 or 504.
+    ErrorAfterDelivery,
+    /// Rejects a send with status 500 and Meta's unknown error.
+    AmbiguousError,
+    /// WhatsApp and Twilio accept a send, and report their rate limit in its receipt.
+    ThrottleInReceipt,
+    /// WhatsApp and Twilio accept a send, and report a problem of the account in its receipt.
+    AccountErrorInReceipt,
+    /// Holds back a message's receipts and echo for a minute, or until they are released.
+    LateReceipts,
     /// Sends neither receipts nor an echo for a message.
     NoReceipts,
     /// Sends a message's receipts in reverse order.

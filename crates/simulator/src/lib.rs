@@ -25,6 +25,7 @@ use std::sync::Arc;
 use anyhow::{Context as _, ensure};
 use parking_lot::{Mutex, MutexGuard};
 use tokio::net::TcpListener;
+use tokio::sync::watch;
 
 pub use faults::{Fault, Target};
 pub use model::{Action, Choice, File, Kind, Message, Status};
@@ -41,6 +42,8 @@ struct Shared {
     url: String,
     client: reqwest::Client,
     world: Mutex<World>,
+    /// Ends the wait of late receipts. Every task that posts receipts holds a receiver.
+    release: watch::Sender<()>,
 }
 
 impl Simulator {
@@ -59,7 +62,7 @@ impl Simulator {
             .timeout(webhook::DEADLINE)
             .build()?;
         let world = Mutex::new(World::new(url.clone(), seed));
-        let simulator = Self(Arc::new(Shared { url, client, world }));
+        let simulator = Self(Arc::new(Shared { url, client, world, release: watch::Sender::default() }));
         let port = if port == 0 { 0 } else { port.wrapping_add(1) };
         let sms_center = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await;
         let sms_center = sms_center.with_context(|| format!("cannot listen on 127.0.0.1:{port} for SMPP"))?;
@@ -114,6 +117,12 @@ impl Simulator {
     /// Applies a fault at random: with probability 1 always, and with 0 no longer.
     pub fn inject_randomly(&self, target: impl Into<Target>, fault: Fault, probability: f64) {
         self.world().faults.set_probability(target.into(), fault, probability);
+    }
+
+    /// Sends the receipts that [`Fault::LateReceipts`] is holding back, and waits until no receipt is on its way.
+    pub async fn release_receipts(&self) {
+        self.0.release.send_replace(());
+        self.0.release.closed().await;
     }
 
     /// Removes all faults.

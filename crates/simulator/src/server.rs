@@ -37,8 +37,13 @@ pub(crate) async fn handle(State(simulator): State<Simulator>, head: Parts, body
         Target::Push => push::handle(&mut simulator.world(), &request),
         Target::Consumer => consumer::handle(&mut simulator.world(), &request),
     };
-    let faults: &[Fault] = if accepted { &[Fault::Disconnect, Fault::Timeout] } else { &[] };
+    let faults: &[Fault] =
+        if accepted { &[Fault::Disconnect, Fault::Timeout, Fault::ErrorAfterDelivery] } else { &[] };
     let fault = simulator.world().faults.first(target, faults);
+    if fault == Some(Fault::ErrorAfterDelivery) {
+        let status = [500, 502, 504][(simulator.world().next_serial() % 3) as usize];
+        return respond(status, json!({"message": "upstream error"}));
+    }
     if fault == Some(Fault::Timeout) {
         tokio::time::sleep(HANG).await;
     }
@@ -57,6 +62,15 @@ pub(crate) fn injected_failure(world: &mut World, target: Target) -> Option<Fail
         }
         _ => Failure::Unreachable,
     })
+}
+
+/// The failure that a fault puts into the receipt of an accepted message, if any.
+fn receipt_failure(world: &mut World, kind: Kind) -> Option<Failure> {
+    if !matches!(kind, Kind::WhatsApp | Kind::Twilio) {
+        return None;
+    }
+    let fault = world.faults.first(kind, &[Fault::ThrottleInReceipt, Fault::AccountErrorInReceipt])?;
+    Some(if fault == Fault::ThrottleInReceipt { Failure::Throttled } else { Failure::Unauthorized })
 }
 
 /// The response, and whether a message was accepted.
@@ -83,6 +97,11 @@ async fn send(
     mut submission: Submission,
 ) -> Result<(Response, bool), Failure> {
     let provider = kind.provider();
+    if simulator.world().faults.occurs(kind, Fault::AmbiguousError) {
+        let error =
+            json!({"error": {"message": "An unknown error occurred", "type": "OAuthException", "code": 1}});
+        return Ok((respond(500, error), false));
+    }
     let injected = injected_failure(&mut simulator.world(), kind.into());
     if let Some(failure) = injected.as_ref().filter(|failure| !provider.reports_later(failure)) {
         return Ok((provider.error(failure), false));
@@ -93,16 +112,10 @@ async fn send(
     if let Some((url, name)) = &submission.link {
         submission.message.file = Some(fetch(simulator, url, name).await?);
     }
-    let failure = submission.failure.or(injected);
+    let failure = submission.failure.or(injected).or_else(|| receipt_failure(&mut simulator.world(), kind));
     let (response, receipts) =
         accept(&mut simulator.world(), kind, submission.number, submission.message, failure);
-    let simulator = simulator.clone();
-    tokio::spawn(async move {
-        for receipt in receipts {
-            // A receipt that the provider gives up on is lost, as in reality.
-            let _ = simulator.deliver(&receipt).await;
-        }
-    });
+    simulator.send_receipts(receipts);
     Ok((response, true))
 }
 

@@ -9,6 +9,8 @@ pub(crate) const DEADLINE: Duration = Duration::from_secs(15);
 /// The backoff between redeliveries. Real providers wait minutes or hours.
 const FIRST_BACKOFF: Duration = Duration::from_millis(100);
 const LONGEST_BACKOFF: Duration = Duration::from_secs(2);
+/// How long [`Fault::LateReceipts`] holds them back; longer than a closed conversation waits.
+const LATE: Duration = Duration::from_secs(60);
 
 /// An event for Holdfast. It is signed anew each time it is posted.
 #[derive(Clone, Debug)]
@@ -71,6 +73,22 @@ impl Simulator {
         // Reading the body lets the connection be reused. The status counts even if that fails.
         let _ = response.bytes().await;
         Some(status)
+    }
+
+    /// Posts the receipts of one message in the background.
+    pub(crate) fn send_receipts(&self, receipts: Vec<Webhook>) {
+        let Some(first) = receipts.first() else { return };
+        let is_late = self.world().faults.occurs(first.kind, Fault::LateReceipts);
+        let (simulator, mut release) = (self.clone(), self.0.release.subscribe());
+        tokio::spawn(async move {
+            if is_late {
+                let _ = tokio::time::timeout(LATE, release.changed()).await;
+            }
+            for receipt in receipts {
+                // A receipt that the provider gives up on is lost, as in reality.
+                let _ = simulator.deliver(&receipt).await;
+            }
+        });
     }
 
     /// Posts a webhook as often as its provider would. The error is the last status.

@@ -64,8 +64,13 @@ impl Provider for Twilio {
             Ok(Status::Sent) => "sent",
             Ok(Status::Delivered) => "delivered",
             Ok(Status::Read | Status::Failed) => return None,
-            Err(_) => {
-                body.append_pair("ErrorCode", "30005");
+            Err(failure) => {
+                let code = match failure {
+                    Failure::Throttled => "30022",
+                    Failure::Unauthorized => "30034",
+                    _ => "30005",
+                };
+                body.append_pair("ErrorCode", code);
                 "undelivered"
             }
         };

@@ -56,8 +56,9 @@ impl Provider for WhatsApp {
         }
         if let Err(failure) = stage {
             let detail = failure.detail();
-            status["errors"] =
-                json!([{"code": code(failure), "title": detail, "error_data": {"details": detail}}]);
+            // A token is checked at once, but the payment method only later.
+            let code = if *failure == Failure::Unauthorized { 131_042 } else { code(failure) };
+            status["errors"] = json!([{"code": code, "title": detail, "error_data": {"details": detail}}]);
         }
         Some(envelope("messages", json!({"contacts": [contact(thread)], "statuses": [status]})))
     }

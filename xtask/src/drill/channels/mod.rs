@@ -34,24 +34,29 @@ const DRAIN: Duration = Duration::from_secs(600);
 /// The event types that the consumer subscribes to.
 const EVENTS: [&str; 4] = ["created", "message", "closed", "stopped"];
 /// The probability of each fault, per request.
-const PROVIDER_FAULTS: [(&str, f64); 8] = [
+const PROVIDER_FAULTS: [(&str, f64); 13] = [
     ("throttle", 0.05),
     ("server_error", 0.02),
     ("disconnect", 0.03),
     ("timeout", 0.01),
     ("undeliverable", 0.01),
+    ("error_after_delivery", 0.03),
+    ("ambiguous_error", 0.01),
+    ("throttle_in_receipt", 0.02),
+    ("account_error_in_receipt", 0.01),
+    ("late_receipts", 0.3),
     ("no_receipts", 0.1),
     ("reorder_receipts", 0.2),
     ("duplicate_webhook", 0.2),
 ];
 const CONSUMER_FAULTS: [(&str, f64); 3] = [("server_error", 0.05), ("disconnect", 0.03), ("timeout", 0.005)];
 
-/// Nodes die while providers throttle, time out and send duplicates.
+/// Nodes die while providers throttle, time out, fail after delivering, and send duplicates and late receipts.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "The simulator's binary must be beside --binary. The node logs, and the evidence of a failed run, are
 in target/drill/channels. To use an existing Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a
-message was lost, duplicated without a mark, or reordered.
+message was lost, duplicated without a mark or reordered, or if a failure is on no list.
 
 Examples:
   cargo xtask drill channels
@@ -95,7 +100,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         set_faults(&simulator, &channels, 0.0).map(|()| kills)
     })?;
 
-    let evidence = collect(&simulator, &staff, sent)?;
+    let evidence = collect(&simulator, &staff, &channels, sent)?;
     let mut report = Report::new("channels");
     report.bounded("nodes killed", f64::from(kills), ("kills", Bound::Least(1.0)));
     verdict::judge(&evidence, &mut report);
@@ -151,7 +156,7 @@ fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> any
 }
 
 /// Waits until every conversation has stopped and the consumer knows it, and reads what everyone has.
-fn collect(simulator: &Simulator, staff: &Staff, sent: Sent) -> anyhow::Result<Evidence> {
+fn collect(simulator: &Simulator, staff: &Staff, channels: &[&str], sent: Sent) -> anyhow::Result<Evidence> {
     let (began, sessions) = (now(), staff.sessions("")?);
     let consumer = loop {
         let requests = items(&simulator.json("consumer", None)?["requests"]).to_vec();
@@ -165,11 +170,15 @@ fn collect(simulator: &Simulator, staff: &Staff, sent: Sent) -> anyhow::Result<E
         eprintln!("    {waiting} of {} conversations still have deliveries", sessions.len());
         pause(Duration::from_secs(5));
     };
+    simulator.text("receipts", Some(&Value::Null))?;
     eprintln!("--- comparing {} conversations with the phones and the consumer", sessions.len());
     let mut evidence = Evidence { sent, consumer, ..Evidence::default() };
     for session in sessions.into_iter().rev() {
         let events = items(&staff.get(&format!("/v1/sessions/{session}/transcript"))?["events"]).to_vec();
         evidence.journals.push((session, events));
+    }
+    for channel in channels {
+        evidence.undelivered.extend(staff.sessions(&format!("&undelivered={channel}"))?);
     }
     for phone in evidence.sent.phones.keys() {
         evidence.received.insert(phone.clone(), received_words(simulator, phone)?);

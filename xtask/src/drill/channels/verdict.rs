@@ -1,6 +1,6 @@
 //! Compares the journals with what was sent, and with what the phones and the consumer received.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
@@ -10,7 +10,7 @@ use crate::report::{Bound, Report};
 
 /// How many violations of one kind are printed.
 const SHOWN: usize = 5;
-/// The faults fail about 1% of the replies. Without this bound, failing all of them would pass.
+/// The faults fail about 2% of the replies. Without this bound, failing all of them would pass.
 const DELIVERED_PERCENT: f64 = 95.0;
 
 #[derive(Default)]
@@ -20,6 +20,8 @@ pub struct Evidence {
     pub journals: Vec<(String, Vec<Value>)>,
     /// The words that each phone received, in order.
     pub received: BTreeMap<String, Vec<String>>,
+    /// The conversations that `undelivered=` lists.
+    pub undelivered: BTreeSet<String>,
     /// The consumer's requests, as `id` and `body`.
     pub consumer: Vec<Value>,
     /// The requests that a provider found invalid.
@@ -31,6 +33,7 @@ impl Evidence {
         json!({
             "sent": self.sent.phones, "replies": self.sent.replies, "journals": self.journals,
             "received": self.received, "consumer": self.consumer, "rejections": self.rejections,
+            "undelivered": self.undelivered,
         })
     }
 
@@ -47,8 +50,7 @@ impl Evidence {
     }
 }
 
-/// The echo of a request whose outcome was unknown, if it arrived too late to be recognized. It is a provider's
-/// message of its own, and no reply.
+/// The echo of one of our requests that was taken for another application's message.
 fn is_echo(event: &Value) -> bool {
     event["external"] == true
 }
@@ -62,6 +64,7 @@ pub fn judge_messages(evidence: &Evidence, report: &mut Report) {
 pub fn judge(evidence: &Evidence, report: &mut Report) {
     judge_messages(evidence, report);
     consumer(evidence, report);
+    late_events(evidence, report);
     // Duplicates and delayed replies use up WeChat's quota earlier than the session can know. Such a reply
     // must be marked as failed, like any other.
     let invalid = evidence.rejections.iter().map(Value::to_string).filter(|reason| !reason.contains("quota"));
@@ -116,6 +119,8 @@ struct Reply<'a> {
     is_sent: bool,
     is_failed: bool,
     is_possibly_duplicated: bool,
+    /// Whether it was sent again after an error in its receipt, and so after later replies.
+    is_resent: bool,
 }
 
 fn replies<'a>(evidence: &Evidence, events: &'a [Value]) -> Vec<Reply<'a>> {
@@ -126,11 +131,14 @@ fn replies<'a>(evidence: &Evidence, events: &'a [Value]) -> Vec<Reply<'a>> {
         let is_marked = |field: &str, value: Value| {
             events.iter().any(|event| event["of"] == message["seq"] && event[field] == value)
         };
+        let is_failure = |event: &Value| event["outcome"] == "failed" || event["status"] == "failed";
+        let own = events.iter().rev().filter(|event| event["of"] == message["seq"]);
         Some(Reply {
             word,
             arrivals: received.filter(|(_, own)| *own == word).map(|(position, _)| position).collect(),
             is_sent: is_marked("outcome", json!("sent")),
-            is_failed: is_marked("outcome", json!("failed")) || is_marked("status", json!("failed")),
+            is_failed: own.take_while(|event| event["type"] != "resend_requested").any(is_failure),
+            is_resent: is_marked("type", json!("resend_requested")),
             is_possibly_duplicated: is_marked("possibly_duplicated", json!(true)),
         })
     };
@@ -141,7 +149,8 @@ fn outbound(evidence: &Evidence, report: &mut Report) {
     let (mut all, mut reordered) = (Vec::new(), Vec::new());
     for (session, events) in &evidence.journals {
         let replies = replies(evidence, events);
-        if !replies.iter().filter_map(|reply| reply.arrivals.first()).is_sorted() {
+        let in_turn = replies.iter().filter(|reply| !reply.is_resent);
+        if !in_turn.filter_map(|reply| reply.arrivals.first()).is_sorted() {
             reordered.push(session.clone());
         }
         all.extend(replies);
@@ -160,8 +169,7 @@ fn outbound(evidence: &Evidence, report: &mut Report) {
         "msgs",
     );
     report.headline("outbound, really duplicated", count(|reply| reply.arrivals.len() > 1), "msgs");
-    let echoes = evidence.journals.iter().flat_map(|(_, events)| events).filter(|event| is_echo(event));
-    report.headline("late echoes, stored as external messages", echoes.count() as f64, "msgs");
+    report.headline("outbound, resent after an error in a receipt", count(|reply| reply.is_resent), "msgs");
     expect_none(report, "replies without an outcome", select(|reply| !reply.is_sent && !reply.is_failed));
     expect_none(
         report,
@@ -171,6 +179,25 @@ fn outbound(evidence: &Evidence, report: &mut Report) {
     let unmarked = select(|reply| reply.arrivals.len() > 1 && !reply.is_possibly_duplicated);
     expect_none(report, "replies duplicated without a mark", unmarked);
     expect_none(report, "conversations whose replies are reordered", reordered);
+}
+
+/// Checks that late receipts and echoes reached their conversations, and that staff can find every failure.
+fn late_events(evidence: &Evidence, report: &mut Report) {
+    let (mut late_failures, mut echoes, mut unlisted) = (0_u32, Vec::new(), Vec::new());
+    for (session, events) in &evidence.journals {
+        let late = events.iter().skip_while(|event| event["type"] != "stopped");
+        late_failures += late.map(|event| u32::from(event["status"] == "failed")).sum::<u32>();
+        echoes.extend(
+            events.iter().filter(|event| is_echo(event)).map(|event| text(&event["text"]).to_owned()),
+        );
+        let has_loss = replies(evidence, events).iter().any(|reply| reply.arrivals.is_empty());
+        if has_loss && !evidence.undelivered.contains(session) {
+            unlisted.push(session.clone());
+        }
+    }
+    report.headline("failures reported after the stop", f64::from(late_failures), "msgs");
+    expect_none(report, "echoes stored as external messages", echoes);
+    expect_none(report, "conversations with a lost reply that are not listed", unlisted);
 }
 
 fn consumer(evidence: &Evidence, report: &mut Report) {
@@ -227,6 +254,7 @@ mod tests {
             consumer: [0, 1, 1, 2, 3, 6].map(request).to_vec(),
             journals: vec![("s".to_owned(), events)],
             rejections: Vec::new(),
+            undelivered: BTreeSet::new(),
         }
     }
 
@@ -251,5 +279,17 @@ mod tests {
             |evidence| evidence.consumer.swap(0, 1),
         ];
         assert_eq!(violations.map(passes), [false; 8]);
+    }
+
+    #[test]
+    fn a_lost_reply_must_be_listed() {
+        let mut evidence = correct();
+        evidence.received.clear();
+        for is_listed in [false, true] {
+            evidence.undelivered.extend(is_listed.then(|| "s".to_owned()));
+            let mut report = Report::new("test");
+            late_events(&evidence, &mut report);
+            assert_eq!(report.is_missed(), !is_listed);
+        }
     }
 }

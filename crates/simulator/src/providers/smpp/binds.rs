@@ -161,10 +161,7 @@ impl Connection {
             Ok(accepted) => accepted,
             Err(status) => return self.send(status, sequence, SubmitSmResp::default().into()).await,
         };
-        if let Some(receipt) = receipt {
-            let simulator = self.simulator.clone();
-            tokio::spawn(async move { simulator.deliver(&receipt).await });
-        }
+        self.simulator.send_receipts(receipt.into_iter().collect());
         let fault = self.simulator.world().faults.first(Kind::Smpp, &[Fault::Disconnect, Fault::Timeout]);
         match fault {
             Some(Fault::Disconnect) => bail!("an injected disconnect"),
