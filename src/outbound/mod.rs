@@ -99,6 +99,7 @@ impl Outbound {
 
     /// Lets deliveries and downloads use the node's channels.
     pub fn connect(&self, channels: &Arc<channels::Channels>) {
+        channels.report_health_to(Arc::downgrade(&self.0));
         self.0.channels.fill(channels);
     }
 }

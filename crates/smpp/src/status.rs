@@ -32,7 +32,8 @@ pub(crate) fn of_submission(status: u32) -> Reason {
         0x0E | 0x0F => return of_bind(status),
         0x14 | 0x58 => Reason::new(ErrorClass::RateLimited, "The SMS center's rate limit was reached.")
             .fix("Lower the channel's `rate`."),
-        0x04 | 0x08 | TEMPORARY_ERROR => {
+        0x08 => Reason::ambiguous("The SMS center reported a system error."),
+        0x04 | TEMPORARY_ERROR => {
             Reason::new(ErrorClass::Transient, "The SMS center is temporarily unavailable.")
         }
         0x0B | 0x50 | 0x51 => {

@@ -1,17 +1,20 @@
 //! Converts an adapter's events into those of conversations, and submits them.
 
 use std::collections::BTreeMap;
+use std::sync::Weak;
 
 use holdfast_channels as adapter;
 use holdfast_channels::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
 
 use super::activity::{Topic, is_test_phrase};
-use super::send::delivery_reason;
+use super::send::{delivery_reason, outcome};
 use super::{Account, Channels, attachments, profiles};
 use crate::metrics;
+use crate::outbound::delivery::observe_receipt;
 use crate::session::content::Answer;
 use crate::session::event::ReceiptStatus;
 use crate::shard::api::RequestError;
+use crate::shard::api::messaging::delivery::AMBIGUOUS_ATTEMPTS;
 use crate::shard::api::messaging::inbound::{
     Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
@@ -19,6 +22,8 @@ use crate::types::{Seq, SessionId, Time};
 
 /// The fact that holds what the customer's device can display.
 pub(super) const DEVICE_FACT: &str = "device";
+/// How often a message is sent again after temporary errors in its receipts. Each request may be billed.
+const RECEIPT_RETRIES: u32 = 8;
 
 impl Channels {
     /// Stores one event of a provider. The caller submits the events of one address one at a time.
@@ -30,6 +35,7 @@ impl Channels {
             |outcome| metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc();
         let event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
         let sender = account.provider.profile_lookup.then(|| event.clone());
+        let failure = failure(&event);
         let Some(event) = convert(event) else {
             count("ignored");
             return Ok(());
@@ -39,7 +45,15 @@ impl Channels {
             InboundKind::Message(message) if is_test_phrase(&message.text) => Some(message.text.clone()),
             _ => None,
         };
+        let address = failure.as_ref().and_then(|_| event.addresses.first().cloned());
         let acknowledged = self.router.receive(&account.name, event).await?;
+        if let (Some(reason), Acknowledged::Stored(_)) = (failure, acknowledged) {
+            self.note_failure(account, address.as_deref(), &reason).await;
+            if let Some(outbound) = self.outbound.get().and_then(Weak::upgrade) {
+                let outcome = outcome(reason.into(), false);
+                observe_receipt(&outbound, &self.router.center(), &account.name, &outcome);
+            }
+        }
         if let (true, Acknowledged::Stored(Some(session))) = (is_message, acknowledged) {
             self.activity.note(&account.name, Topic::Received);
             sender.into_iter().for_each(|event| self.look_up_profile(account, session, event));
@@ -78,6 +92,17 @@ pub fn has_our_correlation(event: &adapter::InboundEvent) -> bool {
         _ => None,
     };
     id.and_then(correlation).is_some()
+}
+
+/// The error that a receipt reports.
+fn failure(event: &adapter::InboundEvent) -> Option<adapter::Reason> {
+    match &event.kind {
+        adapter::InboundKind::Receipt(adapter::Receipt {
+            status: adapter::ReceiptStatus::Failed(reason),
+            ..
+        }) => Some(reason.clone()),
+        _ => None,
+    }
 }
 
 /// `None` for an event that is only counted.
@@ -160,6 +185,11 @@ fn receipt(receipt: adapter::Receipt) -> InboundReceipt {
         correlation: receipt.correlation.as_deref().and_then(correlation),
         watermark,
         reason: failure.as_ref().map(|failure| delivery_reason(failure.class)),
+        retries: match &failure {
+            Some(failure) if failure.is_ambiguous => AMBIGUOUS_ATTEMPTS - 1,
+            Some(failure) if failure.class.is_temporary() => RECEIPT_RETRIES,
+            Some(_) | None => 0,
+        },
         code: failure.and_then(|failure| failure.code),
     }
 }

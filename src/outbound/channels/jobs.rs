@@ -9,7 +9,7 @@ use reqwest::header::{CONTENT_TYPE, LOCATION};
 
 use super::account::Token;
 use super::hosts::{Forbidden, Trust};
-use super::transport::{Chunks, interrupted, with_cipher};
+use super::transport::{Chunks, interrupted, may_have_delivered, with_cipher};
 use super::{Account, Channels};
 use crate::center::messaging::ChannelKind;
 
@@ -34,8 +34,24 @@ impl JobError {
         Self { reason: Reason::new(class, text), is_temporary: false }
     }
 
+    /// A temporary error in a response. A receiver that drops duplicates gets the request again in any case.
+    fn temporary(account: &Account, mut reason: Reason, may_be_sent: bool) -> Self {
+        if account.config.drops_duplicates() {
+            reason.is_ambiguous = false;
+        } else if may_be_sent && reason.class == ErrorClass::Transient {
+            reason.class = ErrorClass::UnknownOutcome;
+        }
+        Self { reason, is_temporary: true }
+    }
+
     pub(super) fn unexpected() -> Self {
         Self::permanent(ErrorClass::Unexpected, "The adapter ended the job with an unexpected result.")
+    }
+}
+
+impl From<Reason> for JobError {
+    fn from(reason: Reason) -> Self {
+        Self { is_temporary: reason.class.is_temporary(), reason }
     }
 }
 
@@ -108,7 +124,10 @@ impl Channels {
         }
         // Messages wait while the operator repairs the credentials.
         let fetched = self.steps(account, &Job::FetchToken, None).await;
-        let fetched = fetched.map_err(|error| JobError { is_temporary: true, ..error })?;
+        let fetched = fetched.map_err(|error| JobError {
+            reason: Reason { is_ambiguous: false, ..error.reason },
+            is_temporary: true,
+        })?;
         let Finished::Done(Outcome::Token { token, expires_in }) = fetched else {
             return Err(JobError::unexpected());
         };
@@ -119,21 +138,24 @@ impl Channels {
 
     async fn steps(&self, account: &Account, job: &Job, token: Option<Secret>) -> Result<Finished, JobError> {
         let context = Context { token, ..self.context(account) };
-        let mut responses = Vec::new();
+        let (mut responses, mut may_be_sent) = (Vec::new(), false);
         while responses.len() <= STEPS_MAX {
             let response = match account.adapter.next_step(&context, job, &responses) {
                 Step::Request(request) => {
                     let url = Url::parse(&request.url).map_err(|_| Forbidden::Invalid)?;
                     let is_upstream = matches!(job, Job::Forward(_));
                     let trust = if is_upstream { Trust::Configured } else { account.hosts.check(&url)? };
-                    self.exchange(&request, url, trust).await?
+                    let response = self.exchange(&request, url, trust).await?;
+                    may_be_sent =
+                        response.status.is_server_error() && may_have_delivered(&request, response.status);
+                    response
                 }
                 Step::Download(download) => match self.download(account, download).await? {
                     Ok(file) => return Ok(Finished::File(file)),
                     Err(response) => response,
                 },
                 Step::Done(outcome) => return Ok(Finished::Done(outcome)),
-                Step::Retry(reason) => return Err(JobError { reason, is_temporary: true }),
+                Step::Retry(reason) => return Err(JobError::temporary(account, reason, may_be_sent)),
                 Step::Fail(reason) => return Err(JobError { reason, is_temporary: false }),
             };
             responses.push(response);

@@ -26,7 +26,7 @@ mod smpp;
 mod transport;
 
 use std::collections::{BTreeMap, HashMap};
-use std::sync::{Arc, Weak};
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use holdfast_channels::Capabilities;
@@ -60,6 +60,8 @@ pub struct Channels {
     lookups: profiles::Lookups,
     /// For background tasks.
     own: Weak<Self>,
+    /// Holds the health of destinations, which errors in receipts also affect.
+    outbound: OnceLock<Weak<super::Shared>>,
 }
 
 /// Why a channel cannot be used.
@@ -98,6 +100,7 @@ impl Channels {
             activity: ActivityLog::new(rows, runtime.clone()),
             accounts: Mutex::default(),
             downloads: Semaphore::new(attachments::NODE_DOWNLOADS),
+            outbound: OnceLock::new(),
             runtime,
             router,
             files,
@@ -105,6 +108,10 @@ impl Channels {
         });
         activity::report_expiry(Arc::downgrade(&channels));
         channels
+    }
+
+    pub(super) fn report_health_to(&self, outbound: Weak<super::Shared>) {
+        self.outbound.get_or_init(|| outbound);
     }
 
     /// The node's router.

@@ -44,12 +44,23 @@ impl Channels {
             Ok(_) => JobError::unexpected(),
             Err(error) => error,
         };
-        self.activity.note_error(&account.name, &error.reason);
-        if error.reason.class == ErrorClass::OptedOut {
-            // If this write is lost, the provider rejects the next message too.
-            let _ = self.router.set_opted_out(&account.name, &message.address, true).await;
-        }
+        self.note_failure(&account, Some(&message.address), &error.reason).await;
         outcome(error, is_template)
+    }
+
+    /// Draws the consequences of an error for the channel and the address, whether a response or a receipt
+    /// reported it.
+    pub(super) async fn note_failure(
+        &self,
+        account: &Account,
+        address: Option<&str>,
+        reason: &adapter::Reason,
+    ) {
+        self.activity.note_error(&account.name, reason);
+        if let Some(address) = address.filter(|_| reason.class == ErrorClass::OptedOut) {
+            // If this write is lost, the provider rejects the next message too.
+            let _ = self.router.set_opted_out(&account.name, address, true).await;
+        }
     }
 
     /// The part to send, its SMPP segment and whether more follow, or else the outcome of the attempt.
@@ -107,15 +118,21 @@ fn billed(account: &Account, body: &PartBody) -> u64 {
     }
 }
 
-fn outcome(error: JobError, is_template: bool) -> Outcome {
-    let adapter::Reason { class, code, retry_after, .. } = error.reason;
-    let reason = match class {
-        ErrorClass::UnknownOutcome => return Outcome::Unknown,
-        ErrorClass::ContentRejected if is_template => DeliveryReason::Template,
-        _ => delivery_reason(class),
-    };
-    let cause = Cause { reason, code };
-    if error.is_temporary { Outcome::Retry { cause, after: retry_after } } else { Outcome::Failed(cause) }
+/// What an error means for its message, whether a response or a receipt reported it.
+pub(super) fn outcome(error: JobError, is_template: bool) -> Outcome {
+    let adapter::Reason { class, code, retry_after, is_ambiguous, .. } = error.reason;
+    let is_template_error = is_template && class == ErrorClass::ContentRejected;
+    let reason = if is_template_error { DeliveryReason::Template } else { delivery_reason(class) };
+    let (cause, may_be_sent) = (Cause { reason, code }, class == ErrorClass::UnknownOutcome);
+    if !error.is_temporary {
+        Outcome::Failed(cause)
+    } else if is_ambiguous {
+        Outcome::Ambiguous { cause, may_be_sent }
+    } else if may_be_sent {
+        Outcome::Unknown
+    } else {
+        Outcome::Retry { cause, after: retry_after }
+    }
 }
 
 /// The reason that staff see for a class of errors.

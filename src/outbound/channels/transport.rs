@@ -13,8 +13,8 @@ use futures_util::stream::{self, BoxStream, StreamExt as _};
 use holdfast_channels::{Body, ErrorClass, FileBody, FileCipher, Reason, Request, Response};
 use http_body::{Frame, SizeHint};
 use parking_lot::Mutex;
-use reqwest::Url;
 use reqwest::header::{CONTENT_LENGTH, HeaderMap, HeaderName, HeaderValue};
+use reqwest::{StatusCode, Url};
 
 use super::hosts::{Forbidden, PublicResolver, Trust};
 use super::{Channels, JobError, outgoing};
@@ -43,8 +43,7 @@ impl Channels {
         trust: Trust,
     ) -> Result<Response, JobError> {
         let response = self.open(request, url, trust).await?;
-        // An error status already says that the message was not accepted.
-        let may_be_delivered = request.delivers && response.status().is_success();
+        let may_be_delivered = may_have_delivered(request, response.status());
         self.read(response).await.map_err(|cause| interrupted(may_be_delivered, cause))
     }
 
@@ -111,6 +110,13 @@ impl Channels {
             .chain(stream::iter([Ok(body.suffix.clone())]));
         Ok(Upload { chunks: Mutex::new(chunks.boxed()), remaining: body.length(), is_complete })
     }
+}
+
+/// Whether the customer may have the message after this status. A gateway's error only says that it got no usable
+/// response, and an internal error can follow the work.
+pub(super) fn may_have_delivered(request: &Request, status: StatusCode) -> bool {
+    // 520 and 524 are Cloudflare's forms of 502 and 504.
+    request.delivers && matches!(status.as_u16(), 200..=299 | 500 | 502 | 504 | 520 | 524)
 }
 
 /// The bytes of a file, as they arrive.

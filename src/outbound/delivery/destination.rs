@@ -68,6 +68,9 @@ impl Destination {
             Outcome::Retry { cause, .. } if cause.reason != DeliveryReason::RateLimited => {
                 self.on_failure(cause.reason, cause.code.as_deref(), now, log);
             }
+            Outcome::Ambiguous { cause, .. } => {
+                self.on_failure(cause.reason, cause.code.as_deref(), now, log)
+            }
             Outcome::Unknown => self.on_failure(DeliveryReason::Timeout, None, now, log),
             Outcome::Failed(cause) if cause.reason == DeliveryReason::Credentials => {
                 self.on_failure(cause.reason, cause.code.as_deref(), now, log);

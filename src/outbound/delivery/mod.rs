@@ -75,6 +75,11 @@ pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
     outcome
 }
 
+/// Counts an error in a channel's receipt like one in a response.
+pub(super) fn observe_receipt(shared: &Shared, center: &Center, name: &str, outcome: &Outcome) {
+    shared.deliveries.get(TargetKind::Channel, name, center).observe(outcome, shared.clock(), &shared.health);
+}
+
 /// Sends a typing indicator, unless it would have to wait or could delay a message.
 pub(super) async fn typing(shared: &Shared, indicator: TypingIndicator) {
     let destination = shared.deliveries.get(TargetKind::Channel, &indicator.name, &indicator.center);

@@ -127,6 +127,18 @@ const TESTS = {
     await entry(ann, "setup.exe").getByText("Files of this type are not accepted").waitFor();
   },
 
+  async "a message that is being retried is canceled"({ ann }) {
+    const throttle = (probability) => control("faults", { target: "whatsapp", fault: "throttle", probability });
+    await throttle(1);
+    await ann.say("It arrives on Sunday.");
+    await shows(ann, "on Sunday", "rate limit");
+    await picture(ann, "desk-cancel");
+    await ann.button("Cancel sending").click();
+    await shows(ann, "on Sunday", "It was canceled");
+    await throttle(0);
+    await picture(ann, "desk-canceled");
+  },
+
   async "the supervisor's board and the history show the same"({ sue }) {
     const row = sue.page.locator(".waits tr", { hasText: "Customer 1" });
     await row.locator(".channel-badge", { hasText: "WhatsApp" }).waitFor();

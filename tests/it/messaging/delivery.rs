@@ -1,6 +1,6 @@
-//! A failed message on a channel, through a running node: who may resend it, and the retry of a throttled send.
+//! Errors of a channel, through a running node: resending, unknown outcomes, errors in receipts and cancellation.
 
-use holdfast_simulator::{Fault, Kind};
+use holdfast_simulator::{Fault, Kind, Phone};
 use serde_json::{Value, json};
 
 use super::support::Harness;
@@ -51,4 +51,75 @@ async fn a_failed_message_is_listed_until_staff_of_its_conversation_resend_it() 
     harness.event(&session, |event| follows(event) && event["outcome"] == "sent").await;
     assert_eq!(phone.received().iter().filter(|message| message.text == "Second").count(), 1);
     listed(0).await;
+}
+
+/// A conversation on a channel, and its customer's phone.
+async fn conversation(harness: &Harness, kind: Kind) -> (Phone, String) {
+    let phone = harness.phone(kind, 1);
+    phone.text("Hello").await;
+    let session = harness.session(&phone).await;
+    // The first request, which a fault would otherwise hit, is the notice that no agent is available.
+    harness.event(&session, |event| event["outcome"] == "sent").await;
+    (phone, session)
+}
+
+fn copies(phone: &Phone, text: &str) -> usize {
+    phone.received().iter().filter(|message| message.text == text).count()
+}
+
+#[tokio::test]
+async fn a_server_error_after_the_delivery_is_an_unknown_outcome_that_an_echo_resolves() {
+    let kinds = [(Kind::Telegram, "failed"), (Kind::Instagram, "sent"), (Kind::X, "sent")];
+    let builder = Harness::builder(&kinds.map(|(kind, _)| kind));
+    let harness = builder.channel_keys(Kind::Telegram, "on_unknown = 'ask'").start().await;
+    for (kind, outcome) in kinds {
+        let (phone, session) = conversation(&harness, kind).await;
+        harness.simulator.inject_randomly(kind, Fault::ErrorAfterDelivery, 1.0);
+        let seq = harness.reply(&session, "Once").await;
+        harness.event(&session, |event| event["of"] == seq && event["outcome"] == outcome).await;
+        assert_eq!(copies(&phone, "Once"), 1, "{kind:?}");
+        assert!(harness.events(&session).await.iter().all(|event| event["external"] != true), "{kind:?}");
+    }
+}
+
+#[tokio::test]
+async fn errors_in_receipts_are_retried_or_shown_as_the_channels_health() {
+    let kinds = [Kind::WhatsApp, Kind::Twilio];
+    let harness = Harness::start(&kinds).await;
+    for kind in kinds {
+        let (phone, session) = conversation(&harness, kind).await;
+        harness.simulator.inject(kind, Fault::ThrottleInReceipt, 1);
+        let seq = harness.reply(&session, "Again").await;
+        harness.event(&session, |event| event["of"] == seq && event["status"] == "delivered").await;
+        assert_eq!(copies(&phone, "Again"), 1, "{kind:?}");
+
+        harness.simulator.inject(kind, Fault::AccountErrorInReceipt, 1);
+        harness.simulator.inject(kind, Fault::LateReceipts, 1);
+        let seq = harness.reply(&session, "Never").await;
+        harness.event(&session, |event| event["of"] == seq && event["outcome"] == "sent").await;
+        harness.simulator.release_receipts().await;
+        let channel = until("the channel's error", || async {
+            let list = harness.staff("GET", "/v1/channels").send().await.good();
+            let channel = list["channels"].as_array()?.iter().find(|own| own["name"] == kind.name())?;
+            (channel["status"] == "credentials_rejected").then(|| channel.clone())
+        });
+        assert!(channel.await["last_error"]["fix"].is_string(), "{kind:?}");
+    }
+}
+
+#[tokio::test]
+async fn an_agent_cancels_a_waiting_message() {
+    let harness = Harness::start(&[Kind::Telegram]).await;
+    let (phone, session) = conversation(&harness, Kind::Telegram).await;
+    let ann = harness.agent(&session).await;
+    harness.simulator.inject_randomly(Kind::Telegram, Fault::Throttle, 1.0);
+    let (stuck, canceled) = (harness.reply(&session, "Stuck").await, harness.reply(&session, "Wrong").await);
+    harness.event(&session, |event| event["of"] == stuck && event["outcome"] == "retrying").await;
+    let path = format!("/v1/sessions/{session}/messages/{canceled}/retract");
+    ann.ask("POST", &path).json(&json!({})).send().await.good();
+    harness.event(&session, |event| event["of"] == canceled && event["reason"] == "cancelled").await;
+    harness.simulator.clear_faults();
+    harness.reply(&session, "Right").await;
+    harness.received(&phone, |message| message.text == "Right").await;
+    assert_eq!(copies(&phone, "Wrong"), 0);
 }

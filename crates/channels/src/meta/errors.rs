@@ -17,8 +17,13 @@ pub(super) fn classify(error: &Value) -> Option<Reason> {
     let subcode = error["error_subcode"].number();
     let known = subcode.and_then(by_subcode).or_else(|| general(code)).or_else(|| whatsapp(code));
     let reason = known.or_else(|| whatsapp_account(code)).unwrap_or_else(|| {
-        let class = if error["is_transient"] == true { Transient } else { Unexpected };
-        Reason::new(class, "Meta reported an error.").fix("Look up the code in Meta's list of error codes.")
+        let text = "Meta reported an error.";
+        let reason = if error["is_transient"] == true {
+            Reason::ambiguous(text)
+        } else {
+            Reason::new(Unexpected, text)
+        };
+        reason.fix("Look up the code in Meta's list of error codes.")
     });
     Some(reason.code(subcode.map_or_else(|| code.to_string(), |subcode| format!("{code}/{subcode}"))))
 }
@@ -46,7 +51,8 @@ fn general(code: u64) -> Option<Reason> {
     Some(match code {
         0 | 102 | 190 => Reason::new(AuthExpired, "Meta rejected the access token.")
             .fix("Generate a new token and put it into the channel's `token`."),
-        1 | 2 | 1200 => Reason::new(Transient, "Meta is temporarily unavailable."),
+        1 | 131_000 => Reason::ambiguous("Meta reported an unknown error."),
+        2 | 1200 => Reason::new(Transient, "Meta is temporarily unavailable."),
         4 | 17 | 32 | 613 | 80_001..=80_008 => Reason::new(RateLimited, "Meta's rate limit was reached."),
         3 | 10 | 200..=299 => Reason::new(ConfigError, "The token lacks a permission.")
             .fix("Generate a token with the messaging permissions, and give it access to this account."),
@@ -65,7 +71,7 @@ fn whatsapp(code: u64) -> Option<Reason> {
     let (class, text) = match code {
         130_429 => (RateLimited, "The phone number's throughput limit was reached."),
         131_056 => (RateLimited, "Too many messages were sent to this customer in a short time."),
-        131_000 | 131_016 | 131_057 | 133_004 => (Transient, "WhatsApp is temporarily unavailable."),
+        131_016 | 131_057 | 133_004 => (Transient, "WhatsApp is temporarily unavailable."),
         131_047 => (WindowClosed, WINDOW_CLOSED),
         131_048 => (QuotaExceeded, "WhatsApp limits this number because customers reported spam."),
         131_049 | 130_472 => (QuotaExceeded, "WhatsApp withheld this marketing message from the customer."),

@@ -66,12 +66,15 @@ pub struct Reason {
     /// What the operator can do about it.
     pub fix: Option<String>,
     pub retry_after: Option<Duration>,
+    /// Whether the provider uses this temporary error also for requests that can never succeed.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_ambiguous: bool,
 }
 
 impl Reason {
     /// A reason without a code or fix.
     pub fn new(class: ErrorClass, text: impl Into<String>) -> Self {
-        Self { class, code: None, text: text.into(), fix: None, retry_after: None }
+        Self { class, code: None, text: text.into(), fix: None, retry_after: None, is_ambiguous: false }
     }
 
     /// Adds the provider's error code.
@@ -86,6 +89,11 @@ impl Reason {
         Self { fix: Some(fix.into()), ..self }
     }
 
+    /// A temporary error that may also be a fault of the message, which therefore gets only a few attempts.
+    pub fn ambiguous(text: impl Into<String>) -> Self {
+        Self { is_ambiguous: true, ..Self::new(ErrorClass::Transient, text) }
+    }
+
     /// Classifies a response by its HTTP status alone.
     #[must_use]
     pub fn from_status(response: &Response) -> Self {
@@ -97,7 +105,8 @@ impl Reason {
             403 => Self::new(ErrorClass::ConfigError, "The provider denied access.")
                 .fix("Check the account's permissions at the provider."),
             413 | 415 => Self::new(ErrorClass::ContentRejected, "The provider rejected the size or type."),
-            408 | 500..=599 => Self::new(ErrorClass::Transient, "The provider is temporarily unavailable."),
+            500 => Self::ambiguous("The provider reported an internal error."),
+            408 | 501..=599 => Self::new(ErrorClass::Transient, "The provider is temporarily unavailable."),
             200..=299 => Self::new(ErrorClass::Unexpected, "The provider's response could not be read.")
                 .fix("Check the channel's `api_url`."),
             _ => Self::new(ErrorClass::Unexpected, "The provider rejected the request."),

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use crate::ErrorClass::{
     AuthExpired, ConfigError, ContentRejected, OptedOut, QuotaExceeded, RateLimited, RecipientUnreachable,
-    Transient, Unexpected, WindowClosed,
+    Unexpected, WindowClosed,
 };
 use crate::{Reason, Response};
 
@@ -21,7 +21,7 @@ pub(super) fn result(response: &Response) -> Result<Value, Reason> {
 fn classify(code: i64) -> Reason {
     let reason = Reason::new;
     match code {
-        -1 => reason(Transient, "WeChat is busy."),
+        -1 => Reason::ambiguous("WeChat is busy, or cannot process the request."),
         45009 | 45011 => reason(RateLimited, "WeChat's rate limit was reached."),
         40001 | 40013 | 40014 | 40125 | 41001 | 42001 => {
             reason(AuthExpired, "WeChat rejected the credentials.").fix("Check `app_id` and `app_secret`.")

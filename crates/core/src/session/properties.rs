@@ -39,6 +39,12 @@ pub(crate) struct EventProperties {
 }
 
 impl Act {
+    /// Whether it may change a conversation that has stopped, even an archived one.
+    pub(crate) fn may_follow_stop(&self) -> bool {
+        matches!(self, Self::Redact { .. })
+            || matches!(self, Self::ReceiveChannelEvent(event) if event.kind.may_follow_stop())
+    }
+
     pub(crate) const fn properties(&self) -> ActProperties {
         let (after_close, rate_limit) = match self {
             Self::Send { .. } | Self::Notice { .. } => (AfterClose::Rejected, Some(RateBucket::Events)),
@@ -101,7 +107,10 @@ impl EventKind {
             // The change row follows the head, so the search index drops the text promptly.
             Self::MessageRedacted(_) => (true, None),
             Self::DeliveryRecorded(record) => (record.outcome == DeliveryOutcome::Failed, None),
-            Self::DeliveryStatus(receipt) => (receipt.status == ReceiptStatus::Failed, None),
+            // `Sent` is stored only after an unknown outcome, which may have been listed as a failure.
+            Self::DeliveryStatus(receipt) => {
+                (matches!(receipt.status, ReceiptStatus::Failed | ReceiptStatus::Sent), None)
+            }
             Self::Message { .. } | Self::MessageEdited(_) => (false, Some(TextField::Message)),
             Self::Notice(_) | Self::AttachmentPending(_) => (false, Some(TextField::Notice)),
             Self::Data { set, .. } => {

@@ -107,7 +107,7 @@ impl Channels {
 
     /// The check of `holdfast channel try`.
     pub(super) async fn check_bind(&self, account: &Account) -> Result<Outcome, JobError> {
-        self.binds.get(&account.name).map_err(classify)?.check().await.map_err(classify)?;
+        self.binds.get(&account.name).map_err(JobError::from)?.check().await.map_err(JobError::from)?;
         let findings = vec![Finding::passed("This node is bound to the SMS center as a transceiver.")];
         Ok(Outcome::Checked(CheckReport { findings, templates: Vec::new() }))
     }
@@ -120,8 +120,8 @@ impl Channels {
         segment: &Segment,
     ) -> Result<Outcome, JobError> {
         let adapter = adapter(keys(&account.config).ok_or_else(JobError::unexpected)?);
-        let bind = self.binds.get(&account.name).map_err(classify)?;
-        let id = bind.submit(&adapter.from, to, segment).await.map_err(classify)?;
+        let bind = self.binds.get(&account.name).map_err(JobError::from)?;
+        let id = bind.submit(&adapter.from, to, segment).await.map_err(JobError::from)?;
         Ok(Outcome::Sent { provider_id: adapter.message_id(&id), await_receipt: None })
     }
 }
@@ -190,8 +190,4 @@ fn tls_config() -> ClientConfig {
     let untrusting =
         |_| ClientConfig::builder().with_root_certificates(RootCertStore::empty()).with_no_client_auth();
     ClientConfig::with_platform_verifier().unwrap_or_else(untrusting)
-}
-
-fn classify(reason: Reason) -> JobError {
-    JobError { is_temporary: reason.class.is_temporary(), reason }
 }

@@ -24,7 +24,7 @@ import { DeliveryStatus } from "./Status.tsx";
 import { viewOf } from "./view.ts";
 
 export interface EntryOptions {
-  /** Whether the user may write to the customer, and so resend and retract. */
+  /** Whether the user may write to the customer, and so resend, cancel and retract. */
   canWrite?: boolean | undefined;
   /** Quotes a message in the composer. Absent if the channel has no quotes. */
   onQuote?: ((seq: number) => void) | undefined;
@@ -89,6 +89,7 @@ export function Entry(props: RowProps) {
             delivery={delivery}
             lacksReceipts={options.lacksReceipts === true}
             onResend={options.canWrite ? () => request(model, "resend", event.seq) : undefined}
+            onCancel={options.canWrite ? () => request(model, "retract", event.seq) : undefined}
           />
         )}
       </div>

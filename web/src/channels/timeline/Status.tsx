@@ -20,10 +20,11 @@ interface StatusProps {
   /** Whether the channel is known to report neither delivery nor reading. */
   lacksReceipts: boolean;
   onResend: (() => void) | undefined;
+  onCancel: (() => void) | undefined;
 }
 
-export function DeliveryStatus({ delivery, lacksReceipts, onResend }: StatusProps) {
-  const { status, reached, reason, code, duplicated, fallback } = delivery;
+export function DeliveryStatus({ delivery, lacksReceipts, onResend, onCancel }: StatusProps) {
+  const { status, reached, reason, code, duplicated, fallback, isBlocked } = delivery;
   const StatusIcon = ICONS[status];
   const isFinal = status === "sent" && lacksReceipts;
   const hasFailed = status === "failed";
@@ -46,6 +47,11 @@ export function DeliveryStatus({ delivery, lacksReceipts, onResend }: StatusProp
       {hasFailed && onResend && (
         <Button small onClick={onResend}>
           {tChannel("status.resend")}
+        </Button>
+      )}
+      {(status === "retrying" || isBlocked) && onCancel && (
+        <Button small onClick={onCancel}>
+          {tChannel("status.cancel")}
         </Button>
       )}
     </>

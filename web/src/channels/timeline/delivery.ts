@@ -14,6 +14,8 @@ export interface Delivery {
   code?: string | undefined;
   duplicated?: boolean | undefined;
   fallback?: boolean | undefined;
+  /** Whether it waits behind a message that is being retried. */
+  isBlocked?: boolean;
   /** Its place in the order of sending, which a resend changes. */
   position: number;
 }
@@ -36,6 +38,10 @@ export function deliveriesOf(events: readonly Event[]): Map<number, Delivery> {
     if (event.type === "delivery_recorded" && known) all.set(event.of, recorded(known, event));
     if (event.type === "delivery_status") applyReceipt(all, event);
   }
+  const retried = [...all.values()].find(({ status }) => status === "retrying");
+  for (const delivery of all.values()) {
+    if (retried && delivery.status === "sending" && delivery.position > retried.position) delivery.isBlocked = true;
+  }
   return all;
 }
 
@@ -56,6 +62,9 @@ function recorded(known: Delivery, record: EventOf<"delivery_recorded">): Delive
   const reached = outcome === "sent" ? furthest(known.reached, "sent") : known.reached;
   // A receipt reported that an earlier part failed.
   if (known.status === "failed") return { ...next, reached };
+  // Canceling cannot undo a request that may have arrived.
+  const mayHaveArrived = reached !== undefined || next.duplicated || known.reason === "timeout";
+  if (outcome === "skipped" && mayHaveArrived) return { ...next, status: "skipped", reason: "timeout" };
   const statuses: Record<DeliveryOutcome, Status> = {
     sent: more ? "sending" : furthest(reached, "sent"),
     unknown: "sending",
@@ -84,7 +93,7 @@ function applyReceipt(all: Map<number, Delivery>, receipt: EventOf<"delivery_sta
 
 function advanced(known: Delivery, progress: Progress): Delivery {
   const reached = furthest(known.reached, progress);
-  // A failure without any progress was an unknown outcome, which this receipt resolves.
-  const isSettled = known.status === "failed" ? !known.reached : PROGRESS.some((status) => status === known.status);
+  // A failure or cancellation without any progress was an unknown outcome, which this receipt resolves.
+  const isSettled = known.status === "failed" || known.status === "skipped" ? !known.reached : PROGRESS.some((status) => status === known.status);
   return isSettled ? { ...known, status: reached, reached, reason: undefined, code: undefined } : { ...known, reached };
 }

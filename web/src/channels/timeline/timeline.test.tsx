@@ -57,6 +57,16 @@ test("a failure stays until a resend, unless a receipt resolves an unknown outco
   expect(after(record(2, "failed", { reason: "timeout" }), receipt(2, "delivered"))?.status).toBe("delivered");
 });
 
+test("messages behind a retry are blocked, and a canceled one says whether it may have arrived", () => {
+  const all = deliveriesOf(journal(TARGET, say(AGENT), say(AGENT), record(2, "retrying")));
+  expect([...all.values()].map(({ isBlocked }) => isBlocked)).toEqual([undefined, true]);
+  const canceled = record(2, "skipped", { reason: "cancelled" });
+  expect(after(record(2, "retrying"), canceled)).toMatchObject({ status: "skipped", reason: "cancelled" });
+  const unknown = record(2, "unknown", { reason: "timeout" });
+  expect(after(unknown, canceled)).toMatchObject({ status: "skipped", reason: "timeout" });
+  expect(after(unknown, canceled, receipt(2, "sent"))?.status).toBe("sent");
+});
+
 test("a watermark covers what was sent before it, and no failed, skipped or later resent message", () => {
   const messages = [2, 3, 4, 5, 6].map(() => say(AGENT));
   const records = ["sent", "failed", "skipped", "failed", "sent"].map((outcome, at) => record(at + 2, outcome));

@@ -95,7 +95,7 @@ impl Session {
         let mut decision = if let Some(builder) = self.answer_after_chat(request, rules, now)? {
             builder.finish()
         } else if let Some(decided) = self.decide_in_any_phase(request, rules, now) {
-            decided?
+            self.limit_late_events(&request.act, decided?)?
         } else if let Act::Create { birth, customer, text } = &request.act {
             let mut builder = DecisionBuilder::new(self, rules, now);
             let is_signed = birth.identity.is_some() && request.id.0.starts_with(signed::ID_PREFIX);

@@ -67,6 +67,12 @@ impl Session {
         routing.chain(self.outbound_effect()).chain(self.download_effects()).collect()
     }
 
+    /// Whether its journal is complete: an owner may have begun to build the record from it.
+    #[must_use]
+    pub fn is_ready_for_archiving(&self) -> bool {
+        self.stopped.is_some() && !self.awaits_webhooks()
+    }
+
     /// The reservations whose release no agent's journal has confirmed.
     pub fn unconfirmed_releases(&self) -> impl Iterator<Item = (&AgentId, ReservationId)> {
         let releases = self.line.outbox.iter().filter(|entry| entry.errand == ReservationCommand::Release);

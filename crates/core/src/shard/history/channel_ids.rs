@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::reading::{contains, event, record_part};
 use crate::limits;
+use crate::session::Session;
 use crate::session::event::{ChannelEvent, Event};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::reading;
@@ -19,14 +20,19 @@ pub struct ChannelIds {
     pub own: Option<Arc<Event>>,
     /// The event that it quotes or is about.
     pub referenced: Option<Arc<Event>>,
+    /// For an echo: our messages that the provider may have accepted under an id that we never learned.
+    pub unconfirmed: Vec<Seq>,
+    /// Their events.
+    pub sent: Vec<Arc<Event>>,
 }
 
 impl ChannelIds {
     /// The ids of an event with the request id `id`.
     #[must_use]
-    pub fn of(id: &MessageId, event: &ChannelEvent) -> Self {
+    pub fn of(session: &Session, id: &MessageId, event: &ChannelEvent) -> Self {
         let own_id = event.kind.is_deduplicated().then(|| id.clone());
-        Self { own_id, referenced_id: event.kind.refers_to().cloned(), own: None, referenced: None }
+        let (referenced_id, unconfirmed) = (event.kind.refers_to().cloned(), session.unconfirmed_for(event));
+        Self { own_id, referenced_id, unconfirmed, ..Self::default() }
     }
 
     /// The ids that are still missing, each with whether it is the event's own. A duplicate needs no other.
@@ -42,6 +48,8 @@ impl ChannelIds {
             self.own = Some(event);
         } else if event.id.is_some() && event.id == self.referenced_id {
             self.referenced = Some(event);
+        } else if self.lacks(event.seq) {
+            self.sent.push(event);
         }
     }
 
@@ -85,12 +93,16 @@ impl ChannelIds {
     }
 
     fn is_complete(&self) -> bool {
-        self.missing().next().is_none()
+        self.own.is_some() || self.missing().next().is_none() && self.sent.len() == self.unconfirmed.len()
     }
 
-    /// Decodes only rows that contain one of the ids.
+    fn lacks(&self, seq: Seq) -> bool {
+        self.unconfirmed.contains(&seq) && self.sent.iter().all(|sent| sent.seq != seq)
+    }
+
+    /// Decodes only rows that contain one of the ids, or an unconfirmed message.
     fn offer_row(&mut self, seq: Seq, body: &[u8]) -> Result<(), ReadError> {
-        if self.missing().any(|(id, _)| contains(body, id.0.as_bytes())) {
+        if self.lacks(seq) || self.missing().any(|(id, _)| contains(body, id.0.as_bytes())) {
             self.offer(event(seq, body)?);
         }
         Ok(())

@@ -104,7 +104,7 @@ async fn post(
 fn error_of(outcome: Outcome) -> Option<Cause> {
     Some(match outcome {
         Outcome::Sent(_) | Outcome::NoMoreParts | Outcome::Skipped(_) => return None,
-        Outcome::Retry { cause, .. } | Outcome::Failed(cause) => cause,
+        Outcome::Retry { cause, .. } | Outcome::Ambiguous { cause, .. } | Outcome::Failed(cause) => cause,
         Outcome::Deferred { cause: Deferral::Busy, .. } => DeliveryReason::RateLimited.into(),
         Outcome::Deferred { cause: Deferral::CircuitOpen, .. } => DeliveryReason::Unavailable.into(),
         Outcome::Unknown => DeliveryReason::Timeout.into(),

@@ -249,7 +249,7 @@ impl Worker {
 
 /// Records the metrics of flows, offers and queues. Call it before the event is applied.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no metric")]
-fn record_metrics(session: &Session, event: &Event) {
+pub(super) fn record_metrics(session: &Session, event: &Event) {
     let shard = crate::metrics::shard();
     let offers = &shard.offers_total;
     let outcome = match &event.what {

@@ -126,6 +126,7 @@ enum Completion {
     Dormancy(Key, dormant::DormancyStep),
     Archived(JournalId),
     Imported(Key),
+    Amendment(archive::AmendmentStep),
     Erasure(Box<archive::ErasureStep>),
     /// The download of an attachment ended.
     Downloaded(Key, Seq),
@@ -381,7 +382,8 @@ impl Worker {
             Completion::WakePermitExpired(key) => self.woken.release(&key),
             Completion::Dormancy(key, step) => self.on_dormancy_step(journals, key, step),
             Completion::Downloaded(key, attachment) => Self::on_downloaded(journals, &key, attachment),
-            Completion::Imported(key) => self.on_imported(journals, key),
+            Completion::Imported(key) => self.resume_inputs(journals, key),
+            Completion::Amendment(step) => self.on_amendment_step(journals, step),
             Completion::Archived(id) => self.on_archived(journals, &id),
             Completion::Erasure(step) => self.on_erasure_step(journals, *step),
             Completion::Outbound(key, outbound, answer) => {

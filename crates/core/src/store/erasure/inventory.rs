@@ -97,7 +97,8 @@ impl Inventory {
                 self.note_event(seq, &body);
             }
         } else if let Ok(record) = RecordHead::read(&row.value) {
-            self.parts.extend((1..=record.parts).map(part_key));
+            // An evicted owner may still be adding a part (rule A5).
+            self.parts.extend((1..=record.parts.saturating_add(1)).map(part_key));
             self.recorded = Some(Marker { events: record.last.0, files: 0 });
             if let JournalId::Session(_) = self.id {
                 self.heads.extend(decode_session(&record.state).ok().map(|session| session.head()));

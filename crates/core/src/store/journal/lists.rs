@@ -78,6 +78,13 @@ impl ListClock {
         stamp(self.epoch, self.k)
     }
 
+    /// The timestamp of an amended record's head. It grows like [`Self::draw`], and lies in the upper half of the
+    /// epoch, above the heads whose counter is a seq.
+    pub fn draw_high(&mut self) -> i64 {
+        self.k += 2;
+        stamp(self.epoch, K_MAX / 2 + self.k / 2)
+    }
+
     /// A place for a new active row, with its timestamp.
     pub fn place(&mut self) -> (ListPosition, i64) {
         let timestamp = self.draw();

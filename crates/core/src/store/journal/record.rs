@@ -75,7 +75,7 @@ pub fn encode_part(events: &[(Seq, Bytes)]) -> Vec<u8> {
     value
 }
 
-/// Replaces a stored part after a redaction. `stamp` (rule 20) beats the constant timestamp of an archiver.
+/// Adds or replaces a part of a complete record. `stamp` (rule 20) beats an archiver and every earlier owner.
 #[must_use]
 pub fn rewrite_part(id: &JournalId, part: u32, events: &[(Seq, Bytes)], stamp: i64) -> Mutation {
     stamped(put(id, part, encode_part(events)), stamp)

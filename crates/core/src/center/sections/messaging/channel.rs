@@ -229,6 +229,12 @@ impl Channel {
             .unwrap_or(self.kind().is_sms() || matches!(self.kind(), ChannelKind::Whatsapp | ChannelKind::X))
     }
 
+    /// Whether a request may simply be repeated, because the receiver drops duplicates by their id.
+    #[must_use]
+    pub fn drops_duplicates(&self) -> bool {
+        self.kind() == ChannelKind::Open && self.on_unknown == OnUnknown::Resend
+    }
+
     /// Whether a receipt can report that an accepted message has failed.
     #[must_use]
     pub const fn reports_failures(&self) -> bool {

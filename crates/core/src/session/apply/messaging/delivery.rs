@@ -105,7 +105,9 @@ impl Session {
             (TargetKind::Webhook, _) if before <= state.sent_seq => {
                 state.sent_seq = Seq(event.seq.0.saturating_sub(1));
             }
-            (TargetKind::Channel, Some(outbox)) => outbox.enqueue(event, (event.seq, 0), joinable_bytes),
+            (TargetKind::Channel, Some(outbox)) => {
+                outbox.enqueue(event, QueuedMessage { joinable_bytes, ..QueuedMessage::of(event) });
+            }
             (TargetKind::Channel | TargetKind::Webhook | TargetKind::Push | TargetKind::Email, _) => {}
         }
     }
@@ -169,9 +171,14 @@ impl Session {
         let channel =
             self.messaging.delivery.targets.iter_mut().find(|state| state.target.kind == TargetKind::Channel);
         let (Some(state), Some(outbox)) = (channel, &mut self.messaging.delivery.outbox) else { return };
-        let part = outbox.find(message).and_then(|tracked| tracked.failed_part).unwrap_or(0);
+        let mut queued = QueuedMessage { message, ..QueuedMessage::of(event) };
+        if let Some(tracked) = outbox.find(message) {
+            queued.part = tracked.failed_part.unwrap_or(0);
+            queued.retries = if event.by == Actor::System { tracked.retries.saturating_add(1) } else { 0 };
+            queued.was_unknown = tracked.unknown_until.is_some();
+        }
         outbox.tracked.retain(|tracked| tracked.message != message);
-        outbox.enqueue(event, (message, part), None);
+        outbox.enqueue(event, queued);
         state.pending_seq = event.seq;
         self.forget_repaired_failures();
     }
@@ -205,17 +212,11 @@ impl Session {
 }
 
 impl Outbox {
-    fn enqueue(&mut self, event: &Event, (message, part): (Seq, u32), joinable_bytes: Option<u32>) {
+    fn enqueue(&mut self, event: &Event, queued: QueuedMessage) {
         if self.queue.is_empty() {
             self.head = HeadProgress::starting_at(event);
         }
-        self.queue.push_back(QueuedMessage {
-            message,
-            position: event.seq,
-            at: event.at,
-            part,
-            joinable_bytes,
-        });
+        self.queue.push_back(queued);
     }
 
     fn record(&mut self, event: &Event, record: &DeliveryRecorded) {
@@ -233,11 +234,19 @@ impl Outbox {
             DeliveryOutcome::Sent => {
                 let tracked = self.track(queued);
                 tracked.status = tracked.status.max(Some(ReceiptStatus::Sent));
+                tracked.is_split |= record.part > 0;
             }
             DeliveryOutcome::Failed => {
                 self.track(queued).failed_part.get_or_insert(queued.part);
             }
             DeliveryOutcome::Skipped => {}
+        }
+        // A receipt or echo that confirms the only request leaves nothing unknown.
+        let is_confirmed = record.outcome == DeliveryOutcome::Sent && !before.is_repeated;
+        if record.outcome.is_final()
+            && (queued.was_unknown || index == 0 && before.is_unknown && !is_confirmed)
+        {
+            self.track(queued).unknown_until = Some(event.at);
         }
         if record.outcome == DeliveryOutcome::Sent && record.more {
             self.queue[index].part = record.part.saturating_add(1);
@@ -271,8 +280,18 @@ impl Outbox {
             status: None,
             failed_part: None,
             first_part: queued.part,
+            retries: queued.retries,
+            unknown_until: None,
+            is_split: false,
         });
         &mut self.tracked[index]
+    }
+}
+
+impl QueuedMessage {
+    const fn of(event: &Event) -> Self {
+        let (message, position, at) = (event.seq, event.seq, event.at);
+        Self { message, position, at, part: 0, joinable_bytes: None, retries: 0, was_unknown: false }
     }
 }
 

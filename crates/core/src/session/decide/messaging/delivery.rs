@@ -1,10 +1,11 @@
 //! Adds and removes delivery targets, and decides the worker's reports, providers' receipts and resends.
 
+use crate::center::Center;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus,
-    DeliveryTarget, DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MESSAGING_LEVEL, ReceiptStatus,
-    ResendRequested, StopWhy, TargetId, TargetKind, TargetRemoval,
+    DeliveryTarget, DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MESSAGING_LEVEL, MessageDeleted,
+    ReceiptStatus, ResendRequested, StopWhy, TargetId, TargetKind, TargetRemoval,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::delivery::{Outbox, TrackedMessage};
@@ -53,6 +54,25 @@ impl Session {
     fn takes_reports(&self, id: TargetId) -> bool {
         let kind = self.target(id).map(|state| state.target.kind);
         kind.is_some_and(|kind| kind == TargetKind::Webhook || self.phase != Phase::Stopped)
+    }
+
+    /// Whether a failure in a receipt causes a resend. A split message is left to staff, because the customer may
+    /// have its other parts.
+    fn may_retry(&self, tracked: &TrackedMessage, receipt: &ChannelReceipt, center: &Center) -> bool {
+        let channel = self.channel_target().and_then(|state| center.configured_channel(&state.target.name));
+        // All delays up to the next retry add up to less than this.
+        let total = NextSend::retry_delay(tracked.retries.saturating_add(2));
+        tracked.retries < receipt.retries
+            && tracked.status == Some(ReceiptStatus::Sent)
+            && !tracked.is_split
+            && !self.is_queued(tracked.message)
+            && channel.is_some_and(|channel| total <= channel.retry_for)
+    }
+
+    /// Whether the message waits for the channel.
+    pub(in crate::session::decide) fn is_queued(&self, message: Seq) -> bool {
+        let outbox = self.messaging.delivery.outbox.as_ref();
+        outbox.is_some_and(|outbox| outbox.queue.iter().any(|queued| queued.message == message))
     }
 
     /// The record for the newest message, if too many are waiting for the channel.
@@ -186,13 +206,13 @@ impl DecisionBuilder<'_> {
         receipt: &ChannelReceipt,
         provider: Option<(&str, &MessageId)>,
     ) {
-        if self.state.phase == Phase::Stopped {
-            return;
-        }
-        let is_named = |next: &NextSend| {
-            receipt.correlation == Some(Correlation { seq: next.position, part: next.part })
-        };
+        let is_stopped = self.state.phase == Phase::Stopped;
+        let is_named = |next: &NextSend| !is_stopped && receipt.correlation == Some(next.correlation());
         if let Some(next) = self.state.next_send().filter(is_named) {
+            if receipt.retries > 0 {
+                // The request is about to be retried, or its unknown outcome is being handled.
+                return;
+            }
             self.confirm_send(&next, receipt, provider);
         }
         let (Some(state), Some(outbox)) =
@@ -202,6 +222,20 @@ impl DecisionBuilder<'_> {
         };
         let Some(tracked) = outbox.advanced_by(receipt) else { return };
         let is_failure = receipt.status == ReceiptStatus::Failed;
+        // After the stop, only the outcome is worth amending a record for, and not its progress.
+        if is_stopped && !is_failure && tracked.status.is_some() {
+            return;
+        }
+        if is_failure && !is_stopped && self.state.may_retry(tracked, receipt, self.rules.center) {
+            let retrying = DeliveryRecorded {
+                reason: receipt.reason,
+                code: receipt.code.clone(),
+                ..DeliveryRecorded::new(state.id, tracked.message, DeliveryOutcome::Retrying)
+            };
+            let resend = ResendRequested { target: retrying.target, seq: retrying.seq };
+            self.system(Audience::Staff, EventKind::ResendRequested(resend));
+            return self.record_delivery(retrying, None);
+        }
         let status = DeliveryStatus {
             target: state.id,
             seq: tracked.message,
@@ -246,16 +280,13 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Refusal> {
-        if matches!(caller.rank, Rank::Customer) || !caller.is_visible() {
-            return Err(Refusal::NotAllowed);
-        }
-        self.state.may_edit(caller)?;
+        self.may_manage_deliveries(caller)?;
         let (Some(state), Some(outbox)) =
             (self.state.channel_target(), &self.state.messaging.delivery.outbox)
         else {
             return Err(Refusal::NoChannel);
         };
-        let is_queued = outbox.queue.iter().any(|queued| queued.message == seq);
+        let is_queued = self.state.is_queued(seq);
         match outbox.find(seq) {
             Some(tracked) if tracked.failed_part.is_some() && !is_queued => {}
             None if !is_queued => return Err(Refusal::NoMessage),
@@ -265,6 +296,32 @@ impl DecisionBuilder<'_> {
         let resend = ResendRequested { target: state.id, seq };
         self.push(caller.by.clone(), Audience::Staff, EventKind::ResendRequested(resend));
         Ok(())
+    }
+
+    /// Retracts a message that waits for the channel, and ends its attempts.
+    pub(in crate::session::decide) fn cancel(
+        &mut self,
+        caller: &Caller<'_>,
+        seq: Seq,
+    ) -> Result<(), Refusal> {
+        self.may_manage_deliveries(caller)?;
+        let target = self.state.channel_target().ok_or(Refusal::NoChannel)?.id;
+        let deleted = MessageDeleted { seq, retracted: true };
+        self.push(caller.by.clone(), Audience::All, EventKind::MessageDeleted(deleted));
+        let skipped = DeliveryRecorded::new(target, seq, DeliveryOutcome::Skipped);
+        let part = self.state.next_send().filter(|next| next.message == seq).map_or(0, |next| next.part);
+        self.record_delivery(
+            DeliveryRecorded { part, reason: Some(DeliveryReason::Cancelled), ..skipped },
+            None,
+        );
+        Ok(())
+    }
+
+    fn may_manage_deliveries(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
+        if matches!(caller.rank, Rank::Customer) || !caller.is_visible() {
+            return Err(Refusal::NotAllowed);
+        }
+        self.state.may_edit(caller)
     }
 
     /// `post_max` has passed: fails one delivery that `Stopped` waits for, or stops if there is none.

@@ -46,6 +46,7 @@ impl Session {
                     watermark: None,
                     reason: None,
                     code: None,
+                    retries: 0,
                 };
                 builder.report_receipt(event, &receipt, Some(&request.id));
             }
@@ -66,6 +67,9 @@ impl Session {
                 | ChannelEventKind::Probe,
                 None,
             ) => return Ok(Decision::default()),
+        }
+        if self.phase == Phase::Stopped && builder.drafts.is_empty() {
+            return Err(Refusal::Stopped);
         }
         Ok(builder.finish())
     }

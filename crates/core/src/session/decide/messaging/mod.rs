@@ -9,12 +9,30 @@ pub(super) mod notify;
 mod sending;
 mod start;
 
-use crate::session::event::{Actor, RemoveDeliveryTarget};
+use crate::session::event::{Actor, EventKind, RemoveDeliveryTarget};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Refusal, Session};
 use crate::types::Time;
 
+/// Events after `Stopped`, each of which may be a part of the record. Edits may use only the first half.
+const LATE_EVENTS_MAX: u64 = 1_024;
+
 impl Session {
+    /// Rejects a decision that would add too many events to a stopped conversation. Redactions have their own
+    /// limit.
+    pub(super) fn limit_late_events(&self, act: &Act, decision: Decision) -> Result<Decision, Refusal> {
+        let (Some(stopped), Some(first)) = (self.stopped_seq(), decision.drafts.first()) else {
+            return Ok(decision);
+        };
+        let is_edit = matches!(first.what, EventKind::MessageEdited(_));
+        let limit = if is_edit { LATE_EVENTS_MAX / 2 } else { LATE_EVENTS_MAX };
+        let is_limited = act.may_follow_stop() && !matches!(act, Act::Redact { .. });
+        if is_limited && self.seq.0 - stopped.0 >= limit {
+            return Err(Refusal::TooLarge { field: "events", limit });
+        }
+        Ok(decision)
+    }
+
     /// Decides the acts that check their own sender and phase, because they may come before the first event
     /// or after the last. `None` for any other act.
     pub(super) fn decide_in_any_phase(

@@ -16,8 +16,11 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Refusal> {
-        let message = self.state.own_message(caller, seq)?;
         let retractions = &self.state.messaging.moderation.retractions;
+        if self.state.is_queued(seq) && retractions.len() < RETRACTIONS_MAX {
+            return self.cancel(caller, seq);
+        }
+        let message = self.state.own_message(caller, seq)?;
         if retractions.iter().any(|retraction| retraction.message == seq) {
             return Ok(());
         }

@@ -169,6 +169,9 @@ pub struct ChannelReceipt {
     #[peer(6)]
     #[show]
     pub code: Option<String>,
+    /// How often a message that fails in this way is sent again.
+    #[peer(140, default)]
+    pub retries: u32,
 }
 
 /// The message that an event refers to, as the owner found it.
@@ -211,19 +214,27 @@ impl ChannelEventKind {
         matches!(self, Self::Message(_) | Self::Choice { .. } | Self::Echo { correlation: None, .. })
     }
 
+    /// Whether it can change a message of a conversation that has stopped.
+    #[must_use]
+    pub const fn may_follow_stop(&self) -> bool {
+        matches!(self, Self::Receipt(_) | Self::Echo { .. } | Self::Edit { .. } | Self::Unsend { .. })
+    }
+
     /// Whether a stored event with its id makes it a duplicate. The other kinds describe a state.
     #[must_use]
     pub const fn is_deduplicated(&self) -> bool {
         !matches!(self, Self::Typing { .. } | Self::Consent | Self::Probe | Self::Supersede)
     }
 
-    /// The id of the message that it quotes or is about, unless a correlation id names that message.
+    /// The id of the message that it quotes or is about, unless a correlation id is enough.
     #[must_use]
     pub fn refers_to(&self) -> Option<&MessageId> {
         match self {
             Self::Message(message) | Self::Echo { message, .. } => message.reply_to.as_ref(),
             Self::Reaction { of, .. } | Self::Edit { of, .. } | Self::Unsend { of } => Some(of),
-            Self::Receipt(receipt) => receipt.of.as_ref().filter(|_| receipt.correlation.is_none()),
+            Self::Receipt(receipt) => {
+                receipt.of.as_ref().filter(|_| receipt.correlation.is_none() || receipt.retries > 0)
+            }
             Self::Choice { .. }
             | Self::Typing { .. }
             | Self::Consent

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use crate::center::Center;
 use crate::codec::{Redacted, Row};
 use crate::session::Session;
-use crate::session::event::{DeliveryTarget, ReceiptStatus, TargetId, TargetKind};
+use crate::session::event::{Correlation, DeliveryTarget, ReceiptStatus, TargetId, TargetKind};
 use crate::types::{Seq, Time};
 
 /// Bytes of the texts that share a request, with their separators. They must fit one part on every channel
@@ -93,6 +93,12 @@ pub(crate) struct QueuedMessage {
     /// The size of a plain text from a flow or bot, which may share a request with its neighbors.
     #[store(5)]
     pub(crate) joinable_bytes: Option<u32>,
+    /// How often a temporary error in a receipt has caused it to be sent again.
+    #[store(140, default)]
+    pub(crate) retries: u32,
+    /// Whether it is resent after a request with an unknown outcome.
+    #[store(141)]
+    pub(crate) was_unknown: bool,
 }
 
 /// What is recorded about the next request.
@@ -132,6 +138,15 @@ pub(crate) struct TrackedMessage {
     /// The part at which the attempt at `position` started. Earlier parts were not resent.
     #[store(6, default)]
     pub(crate) first_part: u32,
+    /// As in [`QueuedMessage`].
+    #[store(140, default)]
+    pub(crate) retries: u32,
+    /// Set if a request had an unknown outcome: the provider accepted it before this time, if at all.
+    #[store(141)]
+    pub(crate) unknown_until: Option<Time>,
+    /// Whether it took more than one request.
+    #[store(142)]
+    pub(crate) is_split: bool,
 }
 
 /// The next request of the channel target.
@@ -152,6 +167,22 @@ pub struct NextSend {
     pub is_unknown: bool,
     /// Whether it may be sent again despite that.
     pub is_repeated: bool,
+    /// How often a temporary error in a receipt has caused the message to be sent again.
+    pub retries: u32,
+}
+
+impl NextSend {
+    /// The part of its correlation id that follows the session.
+    #[must_use]
+    pub const fn correlation(&self) -> Correlation {
+        Correlation { seq: self.position, part: self.part }
+    }
+
+    /// The milliseconds that a message waits before this retry, counted from 1.
+    #[must_use]
+    pub const fn retry_delay(retry: u32) -> u64 {
+        2_u64.saturating_pow(retry).saturating_mul(1_000)
+    }
 }
 
 impl Outbox {
@@ -173,7 +204,7 @@ impl TrackedMessage {
 
     /// A watermark says nothing about a message that never reached the customer.
     pub(crate) const fn follows_watermarks(&self) -> bool {
-        self.failed_part.is_none()
+        self.failed_part.is_none() && self.status.is_some()
     }
 }
 
@@ -218,7 +249,7 @@ impl Session {
         self.pending_deliveries().any(|(state, _)| state.target.kind != TargetKind::Webhook)
     }
 
-    /// Until when `Stopped` must wait for receipts, because nothing can mark a message as failed after it.
+    /// Until when `Stopped` must wait for receipts, because a message can no longer be resent after it.
     pub(crate) fn receipts_expected_until(&self, center: &Center) -> Option<Time> {
         let outbox = self.messaging.delivery.outbox.as_deref()?;
         let until = outbox.head.changed_at.plus(RECEIPTS_WAIT);
@@ -238,7 +269,8 @@ impl Session {
     #[must_use]
     pub fn next_send(&self) -> Option<NextSend> {
         let outbox = self.messaging.delivery.outbox.as_deref()?;
-        let (QueuedMessage { message, position, at, part, .. }, head) = (*outbox.queue.front()?, outbox.head);
+        let (QueuedMessage { message, position, at, part, retries, .. }, head) =
+            (*outbox.queue.front()?, outbox.head);
         Some(NextSend {
             target: self.channel_target()?.id,
             message,
@@ -249,6 +281,7 @@ impl Session {
             is_retrying: head.is_retrying,
             is_unknown: head.is_unknown,
             is_repeated: head.is_repeated,
+            retries,
         })
     }
 
@@ -291,7 +324,7 @@ impl Session {
             .map(|outbox| (outbox.last_inbound_id.as_deref(), &outbox.facts))
     }
 
-    /// The event that stopped the interaction. Only webhook bookkeeping follows it.
+    /// The event that stopped the interaction. Only webhook bookkeeping and amendments follow it.
     #[must_use]
     pub fn stopped_seq(&self) -> Option<Seq> {
         self.stopped.map(|(_, seq)| seq)

@@ -4,7 +4,7 @@
 use crate::codec::Row;
 use crate::session::event::{ChannelEvent, ChannelEventKind, Redirect, Reopened};
 use crate::session::{Phase, Refusal, Session};
-use crate::types::{PartyId, SessionId, Time};
+use crate::types::{PartyId, Seq, SessionId, Time};
 
 /// The nickname of a customer who gave none.
 pub(crate) const DEFAULT_NICK: &str = "Customer";
@@ -12,6 +12,11 @@ pub(crate) const DEFAULT_NICK: &str = "Customer";
 const CLOCK_SKEW: u64 = 5 * 60_000;
 /// Milliseconds for which a provider that states no time is assumed to redeliver.
 const REDELIVERY_WITHOUT_TIME: u64 = 3_600_000;
+/// Milliseconds after a message for which its receipt is expected: the providers' 72 hours, and a margin for
+/// their retries.
+const RECEIPTS_WITHIN: u64 = 7 * 24 * 3_600_000;
+/// The most recent messages with an unknown outcome that an echo is compared with.
+const UNCONFIRMED_MAX: usize = 16;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct InboundState {
@@ -52,6 +57,20 @@ impl Session {
         self.messaging.inbound.is_superseded || self.phase == Phase::Stopped
     }
 
+    /// The messages that an echo without a known id may repeat: those with a request whose outcome is unknown.
+    #[must_use]
+    pub fn unconfirmed_for(&self, event: &ChannelEvent) -> Vec<Seq> {
+        let (ChannelEventKind::Echo { correlation: None, .. }, Some(outbox)) =
+            (&event.kind, &self.messaging.delivery.outbox)
+        else {
+            return Vec::new();
+        };
+        let may_be_echoed = |until: Time| event.sent_at.is_none_or(|at| at <= until.plus(CLOCK_SKEW));
+        let unconfirmed =
+            outbox.tracked.iter().rev().filter(|it| it.unknown_until.is_some_and(may_be_echoed));
+        unconfirmed.map(|tracked| tracked.message).take(UNCONFIRMED_MAX).collect()
+    }
+
     /// Checks that an event whose id this conversation does not know belongs here. `answers_survey` says that it
     /// fits the question which a closed conversation is asking.
     ///
@@ -71,7 +90,7 @@ impl Session {
         }
         match self.redirect(event, answers_survey, now) {
             Some(redirect) => Err(Refusal::Redirect(Box::new(redirect))),
-            None if self.phase == Phase::Stopped => Err(Refusal::Stopped),
+            None if self.phase == Phase::Stopped && !event.kind.may_follow_stop() => Err(Refusal::Stopped),
             None => Ok(()),
         }
     }
@@ -99,7 +118,9 @@ impl Session {
             }
             ChannelEventKind::Typing { .. } | ChannelEventKind::Consent => is_last,
         };
-        (!is_found).then(|| not_found(self.predecessor()))
+        let is_receipt = matches!(event.kind, ChannelEventKind::Receipt(_));
+        let previous = self.predecessor().filter(|_| !is_receipt || now < self.born_at.plus(RECEIPTS_WITHIN));
+        (!is_found).then(|| not_found(previous))
     }
 
     fn closed_redirect(&self) -> Option<Redirect> {

@@ -86,7 +86,8 @@ fn receipt(
 ) -> Option<(Seq, ReceiptStatus)> {
     let (correlation, watermark) = (subject.ok().map(|seq| Correlation { seq, part: 0 }), subject.err());
     let before = play.events.len();
-    let receipt = ChannelReceipt { status, of: None, correlation, watermark, reason: None, code: None };
+    let receipt =
+        ChannelReceipt { status, of: None, correlation, watermark, reason: None, code: None, retries: 0 };
     receive(play, ChannelEventKind::Receipt(receipt));
     play.events[before..].iter().find_map(|event| {
         let EventKind::DeliveryStatus(status) = &event.what else { return None };

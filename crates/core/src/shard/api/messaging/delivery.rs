@@ -11,6 +11,9 @@ use crate::session::Session;
 use crate::session::event::{DeliveryReason, DeliveryTarget, Event, TargetId, TargetKind};
 use crate::types::{PartyId, Role, Seq, SessionId};
 
+/// The requests after which a message fails if each had an ambiguous error.
+pub const AMBIGUOUS_ATTEMPTS: u32 = 4;
+
 /// One request to one target.
 #[derive(Clone)]
 pub struct Attempt {
@@ -135,6 +138,9 @@ pub enum Outcome {
     Deferred { cause: Deferral, wait: Duration },
     /// The request was written, but no response arrived. Only channels distinguish this from `Retry`.
     Unknown,
+    /// A channel's error that may be an outage or a fault of the message, so it gets only
+    /// [`AMBIGUOUS_ATTEMPTS`]. With `may_be_sent`, each of them is like [`Self::Unknown`].
+    Ambiguous { cause: Cause, may_be_sent: bool },
     /// It will never be accepted.
     Failed(Cause),
     /// There is deliberately nothing to send.

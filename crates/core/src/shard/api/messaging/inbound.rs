@@ -81,6 +81,8 @@ pub struct InboundReceipt {
     pub reason: Option<DeliveryReason>,
     /// The provider's error code.
     pub code: Option<String>,
+    /// How often a message that fails in this way is sent again.
+    pub retries: u32,
 }
 
 /// The correlation id `SESSION.SEQ.PART` of a request to a provider.
@@ -104,7 +106,7 @@ pub enum Acknowledged {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DropReason {
     Blocked,
-    /// It needs a conversation or a message that does not exist, or that has stopped.
+    /// It needs a conversation or a message that does not exist, or changes nothing in one that has stopped.
     Unmatched,
     /// It has no valid address or no content, or the session rejects it permanently.
     Rejected,

@@ -128,6 +128,7 @@ impl Inbox {
                 watermark: receipt.watermark,
                 reason: receipt.reason,
                 code: receipt.code.map(|code| name(&code, CODE_CHARS)),
+                retries: receipt.retries,
             }),
             InboundKind::Typing(on) => ChannelEventKind::Typing { on },
             InboundKind::OptOut

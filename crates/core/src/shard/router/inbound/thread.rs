@@ -19,6 +19,8 @@ use crate::types::{MessageId, SessionId};
 
 /// Requests for one event in one direction. `latest` is rarely more than one conversation behind.
 const STEPS_MAX: usize = 256;
+/// Earlier conversations that are searched for the message of a receipt, an edit or an unsend.
+const EARLIER_MAX: usize = 16;
 /// How often, and after how many milliseconds, an event is submitted again while a send is in flight.
 const SENDING_RETRIES: (usize, u64) = (40, 50);
 
@@ -149,7 +151,7 @@ impl Inbox {
     }
 
     /// Submits an event that never creates a conversation: to the latest one, and if it names a message, to the
-    /// one before. Also returns the latest conversation that exists.
+    /// ones before. Also returns the latest conversation that exists.
     pub(super) async fn amend(
         &self,
         start: Latest,
@@ -171,10 +173,15 @@ impl Inbox {
             }
             at = self.next(at);
         }
-        match before_start {
-            Some(previous) => Ok((self.amend_one(previous, change).await?, existing)),
-            None => Ok((Acknowledged::Dropped(DropReason::Unmatched), existing)),
+        for _ in 0..if change.event.kind.may_follow_stop() { EARLIER_MAX } else { 1 } {
+            let Some(session) = before_start.take() else { break };
+            match self.submit(session, change).await? {
+                Step::Done(acknowledged) => return Ok((acknowledged, existing)),
+                Step::Redirect(Redirect::NotFound { previous, .. }) => before_start = previous,
+                Step::Redirect(_) | Step::Missing => {}
+            }
         }
+        Ok((Acknowledged::Dropped(DropReason::Unmatched), existing))
     }
 
     /// Submits an event to this conversation and no other.
@@ -189,7 +196,8 @@ impl Inbox {
         })
     }
 
-    /// Searches this conversation for the message, and earlier ones as long as they may have it.
+    /// Searches this conversation for the message, and earlier ones as long as they may have it. An echo is
+    /// submitted itself, because it may repeat a request whose id never became known.
     async fn look_back(
         &self,
         mut session: SessionId,
@@ -197,13 +205,21 @@ impl Inbox {
     ) -> Result<Option<Acknowledged>, RequestError> {
         let mut lookup = Submission { id: message.id.clone(), ..self.internal(ChannelEventKind::LookUp) };
         (lookup.event.sent_at, lookup.event.search_all) = (message.event.sent_at, message.event.search_all);
+        let is_echo = matches!(message.event.kind, ChannelEventKind::Echo { .. });
+        if is_echo {
+            lookup.event = ChannelEvent { birth: None, is_checked: false, ..message.event.clone() };
+        }
         for _ in 0..STEPS_MAX {
             match self.submit(session, &lookup).await? {
                 Step::Done(
                     known @ (Acknowledged::Duplicate(_) | Acknowledged::Dropped(DropReason::Erased)),
                 ) => return Ok(Some(known)),
-                Step::Redirect(Redirect::NotFound { previous: Some(previous), .. }) => session = previous,
-                Step::Redirect(Redirect::NotFound { previous: None, .. }) | Step::Missing => break,
+                Step::Done(own) if is_echo => return Ok(Some(own)),
+                Step::Redirect(
+                    Redirect::NotFound { previous: Some(previous), .. } | Redirect::CheckPrevious(previous),
+                ) => session = previous,
+                Step::Redirect(Redirect::NotFound { previous: None, .. } | Redirect::Continue { .. })
+                | Step::Missing => break,
                 Step::Done(_) | Step::Redirect(_) => return Err(RequestError::Unknown),
             }
         }

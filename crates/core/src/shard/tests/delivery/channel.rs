@@ -10,14 +10,21 @@ use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, 
 use crate::shard::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
 use crate::types::{Audience, Seq, SessionId};
 
-async fn reply(node: &Node, id: SessionId, text: &str) -> u64 {
+pub(super) async fn reply(node: &Node, id: SessionId, text: &str) -> u64 {
     accepted(&node.say(&auditor(), id, (&text.replace(' ', "-"), None, text)).await).0
 }
 
 async fn receipt(node: &Node, session: SessionId, seq: u64, status: ReceiptStatus) {
     let correlation = Some(CorrelationId { session, seq: Seq(seq), part: 0 });
-    let receipt =
-        InboundReceipt { status, target: None, correlation, watermark: None, reason: None, code: None };
+    let receipt = InboundReceipt {
+        status,
+        target: None,
+        correlation,
+        watermark: None,
+        reason: None,
+        code: None,
+        retries: 0,
+    };
     receive(&*node.router, 1, &format!("out-{seq}"), InboundKind::Receipt(receipt)).await;
 }
 
@@ -35,6 +42,7 @@ async fn report_failure(node: &Node, id: CorrelationId, is_correlated: bool) -> 
         watermark: None,
         reason: None,
         code: None,
+        retries: 0,
     };
     receive(&*node.router, 1, &provider_id, InboundKind::Receipt(receipt)).await;
     statuses().await > before
@@ -52,7 +60,12 @@ fn message(call: &Call) -> &OutgoingMessage {
 impl World {
     /// Waits for this number of records, and describes them. `+` is a part with a successor, `!` a possible
     /// duplicate.
-    async fn outcomes(&self, (node, id): (&Node, SessionId), count: usize, step: u64) -> Vec<String> {
+    pub(super) async fn outcomes(
+        &self,
+        (node, id): (&Node, SessionId),
+        count: usize,
+        step: u64,
+    ) -> Vec<String> {
         self.until("the records", step, async || records(node, id).await.len() >= count).await;
         let describe = |record: &crate::session::event::DeliveryRecorded| {
             let (more, doubt) =

@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "the test polls for conditions in real time")]
 
 mod channel;
+mod errors;
 mod redaction;
 mod webhooks;
 

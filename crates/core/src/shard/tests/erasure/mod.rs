@@ -1,5 +1,6 @@
 //! Erasure through the router: of journals in every state, of contacts, and interrupted after each write.
 
+mod amendments;
 mod contacts;
 mod interrupted;
 mod level_rise;

@@ -24,6 +24,8 @@ pub(super) struct Store {
     partitions: Mutex<BTreeSet<(Table, Bytes)>>,
     /// The timestamps of deletes.
     tombstones: Mutex<BTreeMap<TombstoneKey, i64>>,
+    /// The timestamps of record parts, which the embedded store ignores.
+    parts: Mutex<BTreeMap<(Bytes, Bytes), i64>>,
 }
 
 impl Store {
@@ -39,6 +41,7 @@ impl Store {
             keeps_tombstones,
             partitions: Mutex::default(),
             tombstones: Mutex::default(),
+            parts: Mutex::default(),
         })
     }
 
@@ -47,6 +50,14 @@ impl Store {
         let (key, timestamp) = match mutation.clone() {
             Mutation::Put { table, partition, clustering, timestamp, .. } => {
                 self.partitions.lock().insert((table, partition.clone()));
+                if self.keeps_tombstones && table == Table::Records {
+                    let mut parts = self.parts.lock();
+                    let known = parts.entry((partition.clone(), clustering.clone())).or_insert(timestamp);
+                    if timestamp < *known {
+                        return false;
+                    }
+                    *known = timestamp;
+                }
                 let covering = [Some(clustering), None].map(|row| (table, partition.clone(), row));
                 let deleted = covering.iter().filter_map(|key| tombstones.get(key)).max();
                 return !self.keeps_tombstones || deleted.is_none_or(|deleted| *deleted < timestamp);

@@ -125,7 +125,27 @@ fn edits_are_masked_and_apply_only_to_the_customers_messages() {
         let seq = inbox.seqs(session, "m1").await[0];
         assert_eq!(inbox.pick(session, edited).await, [(seq, MASKED.into(), 1), (seq, "Hi".into(), 0)]);
         inbox.archive(session).await;
-        assert_eq!(inbox.send("wa", "m1", edit("m1", "Too late", 3)).await, UNMATCHED);
+        assert_eq!(stored(inbox.send("wa", "m1", edit("m1", CARD, 3)).await), session);
+        assert_eq!(inbox.pick(session, edited).await[2..], [(seq, MASKED.into(), 1)]);
+    });
+}
+
+#[test]
+fn a_late_unsend_deletes_every_event_of_its_message() {
+    with_inbox(async |inbox| {
+        let session = stored(inbox.send("wa", "m1", text(&"long ".repeat(limits::TEXT_BYTES / 2))).await);
+        stored(inbox.send("wa", "m2", text("Stays")).await);
+        inbox.archive(session).await;
+        assert_eq!(
+            stored(inbox.send("wa", "m1", InboundKind::Unsend { target: "m1".into() }).await),
+            session
+        );
+        let deleted = |event: &Event| match &event.what {
+            EventKind::MessageDeleted(deleted) => Some(deleted.seq),
+            _ => None,
+        };
+        let deleted = inbox.pick(session, deleted).await;
+        assert_eq!((deleted.len(), deleted), (3, inbox.seqs(session, "m1").await));
     });
 }
 

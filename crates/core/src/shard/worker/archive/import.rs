@@ -53,15 +53,6 @@ impl Worker {
         });
     }
 
-    /// Loads the journal if something has asked for it during the import.
-    pub(in crate::shard::worker) fn on_imported(&mut self, journals: &mut Journals, key: Key) {
-        let waiting = journals.finish_loading(&key).unwrap_or_default();
-        if self.wakeups.contains_key(&key) && self.stopping.is_none() {
-            self.load(journals, key.clone(), None, None);
-        }
-        waiting.into_iter().for_each(|input| self.deliver(journals, key.clone(), input));
-    }
-
     /// Reserves the journal; `None` if it is in use.
     fn importer(
         &mut self,

@@ -1,14 +1,15 @@
 //! Rule 16: archives a finished journal. The record is stored with part 0 last, then the journal is deleted,
 //! and its active-list row last of all, so that the next owner completes the work if this one fails.
 
+mod amendment;
 mod erasure;
 mod feed;
 mod import;
 mod projection;
-mod redaction;
 
 use std::sync::Arc;
 
+pub(super) use amendment::AmendmentStep;
 pub(super) use erasure::{BackgroundWrites, ErasureStep};
 pub(super) use feed::FeedStatus;
 pub(super) use projection::Projection;
@@ -114,7 +115,7 @@ impl Worker {
         }
         match codec::decode_session(&head.state) {
             Ok(session) if matches!(id, JournalId::Session(_)) => {
-                self.serve_or_redact(journals, (&session, &head), waiting);
+                self.serve_or_amend(journals, (session, head), waiting);
             }
             // An agent's inputs go to the next day, which is found by name.
             _ if matches!(id, JournalId::Agent(..)) => {
@@ -187,6 +188,18 @@ impl Worker {
         }
         self.deliver_next_day(journals, key.clone(), next_day.unwrap_or_default(), followers);
         held.into_iter().for_each(|input| self.deliver(journals, key.clone(), input));
+    }
+
+    /// Ends an import or an amendment, during which the journal counted as loading. It is loaded if anything
+    /// has asked for it meanwhile.
+    pub(super) fn resume_inputs(&mut self, journals: &mut Journals, key: Key) {
+        let waiting = journals.finish_loading(&key).unwrap_or_default();
+        let is_listed =
+            matches!(key, Key::Session(id) if !self.listing.unended_rows(&JournalId::Session(id)).is_empty());
+        if (is_listed || self.wakeups.contains_key(&key)) && self.stopping.is_none() {
+            self.load(journals, key.clone(), None, None);
+        }
+        waiting.into_iter().for_each(|input| self.deliver(journals, key.clone(), input));
     }
 
     fn open_day(&mut self, journals: &mut Journals, key: Key) {

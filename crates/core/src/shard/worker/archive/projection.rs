@@ -3,7 +3,7 @@
 
 use futures_util::future::OptionFuture;
 
-use crate::session::{Head, Session};
+use crate::session::{Head, Session, Undelivered};
 use crate::shard::history::list_rows::DAYS_LEVEL;
 use crate::shard::history::records::{index_names, month, undelivered_rows};
 use crate::shard::history::workbins;
@@ -83,16 +83,28 @@ impl Worker {
     }
 
     /// A record's head and index rows.
-    pub(super) fn record_rows(&self, mut head: Head) -> Vec<Mutation> {
+    pub(super) fn record_rows(&self, head: Head) -> Vec<Mutation> {
+        let stamp = lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX));
+        self.stamped_rows(head, stamp, &[])
+    }
+
+    /// The same after an amendment of the record.
+    pub(super) fn amended_rows(&mut self, before: &Head, after: Head) -> Vec<Mutation> {
+        let stamp = self.stamps.draw_high();
+        self.stamped_rows(after, stamp, &before.undelivered)
+    }
+
+    /// The `known` failures are not listed again, because a replay may have removed them from their list.
+    fn stamped_rows(&self, mut head: Head, stamp: i64, known: &[Undelivered]) -> Vec<Mutation> {
         let id = JournalId::Session(head.id);
         head.last_agent.take_if(|_| self.center.level < crate::contact::LEVEL);
-        let stamp = lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX));
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
         let has_level_3 = self.shared.centers.current().level >= crate::contact::LEVEL;
         for name in index_names(&head, has_level_3.then_some(&self.shared.hasher)) {
             rows.push(record::index(&name, &month, head.started, &id, 1));
         }
+        head.undelivered.retain(|failure| !known.contains(failure));
         rows.extend(undelivered_rows(&head));
         let mut rows = if has_level_3 { self.shared.list_writer.place(rows) } else { rows };
         rows.extend(workbins::follow_up_rows(&head, self.wall_clock()));

@@ -3,8 +3,8 @@
 
 use super::senders::channel_hash;
 use crate::session::event::{
-    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, Correlation, Event, EventKind, Notice, Redirect,
-    Referenced, following_id,
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, Event, EventKind,
+    Notice, Redirect, Referenced, following_id,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
@@ -12,8 +12,9 @@ use crate::session::{NextSend, Phase, Session};
 use crate::shard::api::messages::Reply;
 use crate::shard::api::{Receipt, RequestError};
 use crate::shard::history::channel_ids::ChannelIds;
+use crate::shard::history::reading;
 use crate::shard::worker::journal::{AfterPublish, Journals, OpenJournal};
-use crate::shard::worker::{Completion, Key, Worker};
+use crate::shard::worker::{Completion, Key, Worker, WorkerServices};
 use crate::store::journal::Epoch;
 use crate::store::journal::ids::IdLookup;
 use crate::store::rows::ReadError;
@@ -21,6 +22,8 @@ use crate::types::{JournalId, MessageId, Seq};
 
 /// Bytes that an echo must have to count as a fragment of our text.
 const ECHO_FRAGMENT_MIN: usize = 32;
+/// More than the events of one provider message: its files, and the pieces of its text.
+const FOLLOWING_MAX: usize = 64;
 
 /// A channel event on its way through the owner.
 pub(in crate::shard::worker) struct Incoming {
@@ -39,8 +42,15 @@ pub(in crate::shard::worker) struct ChannelSearch {
 
 impl Worker {
     pub(super) fn on_channel_event(&mut self, journal: &mut OpenJournal, incoming: Incoming) {
-        let mut ids = ChannelIds::of(&incoming.id, &incoming.event);
+        let Some(session) = journal.session() else { return };
+        let mut ids = ChannelIds::of(session, &incoming.id, &incoming.event);
         let (mut ranges, mut recent) = (Vec::new(), Vec::new());
+        for seq in ids.unconfirmed.iter().copied() {
+            match Self::event_at(journal, seq) {
+                Some(event) => recent.push(event),
+                None => ranges.push((Seq(seq.0 - 1), seq)),
+            }
+        }
         for (id, is_own) in ids.missing() {
             let after = (incoming.event.search_all || !is_own).then_some(Seq(0));
             match journal.ids.look_up(channel_hash(id), after) {
@@ -97,15 +107,10 @@ impl Worker {
         incoming: Incoming,
     ) {
         let Incoming { id, mut event, reply, by: _ } = incoming;
-        let (rows, now) = (self.shared.rows.clone(), self.wall_clock());
+        let shared = self.shared.clone();
         self.wait(async move {
-            let mut ids = ChannelIds::of(&id, &event);
-            let searched = ids.search_record(&*rows, &JournalId::Session(session.id()), parts).await;
-            event.referenced = ids.referenced.as_deref().and_then(|found| referenced(&session, found));
-            let redirect =
-                || session.admit_channel_event(&event, false, now).err().unwrap_or(Refusal::Stopped);
-            let result = ids.own.as_deref().map(duplicate).ok_or_else(|| redirect().into());
-            reply.give(searched.map_err(|_| RequestError::Unknown).and(result));
+            let found = search_record(&shared, (&session, parts), (&id, &mut event)).await;
+            reply.give(found.and_then(|receipt| receipt.ok_or(Refusal::Stopped.into())));
             Completion::Nothing
         });
     }
@@ -114,7 +119,7 @@ impl Worker {
         let Incoming { by, id, mut event, reply } = incoming;
         let result = match ids.own.as_deref() {
             Some(own) => Some(Ok(duplicate(own))),
-            None => resolve(journal, self.epoch, &mut event, ids.referenced.as_deref()).err().map(Err),
+            None => resolve(journal, self.epoch, &mut event, ids).err().map(Err),
         };
         if let Some(result) = result {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, result));
@@ -131,39 +136,87 @@ const fn duplicate(event: &Event) -> Receipt {
     Receipt { seq: event.seq, at: event.at, repeated: true, party: None, masked: event.masked }
 }
 
-/// Fills in what the event refers to. A receipt or an echo can overtake the response to our own request, so
-/// one that matches nothing must wait while a request is in flight.
+/// Fills in what an event for an archived conversation refers to. Returns the original result of a duplicate, and
+/// `None` if the event is new and belongs here.
+pub(in crate::shard::worker) async fn search_record(
+    shared: &WorkerServices,
+    (session, parts): (&Session, u32),
+    (id, event): (&MessageId, &mut ChannelEvent),
+) -> Result<Option<Receipt>, RequestError> {
+    let (rows, record) = (&*shared.rows, JournalId::Session(session.id()));
+    let mut ids = ChannelIds::of(session, id, event);
+    ids.search_record(rows, &record, parts).await.map_err(|_| RequestError::Unknown)?;
+    if let Some(own) = ids.own.as_deref() {
+        return Ok(Some(duplicate(own)));
+    }
+    let mut following = 0;
+    if let (ChannelEventKind::Unsend { of }, Some(first)) = (&event.kind, &ids.referenced) {
+        let later = reading::recorded(rows, &record, parts, (first.seq, session.seq()), FOLLOWING_MAX).await;
+        let later = later.map_err(|_| RequestError::Unknown)?;
+        let parts =
+            (1_u32..).zip(later).take_while(|(index, it)| it.id == Some(following_id(of, *index as usize)));
+        following = parts.last().map_or(0, |(index, _)| index);
+    }
+    resolve_references(session, event, &ids, following);
+    session.admit_channel_event(event, false, shared.runtime.now())?;
+    Ok(None)
+}
+
+/// The same for an open journal. A receipt or an echo can overtake the response to our own request, so one that
+/// matches nothing must wait while a request is in flight.
 fn resolve(
     journal: &OpenJournal,
     epoch: Epoch,
     event: &mut ChannelEvent,
-    found: Option<&Event>,
+    ids: &ChannelIds,
 ) -> Result<(), RequestError> {
     let session = journal.session().ok_or(RequestError::Closing)?;
     if session.phase() == Phase::Unborn && event.birth.is_none() {
         return Err(Refusal::NoSession.into());
     }
+    let must_wait = event.may_wait && journal.is_sending();
+    let mut is_early = false;
+    if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind {
+        (*correlation, is_early) = (echoed_part(journal, epoch, message), true);
+    }
+    let following = ids.referenced.as_deref().map_or(0, |found| following(journal, found));
+    resolve_references(session, event, ids, following);
+    if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
+        is_early = receipt.correlation.is_none() && receipt.watermark.is_none();
+        if receipt.retries > 0 && !is_safe_to_retry(journal, receipt, ids) {
+            (receipt.retries, is_early) = (0, true);
+        }
+    }
+    if is_early && must_wait {
+        return Err(Refusal::Redirect(Box::new(Redirect::Sending)).into());
+    }
+    Ok(())
+}
+
+/// Whether a failure is certainly that of the request which is recorded. Retries share a correlation id, so it
+/// could otherwise be that of an earlier one, and the customer would get the message twice.
+fn is_safe_to_retry(journal: &OpenJournal, receipt: &ChannelReceipt, ids: &ChannelIds) -> bool {
+    let next = journal.session().and_then(Session::next_send);
+    if next.is_some_and(|next| receipt.correlation == Some(next.correlation())) {
+        return !journal.is_sending();
+    }
+    receipt.of.is_none() || ids.referenced.is_some()
+}
+
+/// `following` is the number of further events of the referenced message.
+fn resolve_references(session: &Session, event: &mut ChannelEvent, ids: &ChannelIds, following: u32) {
     if !session.needs_channel_nick() {
         // Or its masked values would be counted in every message.
         event.nick = None;
     }
-    event.referenced = found.and_then(|found| {
-        Some(Referenced { following: following(journal, found), ..referenced(session, found)? })
-    });
-    let must_wait = event.may_wait && journal.is_sending();
-    let is_unmatched = if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
+    let found = ids.referenced.as_deref();
+    event.referenced = found.and_then(|found| Some(Referenced { following, ..referenced(session, found)? }));
+    if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
         receipt.correlation = receipt.correlation.or_else(|| attempted_part(session, found?));
-        receipt.correlation.is_none() && receipt.watermark.is_none()
     } else if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind {
-        *correlation = echoed_part(journal, epoch, message).filter(|_| !must_wait);
-        true
-    } else {
-        false
-    };
-    if is_unmatched && must_wait {
-        return Err(Refusal::Redirect(Box::new(Redirect::Sending)).into());
+        let sent = ids.sent.iter().filter(|sent| is_echo_of(message, sent)).map(|sent| sent.seq).max();
+        *correlation = sent.map(|seq| Correlation { seq, part: 0 });
     }
-    Ok(())
 }
 
 /// The message that an event with a channel's id stores, or whose sending it records.
@@ -203,14 +256,19 @@ fn without_markup(text: &str) -> String {
     if bare.trim().is_empty() { text } else { bare.trim() }.to_owned()
 }
 
-/// The unconfirmed request that an echo without a known id repeats. The channel may have received only a part
-/// of our text, or a menu after it.
+/// The unconfirmed request that an echo without a known id repeats.
 fn echoed_part(journal: &OpenJournal, epoch: Epoch, echo: &ChannelMessage) -> Option<Correlation> {
-    let may_be_sent =
-        |next: &NextSend| next.is_unknown || journal.is_sending() || journal.has_inherited(next, epoch);
+    let may_be_sent = |next: &NextSend| {
+        next.is_unknown || next.is_retrying || journal.is_sending() || journal.has_inherited(next, epoch)
+    };
     let next = journal.session()?.next_send().filter(may_be_sent)?;
-    let (sent, echoed) = (Worker::event_at(journal, next.message)?, echo.text.trim());
-    let is_same = if let EventKind::Message { text, .. } = &sent.what {
+    is_echo_of(echo, &*Worker::event_at(journal, next.message)?).then(|| next.correlation())
+}
+
+/// The channel may have received only a part of our text, or a menu after it.
+fn is_echo_of(echo: &ChannelMessage, sent: &Event) -> bool {
+    let echoed = echo.text.trim();
+    if let EventKind::Message { text, .. } = &sent.what {
         let (text, echoed) = (without_markup(text), without_markup(echoed));
         let (ours, theirs) = (text.trim().lines().next(), echoed.lines().next());
         ours.is_some() && ours == theirs || echoed.len() >= ECHO_FRAGMENT_MIN && text.contains(&echoed)
@@ -218,6 +276,5 @@ fn echoed_part(journal: &OpenJournal, epoch: Epoch, echo: &ChannelMessage) -> Op
         echoed.contains(url.as_str())
     } else {
         !echo.files.is_empty()
-    };
-    is_same.then_some(Correlation { seq: next.position, part: next.part })
+    }
 }

@@ -4,7 +4,7 @@
 mod agent;
 pub(super) mod channel;
 mod level;
-mod recorded;
+pub(super) mod recorded;
 pub(super) mod senders;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -68,6 +68,10 @@ impl Worker {
         if !waits {
             return self.handle(journal, input);
         }
+        Self::hold(journal, input);
+    }
+
+    fn hold(journal: &mut OpenJournal, input: PendingInput) {
         if journal.held.len() >= limits::SESSION_HELD {
             return input.reject(BUSY);
         }
@@ -134,6 +138,10 @@ impl Worker {
         }
         if request.after.is_some_and(|after| after > journal.window.last()) {
             return self.reject_caller_ahead(journal, CallerAhead::Request(reply));
+        }
+        if request.act.may_follow_stop() && session.is_ready_for_archiving() {
+            // Rule A1: it waits for the record.
+            return Self::hold(journal, PendingInput::Session(ToSession::Act(who, request, reply)));
         }
         let mut request = ActRequest { act: request.act.normalized(), ..request };
         if let ActRequest { by, id, act: Act::ReceiveChannelEvent(event), after: _ } = request {
@@ -273,6 +281,9 @@ impl Worker {
             };
             party.into_iter().for_each(|party| presence.seen(party, now));
         }
+        if let Err(error) = self.check_timing(journal, &request.act) {
+            return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
+        }
         if let Some(birth) = request.act.birth_mut() {
             birth.config = self.shared.centers.current().version;
         }
@@ -297,6 +308,24 @@ impl Worker {
                 let receipt = Receipt { seq, at, repeated: false, party, masked: decision.masked };
                 self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
             }
+        }
+    }
+
+    /// Rejects an act that conflicts with work in progress, which the state machine cannot see.
+    fn check_timing(&self, journal: &OpenJournal, act: &Act) -> Result<(), RequestError> {
+        let Some(session) = journal.session() else { return Ok(()) };
+        if act.may_follow_stop() && session.is_ready_for_archiving() {
+            // It became ready while the request's id was searched.
+            return Err(BUSY);
+        }
+        let (Act::Retract { seq }, Some(next)) = (act, session.next_send()) else { return Ok(()) };
+        let joined = session.joined_messages(&self.center).unwrap_or_default();
+        match (next.message == *seq || joined.contains(seq), next.is_retrying || next.is_unknown) {
+            (true, true) if journal.is_sending() => Err(BUSY),
+            (true, false) if journal.is_sending() || journal.has_inherited(&next, self.epoch) => {
+                Err(Refusal::AlreadySent.into())
+            }
+            _ => Ok(()),
         }
     }
 

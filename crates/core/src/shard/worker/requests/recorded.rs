@@ -1,12 +1,14 @@
-//! Requests to an archived conversation: a retry gets its original result, and anything new is rejected.
+//! Requests to an archived conversation: a retry gets its original result, and anything new is rejected, unless
+//! it is an amendment.
 
 use super::Request;
 use super::senders::authors;
+use crate::session::input::ActRequest;
 use crate::session::{Refusal, Session};
-use crate::shard::api::RequestError;
+use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::shard::history::{idempotency, reading};
 use crate::shard::worker::read::in_units;
-use crate::shard::worker::{Completion, Worker};
+use crate::shard::worker::{Completion, Worker, WorkerServices};
 use crate::types::JournalId;
 
 impl Worker {
@@ -16,22 +18,29 @@ impl Worker {
         parts: u32,
         (who, request, reply): Request,
     ) {
-        let (rows, id) = (self.shared.rows.clone(), JournalId::Session(session.id()));
-        let masks = self.shared.centers.masks_since(session.service(), session.config(), false);
-        let result = async move {
-            let authors = authors(&session, &who.by, &request.by);
-            let wanted = reading::Wanted { ask: &request, authors: &authors };
-            let found = reading::find_recorded(&*rows, &id, parts, &wanted).await;
-            let found = found.map_err(|_| RequestError::Unknown)?;
-            let event = found.filter(|_| in_units(&session, &who)).ok_or(Refusal::Stopped)?;
-            let range = (event.seq, session.seq());
-            let later = reading::recorded(&*rows, &id, parts, range, idempotency::LATER_EVENTS).await;
-            let later = later.map_err(|_| RequestError::Unknown)?.into_iter();
-            idempotency::result(&request, &event, later, masks.as_deref()).map_err(RequestError::from)
-        };
+        let shared = self.shared.clone();
         self.wait(async move {
-            reply.give(result.await);
+            let found = original_result(&shared, (&session, parts), (&who, &request)).await;
+            reply.give(found.and_then(|receipt| receipt.ok_or(Refusal::Stopped.into())));
             Completion::Nothing
         });
     }
+}
+
+/// The result of the request's first attempt; `None` if the record has no event with its id.
+pub(in crate::shard::worker) async fn original_result(
+    shared: &WorkerServices,
+    (session, parts): (&Session, u32),
+    (who, request): (&Principal, &ActRequest),
+) -> Result<Option<Receipt>, RequestError> {
+    let (rows, id) = (&*shared.rows, JournalId::Session(session.id()));
+    let masks = shared.centers.masks_since(session.service(), session.config(), false);
+    let authors = authors(session, &who.by, &request.by);
+    let wanted = reading::Wanted { ask: request, authors: &authors };
+    let found = reading::find_recorded(rows, &id, parts, &wanted).await.map_err(|_| RequestError::Unknown)?;
+    let Some(event) = found.filter(|_| in_units(session, who)) else { return Ok(None) };
+    let range = (event.seq, session.seq());
+    let later = reading::recorded(rows, &id, parts, range, idempotency::LATER_EVENTS).await;
+    let later = later.map_err(|_| RequestError::Unknown)?.into_iter();
+    Ok(Some(idempotency::result(request, &event, later, masks.as_deref())?))
 }

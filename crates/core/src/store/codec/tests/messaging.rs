@@ -166,6 +166,7 @@ fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
         watermark: Some(Time(42)),
         reason: Some(DeliveryReason::Unreachable),
         code: Some("131026".into()),
+        retries: 0,
     };
     vec![
         ("channel-message", ChannelEventKind::Message(message())),

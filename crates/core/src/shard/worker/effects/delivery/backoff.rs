@@ -46,6 +46,7 @@ impl Backoff {
             | Outcome::Sent(_)
             | Outcome::NoMoreParts
             | Outcome::Unknown
+            | Outcome::Ambiguous { .. }
             | Outcome::Failed(_)
             | Outcome::Skipped(_)
             | Outcome::Gone => by_age,

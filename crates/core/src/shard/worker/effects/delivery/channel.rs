@@ -7,7 +7,7 @@ use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;
 use super::source::{EventSource, unreadable};
 use super::{AttemptResult, Plan, Sender, Situation, meter, record};
-use crate::center::messaging::{Channel, ChannelKind, OnUnknown};
+use crate::center::messaging::{Channel, OnUnknown};
 use crate::limits;
 use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, EventKind, TargetKind,
@@ -15,7 +15,8 @@ use crate::session::event::{
 use crate::session::input::Input;
 use crate::session::{Decision, NextSend, Reader, Session};
 use crate::shard::api::messaging::delivery::{
-    Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, Sent, TypingIndicator,
+    AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, Sent,
+    TypingIndicator,
 };
 use crate::shard::worker::journal::{Machine, OpenJournal};
 use crate::shard::worker::{Completion, Worker};
@@ -26,6 +27,8 @@ use crate::types::{Audience, Role, Seq};
 
 /// Milliseconds for which a receipt or echo may resolve an unknown outcome.
 const UNKNOWN_WAIT: u64 = 5_000;
+/// Milliseconds after an ambiguous error of a request that was certainly not accepted.
+const AMBIGUOUS_WAIT: u64 = 3_000;
 /// Milliseconds for which a message waits for the receipt of one that it could overtake.
 const RECEIPT_WAIT: u64 = 3_000;
 /// The longest provider id that is stored.
@@ -46,11 +49,6 @@ fn outcome_of(send: &NextSend, outcome: DeliveryOutcome, cause: Option<Cause>) -
 
 fn report(send: &NextSend, outcome: DeliveryOutcome, cause: impl Into<Cause>) -> Box<Input> {
     record(outcome_of(send, outcome, Some(cause.into())), None)
-}
-
-/// Whether a request may simply be repeated, because the receiver drops duplicates by their id.
-fn drops_duplicates(channel: &Channel) -> bool {
-    channel.kind() == ChannelKind::Open && channel.on_unknown == OnUnknown::Resend
 }
 
 /// The step that follows a recorded unknown outcome, which no receipt has resolved so far.
@@ -150,7 +148,7 @@ impl Worker {
         if next.is_unknown && !next.is_repeated {
             return plan_unknown(at, channel, &next);
         }
-        if at.journal.has_inherited(&next, self.epoch) && !next.is_repeated && !drops_duplicates(channel) {
+        if at.journal.has_inherited(&next, self.epoch) && !next.is_repeated && !channel.drops_duplicates() {
             return Plan::Report(report(&next, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
         }
         if at.now <= at.worker_time(next.since) && at.session.joined_messages(&at.center).is_some() {
@@ -159,7 +157,13 @@ impl Worker {
         }
         let pace = &run.channel;
         if pace.retried == (next.position, next.part) && at.now < run.retry_at {
-            return Plan::Wait(run.retry_at);
+            // Dormancy would lose the count of ambiguous errors.
+            let is_counting = pace.ambiguous.0 == pace.retried && run.retry_at <= at.now.plus(UNKNOWN_WAIT);
+            return if is_counting { Plan::Hold(run.retry_at) } else { Plan::Wait(run.retry_at) };
+        }
+        let not_before = at.worker_time(next.since).plus(NextSend::retry_delay(next.retries));
+        if next.retries > 0 && at.now < not_before {
+            return Plan::Wait(not_before);
         }
         let receipt = pace.receipt.filter(|(message, _)| !at.session.has_receipt(*message));
         match receipt.map(|(_, until)| until) {
@@ -201,8 +205,18 @@ impl Worker {
             Outcome::Failed(cause) => return Some(report(send, DeliveryOutcome::Failed, cause)),
             Outcome::Gone => return Some(report(send, DeliveryOutcome::Failed, DeliveryReason::Unreachable)),
             Outcome::Skipped(reason) => return Some(report(send, DeliveryOutcome::Skipped, reason)),
-            Outcome::Unknown if !send.is_repeated && !channel.is_some_and(drops_duplicates) => {
+            Outcome::Unknown if !send.is_repeated && !channel.is_some_and(Channel::drops_duplicates) => {
                 return Some(report(send, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
+            }
+            Outcome::Ambiguous { ref cause, may_be_sent } => {
+                let attempts = run.channel.count_ambiguous((send.position, send.part));
+                if may_be_sent && !send.is_repeated {
+                    return Some(report(send, DeliveryOutcome::Unknown, cause.clone()));
+                }
+                if attempts >= AMBIGUOUS_ATTEMPTS {
+                    return Some(report(send, DeliveryOutcome::Failed, cause.clone()));
+                }
+                Some(cause.clone())
             }
             Outcome::Unknown => Some(Cause::from(DeliveryReason::Timeout)),
             Outcome::Retry { ref cause, .. } => Some(cause.clone()),
@@ -221,6 +235,8 @@ impl Worker {
         run.retry_at = backoff.next_attempt(&outcome, at.now, self.shared.runtime.random());
         if outcome == Outcome::Unknown {
             run.retry_at = run.retry_at.max(at.now.plus(UNKNOWN_WAIT));
+        } else if let Outcome::Ambiguous { may_be_sent, .. } = outcome {
+            run.retry_at = at.now.plus(if may_be_sent { UNKNOWN_WAIT } else { AMBIGUOUS_WAIT });
         }
         let cause = cause?;
         meter::count(TargetKind::Channel, &at.state.target.name, "retrying");

@@ -114,12 +114,18 @@ impl Worker {
             Outcome::Failed(cause) => ended(range.last, DeliveryOutcome::Failed, Some(cause)),
             Outcome::Skipped(reason) => ended(range.last, DeliveryOutcome::Skipped, Some(reason.into())),
             Outcome::Gone => Some(removal(at.state, TargetRemoval::Gone)),
-            Outcome::Retry { .. } | Outcome::Deferred { .. } | Outcome::Unknown
+            Outcome::Retry { .. }
+            | Outcome::Deferred { .. }
+            | Outcome::Unknown
+            | Outcome::Ambiguous { .. }
                 if backoff.is_expired(at.now) =>
             {
                 ended(range.last, DeliveryOutcome::Failed, Some(DeliveryReason::Expired.into()))
             }
-            Outcome::Retry { .. } | Outcome::Deferred { .. } | Outcome::Unknown => {
+            Outcome::Retry { .. }
+            | Outcome::Deferred { .. }
+            | Outcome::Unknown
+            | Outcome::Ambiguous { .. } => {
                 meter::count(at.state.target.kind, &at.state.target.name, "retrying");
                 run.due_since = Some(since);
                 run.retry_at = backoff.next_attempt(&outcome, at.now, self.shared.runtime.random());

@@ -52,6 +52,8 @@ pub(super) struct WebhookProgress {
 pub(super) struct ChannelPace {
     /// The position and part that `retry_at` applies to.
     pub(super) retried: (Seq, u32),
+    /// The position and part that last had an ambiguous error, and how many it has had.
+    pub(super) ambiguous: ((Seq, u32), u32),
     /// The message whose receipt is awaited, and until when.
     pub(super) receipt: Option<(Seq, Time)>,
     /// When the customer was last shown that somebody is typing.
@@ -109,6 +111,15 @@ impl Deliveries {
     /// duplicates.
     pub fn has_unrecorded_request(&self) -> bool {
         self.0.iter().any(|run| run.kind != TargetKind::Webhook && run.is_unrecorded())
+    }
+}
+
+impl ChannelPace {
+    /// Counts an ambiguous error of this position and part, and returns their number.
+    pub(super) fn count_ambiguous(&mut self, request: (Seq, u32)) -> u32 {
+        let before = if self.ambiguous.0 == request { self.ambiguous.1 } else { 0 };
+        self.ambiguous = (request, before + 1);
+        self.ambiguous.1
     }
 }
 

@@ -151,7 +151,7 @@ impl Worker {
         let code = match &outcome {
             Outcome::Gone => return Some(removal(at.state, TargetRemoval::Gone)),
             Outcome::Failed(cause) => return Some(failure(at, undelivered.first()?.0, cause.clone())),
-            Outcome::Retry { cause, .. } => {
+            Outcome::Retry { cause, .. } | Outcome::Ambiguous { cause, .. } => {
                 meter::count(TargetKind::Webhook, name, "retrying");
                 cause.code.clone()
             }

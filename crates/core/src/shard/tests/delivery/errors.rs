@@ -1,0 +1,217 @@
+//! Errors of a channel that are ambiguous or arrive in a receipt, cancellation, and events after the stop.
+
+use futures_util::future::join;
+
+use super::super::life::{Node, accepted, auditor, live};
+use super::channel::reply;
+use super::{CHANNEL, World, accept, is_archived, open_on_channel, receive};
+use crate::session::Refusal;
+use crate::session::event::{DeliveryReason, EventKind, ReceiptStatus};
+use crate::session::input::Act;
+use crate::shard::api::RecordQuery;
+use crate::shard::api::messaging::delivery::Outcome;
+use crate::shard::api::messaging::inbound::{
+    Acknowledged, DropReason, InboundKind, InboundMessage, InboundReceipt,
+};
+use crate::types::{Seq, SessionId};
+
+/// A receipt that names only the provider's id of a request.
+async fn report(node: &Node, request: &str, status: ReceiptStatus, retries: u32) -> Acknowledged {
+    let (target, reason) = (format!("p-{request}"), Some(DeliveryReason::RateLimited));
+    let receipt = InboundReceipt {
+        status,
+        target: Some(target.clone()),
+        correlation: None,
+        watermark: None,
+        reason,
+        code: None,
+        retries,
+    };
+    receive(&*node.router, 1, &target, InboundKind::Receipt(receipt)).await
+}
+
+fn message(text: &str) -> InboundMessage {
+    InboundMessage { text: text.into(), ..InboundMessage::default() }
+}
+
+async fn echo(node: &Node, id: &str, text: &str) -> Acknowledged {
+    receive(&*node.router, 1, id, InboundKind::Echo { message: message(text), correlation: None }).await
+}
+
+async fn undelivered(node: &Node) -> Vec<SessionId> {
+    let query = RecordQuery { undelivered: Some("sms".into()), limit: 10, ..RecordQuery::default() };
+    node.router.records(auditor(), query).await.unwrap().heads.iter().map(|(id, _)| *id).collect()
+}
+
+async fn write(node: &Node, id: &str) -> SessionId {
+    match receive(&*node.router, 1, id, InboundKind::Message(message("Me again"))).await {
+        Acknowledged::Stored(Some(session)) => session,
+        other => panic!("{other:?}"),
+    }
+}
+
+impl World {
+    async fn archive(&self, node: &Node, id: SessionId) {
+        accepted(&node.ask(&auditor(), id, ("close", None, Act::Close)).await);
+        self.until("the record", 2_000, async || is_archived(node, id).await).await;
+    }
+}
+
+#[test]
+fn an_ambiguous_error_fails_the_message_after_four_attempts() {
+    let rejected = ["Retrying Unavailable", "Failed Unavailable", "Sent"];
+    let unknown = ["Unknown Unavailable", "Retrying! Timeout", "Failed Unavailable", "Sent"];
+    for (may_be_sent, expected) in [(false, &rejected[..]), (true, &unknown[..])] {
+        let world = World::new();
+        let error = Outcome::Ambiguous { cause: DeliveryReason::Unavailable.into(), may_be_sent };
+        world.receiver.respond(move |call| if call.text == "bad" { error.clone() } else { accept(call) });
+        live(async {
+            let (node, _) = world.start(CHANNEL).await;
+            let id = open_on_channel(&*node.router, 1).await;
+            reply(&node, id, "bad").await;
+            reply(&node, id, "good").await;
+            assert_eq!(world.outcomes((&node, id), expected.len(), 200).await, expected);
+            assert_eq!(world.receiver.texts(), ["bad", "bad", "bad", "bad", "good"]);
+        });
+    }
+}
+
+#[test]
+fn a_temporary_error_in_a_receipt_is_retried_up_to_its_limit_unless_the_message_was_split() {
+    let world = World::new();
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        reply(&node, id, "throttled").await;
+        for attempt in 0..3 {
+            world.outcomes((&node, id), 2 * attempt + 1, 200).await;
+            assert_eq!(undelivered(&node).await, []);
+            report(&node, &world.receiver.calls()[attempt].id, ReceiptStatus::Failed, 2).await;
+        }
+        world.until("the failure", 0, async || undelivered(&node).await == [id]).await;
+        let split = reply(&node, id, "a|b").await;
+        world.outcomes((&node, id), 7, 0).await;
+        report(&node, &format!("{id}.{split}.1"), ReceiptStatus::Failed, 2).await;
+        let last = node.all(id).await.unwrap().pop().unwrap();
+        assert!(matches!(&last.what, EventKind::DeliveryStatus(status) if status.seq == Seq(split)));
+        assert_eq!(world.receiver.texts(), ["throttled", "throttled", "throttled", "a|b", "a|b"]);
+    });
+}
+
+#[test]
+fn a_waiting_message_can_be_canceled_but_not_one_that_is_being_sent() {
+    let world = World::new();
+    world.receiver.hold(true);
+    world.receiver.respond(|call| match call.text.as_str() {
+        "stuck" => Outcome::retry(DeliveryReason::Unavailable),
+        _ => accept(call),
+    });
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        let cancel = async |seq: u64| {
+            node.ask(&auditor(), id, (&format!("cancel-{seq}"), None, Act::Retract { seq: Seq(seq) })).await
+        };
+        let (stuck, second) = (reply(&node, id, "stuck").await, reply(&node, id, "second").await);
+        reply(&node, id, "third").await;
+        world.calls(1, 0).await;
+        assert_eq!(cancel(stuck).await, Err(Refusal::AlreadySent.into()));
+        assert!(!accepted(&cancel(second).await).1 && accepted(&cancel(second).await).1);
+        world.receiver.hold(false);
+        world.until("the cancellation", 0, async || cancel(stuck).await.is_ok()).await;
+        let expected = ["Skipped Cancelled", "Retrying Unavailable", "Skipped Cancelled", "Sent"];
+        assert_eq!(world.outcomes((&node, id), 4, 0).await, expected);
+        assert!(!world.receiver.texts().contains(&"second".to_owned()));
+    });
+}
+
+#[test]
+fn a_late_failure_is_listed_although_the_address_has_newer_conversations() {
+    let world = World::new();
+    let id = live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        let request = format!("{id}.{}.0", reply(&node, id, "answer").await);
+        world.archive(&node, id).await;
+        for name in ["second", "third"] {
+            world.archive(&node, write(&node, name).await).await;
+        }
+        write(&node, "fourth").await;
+        world.clock.advance(72 * 3_600_000);
+        let delivered = report(&node, &request, ReceiptStatus::Delivered, 0).await;
+        assert_eq!(delivered, Acknowledged::Dropped(DropReason::Unmatched), "progress is not stored");
+        assert_eq!(report(&node, &request, ReceiptStatus::Failed, 8).await, Acknowledged::Stored(Some(id)));
+        assert_eq!(undelivered(&node).await, [id]);
+        assert_eq!(report(&node, &request, ReceiptStatus::Failed, 8).await, Acknowledged::Duplicate(id));
+        id
+    });
+    world.disk.kill();
+    live(async {
+        let (node, _) = world.start("").await;
+        let last = node.all(id).await.unwrap().pop().unwrap();
+        assert!(matches!(&last.what, EventKind::DeliveryStatus(it) if it.status == ReceiptStatus::Failed));
+        assert_eq!(undelivered(&node).await, [id]);
+    });
+}
+
+#[test]
+fn a_late_echo_clears_an_unknown_outcome_and_is_no_message_of_the_next_conversation() {
+    for has_successor in [false, true] {
+        let world = World::new();
+        world.receiver.respond_first(vec![Outcome::Unknown]);
+        live(async {
+            let (node, _) = world.start(&[CHANNEL, "on_unknown = \"ask\""].concat()).await;
+            let id = open_on_channel(&*node.router, 1).await;
+            reply(&node, id, "answer").await;
+            world.archive(&node, id).await;
+            world.until("the failure", 0, async || undelivered(&node).await == [id]).await;
+            if has_successor {
+                write(&node, "next").await;
+            }
+            assert_eq!(echo(&node, "e1", "answer").await, Acknowledged::Stored(Some(id)));
+            assert_eq!(undelivered(&node).await, []);
+            assert_eq!(echo(&node, "e1", "answer").await, Acknowledged::Duplicate(id));
+            let external = echo(&node, "e2", "From the app").await;
+            assert!(matches!(external, Acknowledged::Stored(Some(other)) if other != id));
+        });
+    }
+}
+
+#[test]
+fn the_echo_of_a_repeated_request_is_no_external_message() {
+    let world = World::new();
+    world.receiver.respond_first(vec![Outcome::Unknown]);
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        reply(&node, id, "answer").await;
+        world.outcomes((&node, id), 3, 500).await;
+        let before = node.all(id).await.unwrap().len();
+        echo(&node, "first-copy", "answer").await;
+        assert_eq!(node.all(id).await.unwrap().len(), before);
+    });
+}
+
+#[test]
+fn an_unsend_is_stored_while_webhooks_are_pending_and_while_the_record_is_written() {
+    let pending = "[webhook.crm]\nurl = 'http://127.0.0.1:9/crm'\nevents = ['closed']\n\
+        secret = 'whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA'\n";
+    for webhook in ["", pending] {
+        let world = World::new();
+        world.receiver.hold(true);
+        live(async {
+            let (node, _) = world.start(&[CHANNEL, webhook].concat()).await;
+            let id = open_on_channel(&*node.router, 1).await;
+            let has_contact =
+                async || node.router.summary(auditor(), id).await.unwrap().head.contact_id.is_some();
+            world.until("the contact", 0, has_contact).await;
+            let unsend = receive(&*node.router, 1, "u1", InboundKind::Unsend { target: "in-1".into() });
+            let (closed, unsent) = join(node.ask(&auditor(), id, ("close", None, Act::Close)), unsend).await;
+            assert!(closed.is_ok() && unsent == Acknowledged::Stored(Some(id)), "{unsent:?}");
+            world.receiver.hold(false);
+            world.until("the record", 500, async || is_archived(&node, id).await).await;
+            let last = node.all(id).await.unwrap().pop().unwrap();
+            assert!(matches!(last.what, EventKind::MessageDeleted(_)), "{last:?}");
+        });
+    }
+}

@@ -1,0 +1,80 @@
+//! An amendment of a record is stopped after each of its writes. A successor then amends or erases the record,
+//! and the evicted owner's remaining writes arrive last.
+
+use std::pin::pin;
+
+use futures_util::future::{Either, select};
+
+use super::{CANARY, Owner};
+use crate::session::event::EventKind;
+use crate::session::input::Act;
+use crate::shard::api::messaging::inbound::{Acknowledged, InboundKind};
+use crate::shard::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
+use crate::shard::tests::life::{accepted, auditor, live};
+use crate::types::{JournalId, SessionId};
+
+async fn edit(owner: &Owner) -> Acknowledged {
+    let edit = InboundKind::Edit { target: "in-1".into(), text: CANARY.into(), revision: Some(1) };
+    receive(&*owner.node.router, 1, "edit", edit).await
+}
+
+/// Runs `check` with the evicted owner and its successor, once for each write of a late edit.
+fn after_each_write(check: impl AsyncFn(&Owner, &Owner, SessionId)) {
+    for writes in 0.. {
+        let was_interrupted = live(async {
+            let old = Owner::new().await;
+            configure(&old.node, CHANNEL).await;
+            let id = open_on_channel(&*old.node.router, 1).await;
+            accepted(&old.node.ask(&auditor(), id, ("close", None, Act::Close)).await);
+            until("the archiving", async || !old.is_listed(id).await).await;
+            old.connection.allow(Some(writes));
+            if let Either::Left(_) = select(pin!(edit(&old)), pin!(old.connection.holds())).await {
+                return false;
+            }
+            check(&old, &old.successor().await, id).await;
+            true
+        });
+        if !was_interrupted {
+            return assert!(writes >= 6, "only {writes} writes were interrupted");
+        }
+    }
+}
+
+/// Waits until the listed head is that of the record, and returns the record's edits and unsends.
+async fn settled(owner: &Owner, id: SessionId) -> (usize, usize) {
+    until("the active list", async || !owner.is_listed(id).await).await;
+    let events = owner.node.router.journals().conversation(id).await.unwrap().unwrap().events;
+    assert_eq!(owner.node.all(id).await.unwrap().last().unwrap().seq, events.last().unwrap().seq);
+    let head = owner.node.router.contacts().head(id).await.unwrap().unwrap();
+    assert_eq!(head.seq, events.last().unwrap().seq);
+    let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
+    (
+        count(|what| matches!(what, EventKind::MessageEdited(_))),
+        count(|what| matches!(what, EventKind::MessageDeleted(_))),
+    )
+}
+
+#[test]
+fn a_successor_completes_an_interrupted_amendment_and_stores_its_retry_once() {
+    after_each_write(async |old, new, id| {
+        assert!(settled(new, id).await.0 <= 1);
+        let unsend = InboundKind::Unsend { target: "in-1".into() };
+        assert_eq!(receive(&*new.node.router, 1, "unsend", unsend).await, Acknowledged::Stored(Some(id)));
+        edit(new).await;
+        assert_eq!(settled(new, id).await, (1, 1));
+        old.connection.release().await;
+        assert_eq!(edit(new).await, Acknowledged::Duplicate(id));
+        assert_eq!(settled(new, id).await, (1, 1));
+    });
+}
+
+#[test]
+fn an_evicted_owners_amendment_does_not_survive_an_erasure() {
+    after_each_write(async |old, new, id| {
+        new.eraser.erase(JournalId::Session(id)).await.unwrap();
+        old.connection.release().await;
+        assert!(matches!(edit(new).await, Acknowledged::Dropped(_)));
+        assert_eq!(new.store.find(CANARY).await, []);
+        assert_eq!(new.eraser.remnants(JournalId::Session(id)).await, Ok(Vec::new()));
+    });
+}

@@ -1,0 +1,281 @@
+//! Changes an archived conversation (protocol rules A1 to A5): appends late events to its record, or redacts one
+//! of its parts. The conversation counts as loading meanwhile, so amendments never overlap with each other, an
+//! erasure or an import.
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use super::store;
+use crate::codec::{Row, Store};
+use crate::session::event::{Event, EventKind, MESSAGING_LEVEL, MessageRedacted};
+use crate::session::input::{Act, ActRequest, Input};
+use crate::session::redaction::{FIELD_LEVEL, Redactions};
+use crate::session::{Presence, Refusal, Session};
+use crate::shard::api::messages::{Reply, ToSession};
+use crate::shard::api::{Principal, Receipt, RequestError};
+use crate::shard::config::former::Wanted;
+use crate::shard::history::redaction::rewritten_part;
+use crate::shard::worker::append::record_metrics;
+use crate::shard::worker::journal::{Journals, PendingInput};
+use crate::shard::worker::read::in_units;
+use crate::shard::worker::requests::{channel, recorded};
+use crate::shard::worker::{Completion, Key, Worker, WorkerServices};
+use crate::store::changes::{self, Change, ChangeState};
+use crate::store::codec;
+use crate::store::journal::record::{RecordHead, rewrite_part};
+use crate::store::rows::Mutation;
+use crate::types::{JournalId, SessionId};
+
+/// A request to an archived conversation, with the record as it was read.
+pub(in crate::shard::worker) struct Amendment {
+    session: Session,
+    head: RecordHead,
+    who: Principal,
+    request: ActRequest,
+    reply: Reply,
+}
+
+/// What the record's events say about a request.
+pub(in crate::shard::worker) enum Finding {
+    New,
+    Duplicate(Receipt),
+    /// The write of the part that a redaction changes.
+    RedactedPart(Mutation),
+}
+
+/// A completed phase of an amendment.
+pub(in crate::shard::worker) enum AmendmentStep {
+    Searched(Box<Amendment>, Result<Finding, RequestError>),
+    Stored(SessionId),
+}
+
+/// The new content of a record.
+struct Revision {
+    /// The writes of its parts, in order.
+    parts: Vec<Mutation>,
+    state: ChangeState,
+    receipt: Receipt,
+}
+
+/// The writes of one amendment, in the order of rule A2.
+struct Writes {
+    /// The active-list row, and part 0 as it was read.
+    claim: Vec<Mutation>,
+    parts: Vec<Mutation>,
+    listing: Vec<Mutation>,
+    change: Change,
+    unlists: Vec<Mutation>,
+}
+
+impl Worker {
+    /// Serves the inputs of an archived session up to the first that may change it. Later ones wait until the
+    /// record has been read again.
+    pub(super) fn serve_or_amend(
+        &mut self,
+        journals: &mut Journals,
+        (session, head): (Session, RecordHead),
+        waiting: Vec<PendingInput>,
+    ) {
+        let mut waiting = waiting.into_iter();
+        while let Some(input) = waiting.next() {
+            match input {
+                PendingInput::Session(ToSession::Act(who, request, reply))
+                    if request.act.may_follow_stop() =>
+                {
+                    if !in_units(&session, &who) {
+                        reply.give(Err(Refusal::NoSession.into()));
+                        continue;
+                    }
+                    journals.reload(Key::Session(session.id()), waiting.collect());
+                    let request = ActRequest { act: request.act.normalized(), ..request };
+                    return self.search_record(Box::new(Amendment { session, head, who, request, reply }));
+                }
+                PendingInput::Session(input) => self.serve_from_record(session.clone(), head.parts, input),
+                PendingInput::Agent(_) => {}
+            }
+        }
+    }
+
+    fn search_record(&mut self, mut amendment: Box<Amendment>) {
+        let (shared, writes, stamp) = (self.shared.clone(), self.writes.clone(), self.stamps.draw());
+        self.wait(async move {
+            // An archiver stores part 0 again, and the embedded store would let that replace a newer one.
+            writes.finished(&JournalId::Session(amendment.session.id())).await;
+            let finding = amendment.search(&shared, stamp).await;
+            Completion::Amendment(AmendmentStep::Searched(amendment, finding))
+        });
+    }
+
+    pub(in crate::shard::worker) fn on_amendment_step(
+        &mut self,
+        journals: &mut Journals,
+        step: AmendmentStep,
+    ) {
+        let session = match step {
+            AmendmentStep::Searched(mut amendment, finding) => {
+                let session = amendment.session.id();
+                let result = match finding {
+                    // An event after `Stopped` may be that of an interrupted amendment, which must be confirmed.
+                    Ok(Finding::Duplicate(receipt))
+                        if Some(receipt.seq) <= amendment.session.stopped_seq() =>
+                    {
+                        Ok(receipt)
+                    }
+                    Ok(finding) => match self.plan_writes(&mut amendment, finding) {
+                        Ok((writes, receipt)) => return self.start_writes(*amendment, writes, receipt),
+                        Err(error) => Err(error),
+                    },
+                    Err(error) => Err(error),
+                };
+                amendment.reply.give(result);
+                session
+            }
+            AmendmentStep::Stored(session) => {
+                self.on_archived(journals, &JournalId::Session(session));
+                session
+            }
+        };
+        self.resume_inputs(journals, Key::Session(session));
+    }
+
+    /// Revises the amendment's session and part 0, and returns the writes that store them.
+    fn plan_writes(
+        &mut self,
+        amendment: &mut Amendment,
+        finding: Finding,
+    ) -> Result<(Writes, Receipt), RequestError> {
+        if self.center.level < changes::LEVEL {
+            return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL }.into());
+        }
+        let (id, before) = (JournalId::Session(amendment.session.id()), amendment.session.head());
+        let first_part = amendment.head.rewrite(&id, self.stamps.draw());
+        let stamp = self.stamps.draw();
+        let Revision { parts, state, receipt } = match finding {
+            Finding::Duplicate(receipt) => {
+                Revision { parts: Vec::new(), state: ChangeState::Archived, receipt }
+            }
+            Finding::RedactedPart(part) => self.has_space().map(|()| amendment.redact(part, stamp))?,
+            Finding::New => self
+                .decide_late(amendment)
+                .map(|(events, masked)| amendment.append(&events, masked, stamp))?,
+        };
+        let change = self.change(&id, (amendment.head.last, state), amendment.session.unit());
+        let change = change.ok_or(Refusal::LevelTooLow { required: MESSAGING_LEVEL })?;
+        let listing = self.amended_rows(&before, amendment.session.head());
+        let (_, listed) = self.list_row(&id);
+        let places = self.listing.begin_end(&id);
+        let unlists = self.unlists(&id, places);
+        Ok((Writes { claim: vec![listed, first_part], parts, listing, change, unlists }, receipt))
+    }
+
+    /// The events that the request causes, and the number of its masked values.
+    fn decide_late(&self, amendment: &Amendment) -> Result<(Vec<Event>, u32), RequestError> {
+        let Amendment { session, request, .. } = amendment;
+        let now = self.wall_clock().max(session.last_at());
+        let place = self.shared.centers.place(session.service(), false, now).ok_or(Refusal::Stopped)?;
+        let (rules, input) = (self.rules(&place, self.clock_offset), Input::Request(request.clone()));
+        let decide = || session.decide(&mut Presence::default(), &input, &rules, now);
+        let decision = catch_unwind(AssertUnwindSafe(decide)).map_err(|_| RequestError::Quarantined)??;
+        let levels = decision.drafts.iter().map(|draft| <EventKind as Row<Store>>::level(&draft.what));
+        if let Some(required) = levels.max().filter(|required| *required > rules.center.level) {
+            return Err(Refusal::LevelTooLow { required }.into());
+        }
+        self.has_space()?;
+        let seqs = std::iter::successors(Some(session.seq().next()), |seq| Some(seq.next()));
+        let events = decision.drafts.into_iter().zip(seqs).map(|(draft, seq)| draft.at(seq, now));
+        Ok((events.collect(), decision.masked))
+    }
+
+    fn start_writes(&mut self, amendment: Amendment, writes: Writes, receipt: Receipt) {
+        let (shared, session, reply) = (self.shared.clone(), amendment.session.id(), amendment.reply);
+        self.wait(async move {
+            let (rows, runtime) = (&*shared.rows, &*shared.runtime);
+            store(rows, runtime, writes.claim).await;
+            shared.fence_checks.confirm().await;
+            for part in writes.parts {
+                store(rows, runtime, vec![part]).await;
+            }
+            shared.fence_checks.confirm().await;
+            store(rows, runtime, writes.listing).await;
+            changes::announce(rows, runtime, writes.change).await;
+            store(rows, runtime, writes.unlists).await;
+            reply.give(Ok(receipt));
+            Completion::Amendment(AmendmentStep::Stored(session))
+        });
+    }
+}
+
+impl Amendment {
+    /// Reads what the decision needs. `stamp` is for a redacted part.
+    async fn search(&mut self, shared: &WorkerServices, stamp: i64) -> Result<Finding, RequestError> {
+        let Self { session, head, who, request, .. } = self;
+        let duplicate = if let Act::Redact { redaction, .. } = &request.act {
+            redaction.check(&who.by)?;
+            if redaction.field.is_some() && shared.centers.current().level < FIELD_LEVEL {
+                return Err(Refusal::LevelTooLow { required: FIELD_LEVEL }.into());
+            }
+            return redacted_part(shared, (session.id(), head), redaction, stamp).await;
+        } else if let Act::ReceiveChannelEvent(event) = &mut request.act {
+            channel::search_record(shared, (session, head.parts), (&request.id, event)).await?
+        } else {
+            recorded::original_result(shared, (session, head.parts), (who, request)).await?
+        };
+        let service = Wanted::Service(session.service().to_owned(), session.config());
+        if duplicate.is_none() && shared.centers.unread_for(&service).is_some() {
+            shared.load_former(service).await.map_err(|_| RequestError::Unknown)?;
+        }
+        Ok(duplicate.map_or(Finding::New, Finding::Duplicate))
+    }
+
+    /// Part 0 goes first, because a retry finds the copies in the state from the event's text.
+    fn redact(&mut self, part: Mutation, stamp: i64) -> Revision {
+        let Self { session, request, .. } = self;
+        let is_in_state =
+            matches!(&request.act, Act::Redact { redaction, .. } if session.redact_state(redaction));
+        let first_part = is_in_state.then(|| self.first_part(stamp));
+        let parts = first_part.into_iter().chain([part]).collect();
+        Revision { parts, state: ChangeState::Redacted, receipt: self.receipt() }
+    }
+
+    /// The events become a new part, which counts once part 0 names it.
+    fn append(&mut self, events: &[Event], masked: u32, stamp: i64) -> Revision {
+        let mut bodies = Vec::new();
+        for event in events {
+            record_metrics(&self.session, event);
+            self.session.apply(event);
+            let mut body = Vec::new();
+            codec::encode_event(event, &mut body);
+            bodies.push((event.seq, body.into()));
+        }
+        let (mut parts, mut receipt) = (Vec::new(), self.receipt());
+        if let Some(first) = events.first() {
+            (self.head.parts, self.head.last) = (self.head.parts + 1, self.session.seq());
+            let id = JournalId::Session(self.session.id());
+            parts = vec![rewrite_part(&id, self.head.parts, &bodies, stamp), self.first_part(stamp)];
+            receipt = Receipt { seq: first.seq, masked, ..receipt };
+        }
+        Revision { parts, state: ChangeState::Archived, receipt }
+    }
+
+    /// The write of part 0 with the current state.
+    fn first_part(&mut self, stamp: i64) -> Mutation {
+        self.head.state.clear();
+        codec::encode_session(&self.session, &mut self.head.state);
+        self.head.rewrite(&JournalId::Session(self.session.id()), stamp)
+    }
+
+    const fn receipt(&self) -> Receipt {
+        Receipt { seq: self.head.last, at: self.session.last_at(), repeated: false, party: None, masked: 0 }
+    }
+}
+
+async fn redacted_part(
+    shared: &WorkerServices,
+    (session, head): (SessionId, &RecordHead),
+    redaction: &MessageRedacted,
+    stamp: i64,
+) -> Result<Finding, RequestError> {
+    let (id, redactions) = (JournalId::Session(session), Redactions::from(redaction.clone()));
+    let part = rewritten_part(&*shared.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
+    let part = part.map_err(|_| RequestError::Unknown)?.ok_or(Refusal::NoMessage)?;
+    Ok(Finding::RedactedPart(part))
+}
