@@ -41,7 +41,7 @@ pub(crate) struct EventProperties {
 impl Act {
     /// Whether it may change a conversation that has stopped, even an archived one.
     pub(crate) fn may_follow_stop(&self) -> bool {
-        matches!(self, Self::Redact { .. })
+        matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_))
             || matches!(self, Self::ReceiveChannelEvent(event) if event.kind.may_follow_stop())
     }
 

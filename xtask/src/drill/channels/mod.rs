@@ -180,6 +180,7 @@ fn collect(simulator: &Simulator, staff: &Staff, channels: &[&str], sent: Sent) 
     for channel in channels {
         evidence.undelivered.extend(staff.sessions(&format!("&undelivered={channel}"))?);
     }
+    evidence.follow_ups.extend(staff.listed("/v1/follow-ups?limit=100", "entries")?);
     for phone in evidence.sent.phones.keys() {
         evidence.received.insert(phone.clone(), received_words(simulator, phone)?);
     }

@@ -92,10 +92,15 @@ impl Staff {
 
     /// The conversations that match a filter of the records list, newest first.
     pub fn sessions(&self, filter: &str) -> anyhow::Result<Vec<String>> {
+        self.listed(&format!("/v1/records?limit=100{filter}"), "records")
+    }
+
+    /// The conversations in this field of all pages of a list.
+    pub fn listed(&self, path: &str, field: &str) -> anyhow::Result<Vec<String>> {
         let (mut sessions, mut cursor) = (Vec::new(), String::new());
         loop {
-            let page = self.get(&format!("/v1/records?limit=100{filter}{cursor}"))?;
-            sessions.extend(items(&page["records"]).iter().map(|record| text(&record["session"]).to_owned()));
+            let page = self.get(&format!("{path}{cursor}"))?;
+            sessions.extend(items(&page[field]).iter().map(|record| text(&record["session"]).to_owned()));
             let Some(next) = page["cursor"].as_str() else { return Ok(sessions) };
             cursor = format!("&cursor={next}");
         }

@@ -22,6 +22,8 @@ pub struct Evidence {
     pub received: BTreeMap<String, Vec<String>>,
     /// The conversations that `undelivered=` lists.
     pub undelivered: BTreeSet<String>,
+    /// The conversations under Needs follow-up.
+    pub follow_ups: BTreeSet<String>,
     /// The consumer's requests, as `id` and `body`.
     pub consumer: Vec<Value>,
     /// The requests that a provider found invalid.
@@ -33,7 +35,7 @@ impl Evidence {
         json!({
             "sent": self.sent.phones, "replies": self.sent.replies, "journals": self.journals,
             "received": self.received, "consumer": self.consumer, "rejections": self.rejections,
-            "undelivered": self.undelivered,
+            "undelivered": self.undelivered, "follow_ups": self.follow_ups,
         })
     }
 
@@ -191,7 +193,7 @@ fn late_events(evidence: &Evidence, report: &mut Report) {
             events.iter().filter(|event| is_echo(event)).map(|event| text(&event["text"]).to_owned()),
         );
         let has_loss = replies(evidence, events).iter().any(|reply| reply.arrivals.is_empty());
-        if has_loss && !evidence.undelivered.contains(session) {
+        if has_loss && !(evidence.undelivered.contains(session) && evidence.follow_ups.contains(session)) {
             unlisted.push(session.clone());
         }
     }
@@ -255,6 +257,7 @@ mod tests {
             journals: vec![("s".to_owned(), events)],
             rejections: Vec::new(),
             undelivered: BTreeSet::new(),
+            follow_ups: BTreeSet::new(),
         }
     }
 
@@ -285,8 +288,9 @@ mod tests {
     fn a_lost_reply_must_be_listed() {
         let mut evidence = correct();
         evidence.received.clear();
+        evidence.undelivered.insert("s".to_owned());
         for is_listed in [false, true] {
-            evidence.undelivered.extend(is_listed.then(|| "s".to_owned()));
+            evidence.follow_ups.extend(is_listed.then(|| "s".to_owned()));
             let mut report = Report::new("test");
             late_events(&evidence, &mut report);
             assert_eq!(report.is_missed(), !is_listed);

@@ -106,6 +106,7 @@ fn fail_by_receipt(play: &mut Play, seq: Seq) {
         watermark: None,
         reason: None,
         code: None,
+        retries: 0,
     };
     receive(play, ChannelEventKind::Receipt(receipt));
 }

@@ -11,6 +11,7 @@ use crate::session::input::Act;
 use crate::shard::api::messaging::inbound::{Acknowledged, InboundKind};
 use crate::shard::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
 use crate::shard::tests::life::{accepted, auditor, live};
+use crate::store::rows::doubles::Fault;
 use crate::types::{JournalId, SessionId};
 
 async fn edit(owner: &Owner) -> Acknowledged {
@@ -27,8 +28,8 @@ fn after_each_write(check: impl AsyncFn(&Owner, &Owner, SessionId)) {
             let id = open_on_channel(&*old.node.router, 1).await;
             accepted(&old.node.ask(&auditor(), id, ("close", None, Act::Close)).await);
             until("the archiving", async || !old.is_listed(id).await).await;
-            old.connection.allow(Some(writes));
-            if let Either::Left(_) = select(pin!(edit(&old)), pin!(old.connection.holds())).await {
+            old.connection.after_writes(writes, Fault::Hold);
+            if matches!(select(pin!(edit(&old)), pin!(old.connection.holds())).await, Either::Left(_)) {
                 return false;
             }
             check(&old, &old.successor().await, id).await;
