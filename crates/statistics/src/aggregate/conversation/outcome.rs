@@ -80,7 +80,7 @@ impl<'a> Tracker<'a> {
     pub(super) fn count_follow_up(&mut self) {
         if self.session.open_follow_up().is_some() && !std::mem::replace(&mut self.outcomes.was_listed, true)
         {
-            let cell = self.cell_of(self.engagements.last_agent);
+            let cell = Cell { agent: self.engagements.last_agent, ..self.cell_of(None) };
             self.ledger.at(self.now, cell).add(Measure::FollowUps, 1);
         }
     }
