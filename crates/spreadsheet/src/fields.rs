@@ -28,6 +28,8 @@ pub(crate) enum Format {
     /// The name of a person.
     Person,
     Line,
+    /// A line that never makes its row invalid.
+    Hint,
     Text,
     /// Names from the configuration.
     List,
@@ -70,6 +72,12 @@ const AGENTS: &[Field] = &[
     Field("capacity", Format::Number, "capacity kapazitat kapazitaet"),
     Field("skills", Format::Skills, "skills skill fahigkeiten faehigkeiten kenntnisse"),
     Field("resume_allowance", Format::Number, "resumeallowance"),
+    Field(
+        "status",
+        Format::Hint,
+        "accountstatus userstatus agentstatus active aktiv isactive enabled accountenabled status state",
+    ),
+    Field("suspended", Format::Hint, "suspended disabled deactivated blocked gesperrt deaktiviert"),
     Field("role.", Format::Boolean, "role rolle"),
     Field("queue.", Format::Boolean, "queue warteschlange"),
     Field("skill.", Format::Number, "skill fahigkeit faehigkeit"),
@@ -93,6 +101,11 @@ const CONTACTS: &[Field] = &[
     Field("middle_name", Format::Person, "middlename additionalname weiterevornamen zweitervorname"),
     LAST_NAME,
     Field("display_name", Format::Person, "displayname anzeigename contactname requestername fileas"),
+    Field(
+        "company",
+        Format::Hint,
+        "organizationname organization1name companyname company organization organisation firmenname firma",
+    ),
     Field("unit", Format::Line, "unit einheit"),
     Field("attribute.", Format::Text, "attribute attribut"),
     Field("email.", Format::Addresses, ""),

@@ -18,6 +18,9 @@ const ROLE_NAMES: [(&str, &[&str]); 3] = [
     ("supervisor", &["team lead", "team leader", "teamleiter", "teamleiterin", "manager"]),
     ("agent", &["support agent", "chat agent", "operator", "staff", "user", "mitarbeiter", "agentin"]),
 ];
+/// Statuses of accounts that are not in use, as header keys.
+const INACTIVE: &str = "suspended inactive notactive disabled deactivated deleted blocked locked archived \
+    terminated deprovisioned gesperrt inaktiv nichtaktiv deaktiviert geloscht ausgeschieden inactif inactivo";
 /// Errors that one row lists.
 const PROBLEMS_MAX: usize = 16;
 
@@ -104,6 +107,18 @@ impl Row {
         self.values.get(field).map(String::as_str)
     }
 
+    /// Whether the row's status says that the account is not in use.
+    #[must_use]
+    pub fn is_inactive(&self) -> bool {
+        let says = |field: &str, inactive: bool| {
+            self.get(field).is_some_and(|text| {
+                let word = header_key(text);
+                (text != "-" && boolean(text) == Ok(inactive)) || INACTIVE.split(' ').any(|it| it == word)
+            })
+        };
+        says("status", false) || says("suspended", true)
+    }
+
     /// The entries of a list.
     #[must_use]
     pub fn list(&self, field: &str) -> Option<Vec<String>> {
@@ -119,6 +134,9 @@ impl Row {
 }
 
 fn normalize(format: Format, value: &str) -> Result<String, Cause> {
+    if format == Format::Hint {
+        return Ok(normalize(Format::Line, value).unwrap_or_default());
+    }
     if cell::is_formula_error(value) {
         return Err(Cause::FormulaError);
     }
@@ -133,7 +151,7 @@ fn normalize(format: Format, value: &str) -> Result<String, Cause> {
         Format::Addresses => {
             Ok(value.replace('\n', ADDRESS_SEPARATOR).split_whitespace().collect::<Vec<_>>().join(" "))
         }
-        Format::Key | Format::Identifier | Format::Person | Format::Line => {
+        Format::Key | Format::Identifier | Format::Person | Format::Line | Format::Hint => {
             Ok(value.split_whitespace().collect::<Vec<_>>().join(" "))
         }
         Format::Text => Ok(value.to_owned()),

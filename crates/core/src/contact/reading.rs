@@ -83,6 +83,9 @@ impl Reading {
     }
 
     fn phone(folded: &str, region: Option<&str>) -> Option<Self> {
+        let is_remark = |text: &str| text.ends_with(')') && !text.contains(char::is_numeric);
+        let remark = folded.rsplit_once('(').filter(|(_, rest)| is_remark(rest));
+        let folded = remark.map_or(folded, |(number, _)| number.trim_end());
         let (value, guess) = phone::read(folded, region)?;
         let doubt = match guess {
             Some(Guess::International) => Some(Doubt::MissingPlus),
@@ -92,7 +95,7 @@ impl Reading {
         Some(Self { identifier: Identifier::unverified(IdentifierKind::Phone, value), doubt })
     }
 
-    /// A format that lookups do not try, such as `20 577`, is kept: a contact may be stored under it.
+    /// A format that lookups do not try, such as `20'577`, is kept: a contact may be stored under it.
     pub(super) fn repaired(mut self) -> Self {
         let Identifier { kind, value, .. } = &mut self.identifier;
         if *kind == IdentifierKind::Customer

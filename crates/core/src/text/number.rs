@@ -33,7 +33,8 @@ pub fn digits(text: &str) -> Option<String> {
 pub fn formats(text: &str) -> Vec<String> {
     let Some(digits) = digits(text) else { return Vec::new() };
     let groups: Vec<_> = digits.as_bytes().rchunks(3).rev().map(String::from_utf8_lossy).collect();
-    let mut formats = vec![digits.clone(), groups.join(","), groups.join("."), format!("{digits}.0")];
+    let mut formats =
+        vec![digits.clone(), groups.join(","), groups.join("."), groups.join(" "), format!("{digits}.0")];
     formats.dedup();
     formats
 }

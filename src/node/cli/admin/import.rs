@@ -179,6 +179,16 @@ fn report(preview: &Preview) {
     }
     preview.warnings.iter().for_each(|warning| show(&format!("warning: {warning}")));
     preview.rows.iter().for_each(report_problems);
+    let mut units: BTreeMap<&str, usize> = BTreeMap::new();
+    for row in preview.rows.iter().filter(|row| row.problems.is_empty()) {
+        let named = row.values.get("unit").or(row.values.get("units"));
+        for unit in named.into_iter().flat_map(|units| units.split(", ")) {
+            *units.entry(unit).or_default() += 1;
+        }
+    }
+    for (unit, rows) in units {
+        show(&format!("unit {unit}: {rows} {}", if rows == 1 { "row" } else { "rows" }));
+    }
     let count =
         |status: &str| format!("{} {status}", preview.rows.iter().filter(|row| row.status == status).count());
     show(&["new", "changed", "unchanged", "invalid"].map(count).join(", "));

@@ -57,3 +57,16 @@ async fn a_table_in_two_configuration_files_is_an_error_that_names_both() {
         assert!(output.contains("is already defined in a.toml line 1"), "{output}");
     }
 }
+
+#[tokio::test]
+async fn inactive_accounts_are_skipped_and_the_unit_is_named() {
+    let node = start("").await;
+    let file = node.scratch().join("staff.csv");
+    let rows = "Name;Email;Role;Status;Suspended\nOld Olaf;olaf@example.com;Administrator;Suspended;\n\
+        Al Out;al@example.com;Agent;;TRUE\nKim Lee;kim@example.com;Agent;Offline;false\n";
+    fs::write(&file, rows).expect("written");
+    let command = format!("import agents {}", file.display());
+    let text = run(&node, &command, 0, "rows 2, 3: skipped, because the account is suspended").await;
+    assert!(text.contains("unit demo: 1 row") && text.contains("1 imported"), "{text}");
+    assert!(text.contains("kim@example.com,") && !text.contains("olaf@"), "{text}");
+}

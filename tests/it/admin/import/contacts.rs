@@ -21,7 +21,7 @@ async fn contacts_are_added_and_updated_but_never_merged() {
     let node = start("[contacts]\nphone_region = 'DE'\n[unit.other]\ntitle = 'Other'").await;
     let file = "Kundennummer;E-Mail;Telefon;Vorname;Nachname;Attribut: Notiz;Einheit\n\
         =\"007\";Ida@Example.com;030 23125007;Ida;Lang;card 4111 1111 1111 1111;\n\
-        8;;030 23125007;Jo;Lang;;\n;kim@example.com;;Kim;;;\n9;;4,93023E+11;;;;\n;no address;;Nils;;;\n\
+        8;;030 23125007;Jo;Lang;;\n;kim@example.com;;Kim;;;\n;;4,93023E+11;;;;\n;no address;;Nils;;;\n\
         10;twin@example.com;;;;;\n;TWIN@example.com;;;;;\n11;;;Far;;;other\n12;;;;;;mars\n";
     let (first, applied) = import(&node, "a", file).await;
     assert_eq!(
@@ -139,4 +139,28 @@ async fn an_import_replaces_no_value_of_a_held_contact() {
         json!({"rows": [{"row": 2, "values": {"email": "kim@example.com", "name": "Max", "unit": "demo"}}]});
     let applied = apply(&node, "contacts", (&preview, "c"), &rows).await.good();
     assert!(applied["rejected"].to_string().contains("legal hold"), "{applied}");
+}
+
+#[tokio::test]
+async fn an_unreadable_address_or_a_missing_name_does_not_lose_the_row() {
+    let node = start("").await;
+    let file = "Customer,First Name,Organization Name,E-mail Address,Mobile Phone\n\
+        ,Eve,,/o=ExchangeLabs/cn=eve,0049 171 3920012\n,Lu,#N/A,lu@example.com,+49 171 3920014 (privat)\n\
+        ,Bo,Acme,bo@example.com,0171 3920015\n10 501,,Bäckerei Groß,,\n";
+    let (shown, applied) = import(&node, "a", file).await;
+    assert_eq!(applied["imported"], 4);
+    assert_warns(
+        &shown,
+        &["row 2: a value of `email` is ignored", "row 4: a value of `mobile`", "phone_region"],
+    );
+    let (again, _) = import(&node, "b", "Email,Company\nbo@example.com,Acme\n").await;
+    assert_eq!(statuses(&again), ["2 unchanged"]);
+    for (query, name) in [
+        ("phone=%2B491713920012", "Eve"),
+        ("phone=%2B491713920014", "Lu"),
+        ("email=bo@example.com", "Bo"),
+        ("customer=10501", "Bäckerei Groß"),
+    ] {
+        assert_eq!(find(&node, query).await[0]["attributes"]["name"], name, "{query}");
+    }
 }

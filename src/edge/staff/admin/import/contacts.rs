@@ -66,7 +66,7 @@ fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked
 }
 
 /// A display name counts last, because address books also put "Lind, Ada" or an email address there.
-fn attributes(row: &Row) -> BTreeMap<String, String> {
+fn person_name(row: &Row) -> Option<String> {
     let middle = row.get("middle_name").filter(|name| !is_placeholder(name));
     // Many placeholders, such as `Nan` and `Null`, are also names.
     let part = |field: &str| {
@@ -76,8 +76,15 @@ fn attributes(row: &Row) -> BTreeMap<String, String> {
     };
     let parts: Vec<&str> = [part("first_name"), middle, part("last_name")].into_iter().flatten().collect();
     let joined = (!parts.is_empty()).then(|| parts.join(" "));
-    let name = part("name").or(joined.as_deref()).or(part("display_name"));
-    let all = row.family("attribute.").chain(name.map(|name| (NAME_ATTRIBUTE, name)));
+    part("name").or(joined.as_deref()).or(part("display_name")).map(str::to_owned)
+}
+
+/// A row without a person's name is named after its company.
+fn attributes(row: &Row) -> BTreeMap<String, String> {
+    let (person, company) = (person_name(row), row.get("company").filter(|name| !is_placeholder(name)));
+    let named = |name| (NAME_ATTRIBUTE, name);
+    let all =
+        company.map(named).into_iter().chain(row.family("attribute.")).chain(person.as_deref().map(named));
     all.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
@@ -140,11 +147,18 @@ fn compare(
     planned.row.values.insert("unit".to_owned(), row.unit.clone());
     planned.is_new = found.is_none();
     let Some(contact) = found else { return Ok(None) };
+    // A company never replaces a name.
+    if !contact.names().is_empty()
+        && planned.row.values.remove("company").is_some()
+        && !attributes(&planned.row).contains_key(NAME_ATTRIBUTE)
+    {
+        row.attributes.remove(NAME_ATTRIBUTE);
+    }
     if row.update(contact)?.is_some() {
         let held = contact.attributes();
         let is_changed = |(field, value): &(&String, &String)| match field.as_str() {
             "unit" => !contact.is_visible_in(std::slice::from_ref(value)),
-            "name" | "first_name" | "middle_name" | "last_name" | "display_name" => {
+            "name" | "first_name" | "middle_name" | "last_name" | "display_name" | "company" => {
                 held.get(NAME_ATTRIBUTE) != row.attributes.get(NAME_ATTRIBUTE)
             }
             field => match field.strip_prefix("attribute.") {

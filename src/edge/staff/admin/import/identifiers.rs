@@ -22,8 +22,8 @@ const FIELDS: [(&str, IdentifierKind); 6] = [
     ("phone.", IdentifierKind::Phone),
 ];
 
-/// Reads the identifiers in `usable`, and replaces the row's cells with their normal forms. An invalid further
-/// address is only a warning, because address books keep extensions and remarks in those columns.
+/// Reads the identifiers in `usable`, and replaces the row's cells with their normal forms. An invalid address
+/// is only a warning if the row has another identifier, because address books keep remarks in those columns.
 pub(super) fn read(
     sanitizer: &Sanitizer<'_>,
     usable: &Row,
@@ -51,7 +51,7 @@ pub(super) fn read(
                     format!("`{field}` is ignored, because it is a placeholder such as n/a"),
                 );
             }
-            Err(why) if is_further(field) => skipped.push((field, typed, why)),
+            Err(why) if kind != IdentifierKind::Customer => skipped.push((field, typed, why)),
             Err(why) => row.reject(problem(field, typed, why)),
         }
     }
