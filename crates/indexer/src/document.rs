@@ -58,7 +58,7 @@ impl Key<'_> {
     #[must_use]
     pub fn is(self, value: &str) -> Filter {
         let (name, value) = self.entry(value);
-        Filter { name, any_of: vec![value] }
+        Filter { name, any_of: vec![value], granted: Vec::new() }
     }
 
     fn entry(self, value: &str) -> (String, String) {
@@ -82,8 +82,8 @@ impl Kind {
     /// Matches the documents of this kind in these units.
     pub(crate) fn filters(self, units: Vec<String>) -> [Filter; 2] {
         [
-            Filter { name: KIND.to_owned(), any_of: vec![self.name().to_owned()] },
-            Filter { name: UNIT.to_owned(), any_of: units },
+            Filter { name: KIND.to_owned(), any_of: vec![self.name().to_owned()], granted: Vec::new() },
+            Filter { name: UNIT.to_owned(), any_of: units, granted: Vec::new() },
         ]
     }
 
@@ -105,6 +105,7 @@ pub fn state_filter(states: &[RecordState]) -> Filter {
     Filter {
         name: STATE.to_owned(),
         any_of: states.iter().map(|state| state_name(*state).to_owned()).collect(),
+        granted: Vec::new(),
     }
 }
 

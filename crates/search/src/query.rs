@@ -1,7 +1,7 @@
 //! The query syntax: words, `prefix*` and `"phrases"`, all of which must match. There are no operators or field
 //! names, so punctuation never causes an error.
 
-use holdfast_tokens::{Kind, Token, Tokens};
+use holdfast_tokens::{Kind, Token, Tokens, with_digraphs};
 use serde::{Deserialize, Serialize};
 
 use crate::Id;
@@ -12,6 +12,8 @@ const QUERY_CHARACTERS: usize = 1_000;
 /// A run of characters in a script without spaces counts as one term.
 const QUERY_TERMS: usize = 64;
 const PREFIX_CHARACTERS: usize = 2;
+/// Shorter words with `ae`, `oe` or `ue`, such as `does`, would find other words.
+const DIGRAPH_CHARACTERS: usize = 5;
 
 const QUOTES: [char; 8] = ['"', '“', '”', '„', '‟', '«', '»', '＂'];
 
@@ -39,7 +41,8 @@ pub enum QueryError {
 pub(crate) struct Clause {
     pub phrases: Vec<Phrase>,
     pub phones: Vec<String>,
-    /// The phrases as one, if they may be the groups of a [`Reference`].
+    /// The phrases as one, if they may be the groups of a [`Reference`], or a single phrase with the other spelling
+    /// of its umlauts.
     #[serde(default)]
     pub joined: Option<Phrase>,
     /// Documents that match whatever their text is.
@@ -143,6 +146,7 @@ fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
     let whole =
         phone::numbers(text, phones).into_iter().find(|number| number.source.len() == text.trim().len());
     Some(Clause {
+        joined: respelled(text, &phrase),
         phrases: vec![phrase],
         phones: whole.map(|number| number.terms).unwrap_or_default(),
         ..Clause::default()
@@ -186,8 +190,37 @@ fn groups(text: &str) -> Result<Vec<(&str, Clause)>, QueryError> {
 
 fn group(text: &str) -> Result<Clause, QueryError> {
     let phrases = words(text)?;
-    let joined = if phrases.len() > 1 { word(text)? } else { None };
-    Ok(Clause { phrases, joined: joined.filter(|it| Reference::of(it).is_some()), ..Clause::default() })
+    let joined = match &phrases[..] {
+        [] => None,
+        [single] => respelled(text, single),
+        [_, ..] => word(text)?.filter(|it| Reference::of(it).is_some()),
+    };
+    Ok(Clause { phrases, joined, ..Clause::default() })
+}
+
+/// `Mueller` for `Müller`, and the reverse.
+fn respelled(text: &str, typed: &Phrase) -> Option<Phrase> {
+    let mut other = match with_digraphs(text) {
+        Some(written) => phrase(&Tokens::of(&written))?,
+        None => {
+            let shorten = |term: &Term| Term { text: without_digraphs(&term.text), ..term.clone() };
+            Phrase { terms: typed.terms.iter().map(shorten).collect() }
+        }
+    };
+    other.terms.last_mut()?.is_prefix = typed.terms.last()?.is_prefix;
+    (other != *typed).then_some(other)
+}
+
+/// A folded word without the `e` of each digraph that may stand for an umlaut, unlike those of `Bauer` and `value`.
+fn without_digraphs(word: &str) -> String {
+    let letters: Vec<char> = word.chars().collect();
+    let is_digraph = |at: usize| {
+        matches!(letters[..=at], [.., 'a' | 'o' | 'u', 'e'])
+            && !matches!(letters[..at], [.., 'a' | 'e' | 'q', 'u'])
+            && at + 1 < letters.len()
+            && letters.len() >= DIGRAPH_CHARACTERS
+    };
+    (0..letters.len()).filter(|at| !is_digraph(*at)).map(|at| letters[at]).collect()
 }
 
 fn words(text: &str) -> Result<Vec<Phrase>, QueryError> {

@@ -40,6 +40,9 @@ pub struct Request {
 pub struct Filter {
     pub name: String,
     pub any_of: Vec<String>,
+    /// Documents that match whatever their keys are. An earlier release ignores them.
+    #[serde(default)]
+    pub granted: Vec<Id>,
 }
 
 /// A matching document. Hits are ordered newest first, and then by id.

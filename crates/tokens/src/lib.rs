@@ -120,3 +120,12 @@ fn cluster_end(text: &str, start: usize) -> usize {
     let next = text[start..].char_indices().skip(1).find(|(_, c)| !extends_cluster(*c));
     next.map_or(text.len(), |(offset, _)| start + offset)
 }
+
+/// A text with its umlauts written as `ae`, `oe` and `ue`, if it has any.
+#[must_use]
+pub fn with_digraphs(text: &str) -> Option<String> {
+    let pairs = [(['ä', 'Ä'], "ae"), (['ö', 'Ö'], "oe"), (['ü', 'Ü'], "ue"), (['\u{308}'; 2], "e")];
+    let written =
+        pairs.into_iter().fold(text.to_owned(), |text, (umlauts, digraph)| text.replace(umlauts, digraph));
+    (written != text).then_some(written)
+}

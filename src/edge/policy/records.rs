@@ -10,10 +10,11 @@ use holdfast_search::{Excerpts, Query, Request};
 use super::contacts::find_contact;
 use super::through::{access_through, through_session};
 use super::{Caller, Permission, Rights};
+use crate::contact::LEVEL;
 use crate::edge::http::Params;
 use crate::edge::staff::admin::audit::outcome;
 use crate::edge::staff::contacts::errors::unavailable;
-use crate::edge::staff::records::by_contact::TextQuery;
+use crate::edge::staff::records::by_contact::{TextQuery, linked_conversations};
 use crate::edge::staff::records::changed;
 use crate::edge::staff::records::contact_links::{link_page, listed_contact, records_of};
 use crate::edge::staff::records::search::{excerpts, has_missed};
@@ -122,8 +123,25 @@ impl Records {
             let is_own = query.agent.as_ref().is_none_or(|named| named == own);
             query.agent = Some(if is_own { own.clone() } else { AgentId(String::new()) });
         }
+        query.linked.retain(|attribute, _| Some(attribute) != self.attribute.as_ref());
         query.contact = self.attribute.iter().cloned().chain(query.contact).collect();
         query
+    }
+
+    /// Lets the filters on identifiers also match the conversations of the contacts that the caller may find.
+    pub async fn add_linked(&self, filters: &mut RecordQuery, params: &Params) -> Result<(), Problem> {
+        let (reader, center) = (self.router().contacts(), self.router().center());
+        if center.level < LEVEL || !self.caller.rights().may(Permission::FindContacts) {
+            return Ok(());
+        }
+        let given: Vec<_> = params.below("contact.").collect();
+        for (attribute, given) in filters.contact.iter().zip(given) {
+            let linked = linked_conversations((&reader, &*center), given, &self.who.units).await?;
+            if !linked.is_empty() {
+                filters.linked.insert(attribute.clone(), linked);
+            }
+        }
+        Ok(())
     }
 
     /// A page from the store.

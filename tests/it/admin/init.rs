@@ -88,3 +88,14 @@ async fn init_overwrites_nothing_and_leaves_nothing_after_an_error() {
         [None, Some("mine".into()), None]
     );
 }
+
+#[tokio::test]
+async fn the_phone_region_is_checked_and_written() {
+    let scratch = tempfile::tempdir().expect("a directory");
+    let wrong = init(scratch.path(), &["--phone-region", "UK"], PASSWORD.as_bytes()).await;
+    assert!(String::from_utf8_lossy(&wrong.stderr).contains("two-letter country code"), "{wrong:?}");
+    let output = init(scratch.path(), &["--phone-region", "gb"], PASSWORD.as_bytes()).await;
+    assert!(output.status.success(), "{output:?}");
+    let center = std::fs::read_to_string(scratch.path().join("center.toml")).expect("it exists");
+    assert!(center.contains("\n[contacts]\nphone_region = \"GB\"\n"), "{center}");
+}

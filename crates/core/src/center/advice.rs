@@ -5,6 +5,9 @@ use super::sections::Center;
 use super::sections::flow::steps::{Ask, Flow, StepAction};
 use super::sections::reports::Survey;
 use super::sections::service::Service;
+use crate::center::IdentifyBy;
+use crate::center::messaging::ChannelKind;
+use crate::contact::phone_regions;
 
 /// Parts of userdata names that suggest a rating.
 const RATING_NAMES: [&str; 6] = ["rating", "stars", "score", "csat", "nps", "satisf"];
@@ -25,7 +28,24 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
             Some(SourceLocation { key: format!("{}.{key}", at.key), ..at.clone() }.problem(message?))
         }));
     }
+    problems.extend(missing_phone_region(center, findings));
     problems
+}
+
+/// Warns once, at the first channel whose customers are known by their phone number.
+fn missing_phone_region(center: &Center, findings: &Findings) -> Option<Problem> {
+    let has_region = phone_regions(center).iter().any(Option::is_some);
+    if has_region || !center.contact_rules().identify.contains(&IdentifyBy::Phone) {
+        return None;
+    }
+    let has_numbers = |name: &str| {
+        let kind = center.configured_channel(name).map(|channel| channel.kind());
+        matches!(kind, Some(ChannelKind::Whatsapp | ChannelKind::Twilio | ChannelKind::Smpp))
+    };
+    let (_, at) = findings.references.tables("channel").find(|(name, _)| has_numbers(name))?;
+    let message = "a customer of this channel who types their phone number without its country code is not \
+                   recognized; set `phone_region` in [contacts], for example to \"DE\"";
+    Some(at.clone().problem(message.to_owned()))
 }
 
 fn ignored_settings(center: &Center, service: &Service) -> Option<String> {

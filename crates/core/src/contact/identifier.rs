@@ -21,6 +21,17 @@ pub enum IdentifierKind {
 }
 
 impl IdentifierKind {
+    /// The kind of identifier that a conversation's attribute holds.
+    #[must_use]
+    pub fn of_attribute(key: &str) -> Option<Self> {
+        match key {
+            "customer" => Some(Self::Customer),
+            "email" | "mail" => Some(Self::Email),
+            "phone" => Some(Self::Phone),
+            _ => None,
+        }
+    }
+
     /// The kind's name in the configuration and the API. Stored keys are derived from it.
     #[must_use]
     pub const fn name(self) -> &'static str {

@@ -125,12 +125,7 @@ impl<'a> Policy<'a> {
     /// national phone number of an unknown region, and for a kind that `identify` does not list.
     #[must_use]
     pub fn identifies(&self, key: &str, value: &str) -> bool {
-        let kind = match key {
-            "customer" => IdentifierKind::Customer,
-            "email" | "mail" => IdentifierKind::Email,
-            "phone" => IdentifierKind::Phone,
-            _ => return false,
-        };
+        let Some(kind) = IdentifierKind::of_attribute(key) else { return false };
         let reading = self.reading(kind, value);
         let digits = || value.chars().filter(|c| c.is_numeric());
         let is_number = || digits().count() >= LOCAL_DIGITS && digits().min() != digits().max();
@@ -215,27 +210,31 @@ impl<'a> Policy<'a> {
     }
 }
 
+/// The `phone_region` of `[contacts]` and of every service, with `None` if one of them has none.
+#[must_use]
+pub fn phone_regions(center: &Center) -> BTreeSet<Option<&str>> {
+    let of_services = center.services.values().map(|service| service.phone_region.as_deref());
+    of_services.chain([center.contact_rules().phone_region.as_deref()]).collect()
+}
+
 /// Every identifier that a search term may stand for: of one kind, or else of each typed kind. A national
 /// phone number is read in every configured `phone_region`. Placeholders are included, because
 /// earlier releases stored them.
 #[must_use]
 pub fn search_identifiers(center: &Center, kind: Option<IdentifierKind>, typed: &str) -> Vec<Identifier> {
-    let mut regions: BTreeSet<Option<&str>> =
-        center.services.values().map(|service| service.phone_region.as_deref()).collect();
-    regions.insert(center.contact_rules().phone_region.as_deref());
     let mut identifiers = Vec::new();
     if typed.len() > limits::IDENTIFIER_BYTES {
         return identifiers;
     }
     let texts = [IdentifierKind::Customer, IdentifierKind::Email].into_iter().flat_map(|kind| {
         let read = Reading::as_written(kind, typed, None).map(|reading| reading.identifier);
-        // An address is often pasted with the punctuation that followed it.
-        let trimmed = Identifier::normalize(kind, typed.trim_end_matches(['.', ',', ';']), None);
+        // An address is often pasted with the punctuation around it.
+        let trimmed = Identifier::normalize(kind, typed.trim_matches(|c: char| !c.is_alphanumeric()), None);
         let trimmed = trimmed.ok().filter(|_| kind == IdentifierKind::Email);
         read.into_iter().chain(Identifier::normalize(kind, typed, None)).chain(trimmed)
     });
     let folded = fold(typed);
-    let numbers = regions.into_iter().flat_map(|region| phone::readings(&folded, region));
+    let numbers = phone_regions(center).into_iter().flat_map(|region| phone::readings(&folded, region));
     for identifier in texts.chain(numbers.map(|number| Identifier::unverified(IdentifierKind::Phone, number)))
     {
         if kind.is_none_or(|kind| kind == identifier.kind) && !identifiers.contains(&identifier) {

@@ -37,6 +37,9 @@ pub struct Source {
     /// `None` if staff, an integration or an import entered the value.
     #[store(2)]
     pub conversation: Option<SessionId>,
+    /// Whether a conversation that was erased on request supplied the value too.
+    #[store(170, level = 4)]
+    pub is_shared: bool,
 }
 
 /// The values that one conversation supplied.
@@ -115,7 +118,7 @@ impl Profile {
     pub(super) fn set_source(&mut self, value: Value, conversation: Option<SessionId>) {
         match self.sources.iter_mut().find(|source| source.value.is_same(&value)) {
             Some(source) => source.conversation = conversation,
-            None => self.sources.push(Source { value, conversation }),
+            None => self.sources.push(Source { value, conversation, is_shared: false }),
         }
     }
 

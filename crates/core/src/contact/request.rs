@@ -231,12 +231,16 @@ impl Written {
 pub struct ContactErasure {
     #[peer(1)]
     pub contact: ContactId,
-    /// The held conversations, which keep their link. Any other remaining one becomes its own contact.
+    /// The held conversations, which keep their link. Any other remaining one gets another contact.
     #[peer(2)]
     pub keep: Vec<SessionId>,
     /// For retention: nothing is erased if a member has a conversation, or has changed at or after this time.
     #[peer(3)]
     pub unused_since: Option<Time>,
+    /// The remaining conversations that began before this time were excluded as other people's. Without it, as
+    /// below level 4, every remaining conversation becomes its own contact.
+    #[peer(170)]
+    pub excluded_before: Option<Time>,
 }
 
 /// The result of a [`ContactErasure`]. A retry counts only the notes and items that were left.

@@ -4,7 +4,7 @@
 use super::provenance::Supplied;
 use super::{Contact, IdentifierKind};
 use crate::center::{Center, StaffRole};
-use crate::types::AgentId;
+use crate::types::{AgentId, ContactId};
 
 /// These units, and those that they list under `reads`.
 #[must_use]
@@ -65,13 +65,15 @@ pub(crate) struct Scope<'a> {
     /// The units whose contacts any identifier selects.
     units: Vec<String>,
     author: Author,
+    /// A contact that is being erased.
+    except: Option<ContactId>,
 }
 
 impl<'a> Scope<'a> {
     /// The scope of a customer or a provider.
     pub fn of_customer(center: &Center, unit: &'a str) -> Self {
         let author = Author::Customer { separates_units: separates_units(center) };
-        Self { unit, units: readable_units(center, &[unit.to_owned()]), author }
+        Self { unit, units: readable_units(center, &[unit.to_owned()]), author, except: None }
     }
 
     /// `author` is that of a [`super::ChangeRequest`]. Staff whom the configuration lacks have only `unit`.
@@ -85,12 +87,18 @@ impl<'a> Scope<'a> {
             unit,
             units,
             author: if is_agent(center, author) { Author::Agent } else { Author::OtherStaff },
+            except: None,
         }
     }
 
     /// The scope of staff who link a conversation, which lets an agent change the contact too.
     pub fn for_link(self) -> Self {
         Self { author: Author::OtherStaff, ..self }
+    }
+
+    /// This scope without a contact that is being erased.
+    pub fn except(self, contact: ContactId) -> Self {
+        Self { except: Some(contact), ..self }
     }
 
     /// Whether staff made the request. What they enter is no proof, even a channel address.
@@ -112,6 +120,9 @@ impl<'a> Scope<'a> {
     /// if a proof opens it, or if it has nothing but what they supplied again. Between separate units, only a
     /// signed subject counts, because its realm is shared on purpose.
     pub fn admits(&self, contact: &Contact, supplied: &Supplied) -> bool {
+        if self.except == Some(contact.id()) {
+            return false;
+        }
         if self.owns(contact) {
             return true;
         }

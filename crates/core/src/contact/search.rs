@@ -1,10 +1,14 @@
 //! Which contacts a search term matches. It folds text with the tokenizer of the full-text index, so contacts
 //! and conversations ignore the same differences.
 
-use holdfast_tokens::{Kind, Tokens};
+use holdfast_tokens::{Kind, Tokens, with_digraphs};
 
 use super::{Contact, Identifier, IdentifierKind, Profile, limits};
 use crate::text::phone;
+
+/// Folded forms of address, which a search need not find in the name that follows them.
+const TITLES: &str = "herr herrn frau hr fr familie dr prof professor doktor med dipl ing mag mr mrs ms miss mx \
+    monsieur madame mme mlle sr sra senor senora signor signora dhr mevr";
 
 /// What a [`SearchKey`] was made from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,8 +46,14 @@ impl SearchKey {
         names.chain(profile.identifiers.iter().filter_map(Self::of_identifier))
     }
 
-    /// One key from each word to the end: `seanobrien`, `obrien` and `brien`.
+    /// `Müller` has the keys of `Mueller` too.
     fn of_name(name: &str) -> Vec<Self> {
+        let other = with_digraphs(name);
+        [name].into_iter().chain(other.as_deref()).flat_map(Self::of_spelling).collect()
+    }
+
+    /// One key from each word to the end: `seanobrien`, `obrien` and `brien`.
+    fn of_spelling(name: &str) -> Vec<Self> {
         let words = words(name);
         let key = |first: usize| {
             let ends = words[first..].iter().scan(0, |end, word| {
@@ -89,9 +99,13 @@ impl SearchTerm {
     #[must_use]
     pub fn new(typed: &str, identifiers: Vec<Identifier>) -> Self {
         let (text, has_star) = (words(typed).concat(), typed.trim_end().ends_with(['*', '＊']));
-        let mut probes = vec![Probe::new(KeyKind::Name, &text, has_star)];
-        if has_star || text.contains(|c: char| c.is_ascii_digit()) {
-            probes.push(Probe::new(KeyKind::Identifier, text.trim_start_matches('0'), has_star));
+        let mut probes: Vec<_> =
+            spellings(typed).map(|text| Probe::new(KeyKind::Name, &text, has_star)).collect();
+        let lacks_domain =
+            typed.split_once('@').is_some_and(|(_, domain)| !domain.trim_end_matches('.').contains('.'));
+        let is_prefix = has_star || lacks_domain;
+        if is_prefix || text.contains(|c: char| c.is_ascii_digit()) {
+            probes.push(Probe::new(KeyKind::Identifier, text.trim_start_matches('0'), is_prefix));
         }
         probes.retain(|probe| !probe.text.is_empty());
         Self { typed: typed.to_owned(), identifiers, probes }
@@ -100,10 +114,29 @@ impl SearchTerm {
     /// Matches the start of a word of a name. A number must be whole.
     #[must_use]
     pub fn start_of_name(typed: &str) -> Self {
-        let text = words(typed).concat();
         let is_prefix = !typed.ends_with(char::is_numeric);
-        let probe = (!text.is_empty()).then_some(Probe { kind: KeyKind::Name, text, is_prefix });
-        Self { typed: typed.to_owned(), identifiers: Vec::new(), probes: probe.into_iter().collect() }
+        let texts = spellings(typed).filter(|text| !text.is_empty());
+        let probes = texts.map(|text| Probe { kind: KeyKind::Name, text, is_prefix }).collect();
+        Self { typed: typed.to_owned(), identifiers: Vec::new(), probes }
+    }
+
+    /// Whether it consists of titles such as `Herr` or `Dr.`.
+    #[must_use]
+    pub fn is_title(&self) -> bool {
+        let words = words(&self.typed);
+        !words.is_empty() && words.iter().all(|word| TITLES.split(' ').any(|title| title == word))
+    }
+
+    /// The indexes of the terms that match a contact. A title matches if the term after it does.
+    #[must_use]
+    pub fn matching(terms: &[Self], contact: &Contact) -> Vec<usize> {
+        let mut found = Vec::new();
+        for (index, term) in terms.iter().enumerate().rev() {
+            if term.matches(contact) || (term.is_title() && found.last() == Some(&(index + 1))) {
+                found.push(index);
+            }
+        }
+        found
     }
 
     /// Whether it matches a name or an identifier of the contact.
@@ -136,6 +169,11 @@ impl Probe {
     pub(crate) fn is_initial(&self) -> bool {
         self.kind == KeyKind::Name && self.text.chars().count() < self.kind.shortest_prefix(&self.text)
     }
+}
+
+/// The folded letters and digits of a term, and again with its umlauts as digraphs.
+fn spellings(typed: &str) -> impl Iterator<Item = String> {
+    [typed.to_owned()].into_iter().chain(with_digraphs(typed)).map(|text| words(&text).concat())
 }
 
 /// In a script without spaces, each character is a word.

@@ -40,7 +40,7 @@ impl Profile {
         held.verified && held.scope.is_empty() && self.supplier(held).is_some() && visit.supplied.proves(held)
     }
 
-    fn is_from(&self, value: &Value, Departure { visit, untracked }: &Departure) -> bool {
+    pub(super) fn is_from(&self, value: &Value, Departure { visit, untracked }: &Departure) -> bool {
         match (self.source(value), untracked) {
             _ if self.is_staff_name(value) => false,
             (Some(source), _) => source.conversation == Some(visit.session),

@@ -46,7 +46,7 @@ fn a_document_holds_the_text_that_people_see() {
 #[test]
 fn filters_see_only_what_all_staff_see() {
     let mut conversation = Conversation::new(1, Time(5));
-    let has = |conversation: &Conversation, Filter { name, any_of }| {
+    let has = |conversation: &Conversation, Filter { name, any_of, .. }| {
         conversation.document().keys.iter().any(|(key, value)| *key == name && any_of.contains(value))
     };
     assert!(has(&conversation, Key::MissedDeadline.is("none")));

@@ -187,8 +187,9 @@ impl Job {
                 Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(false),
                 Err(error) => Err(failure("erasing an agent's day", error)),
             },
-            Subject::Contact { contact, keep, unused_since } => {
-                match self.eraser.erase_contact(ContactErasure { contact, keep, unused_since }).await {
+            Subject::Contact { contact, keep, unused_since, excluded_before } => {
+                let erasure = ContactErasure { contact, keep, unused_since, excluded_before };
+                match self.eraser.erase_contact(erasure).await {
                     Ok(erased) => Ok(!erased.profiles.is_empty()),
                     Err(error) => Err(failure(format!("erasing contact {contact}"), error)),
                 }

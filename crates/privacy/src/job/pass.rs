@@ -253,7 +253,12 @@ impl Job {
         if Coverage::new(privacy, &state.holds).covers_contact(id).await? {
             return Ok(Verdict::Held);
         }
-        let subject = Subject::Contact { contact: id, keep: Vec::new(), unused_since: Some(cutoff) };
+        let subject = Subject::Contact {
+            contact: id,
+            keep: Vec::new(),
+            unused_since: Some(cutoff),
+            excluded_before: None,
+        };
         Ok(Verdict::Expired((subject, cutoff.moved(-1))))
     }
 }

@@ -2,9 +2,9 @@
 //! recheck are the same work.
 
 use holdfast_core::center::write_duration;
-use holdfast_core::contact::{Contact, EntryId};
+use holdfast_core::contact::{Contact, EntryId, provenance};
 use holdfast_core::store::erasure::Marker;
-use holdfast_core::types::{ContactId, JournalId, SessionId};
+use holdfast_core::types::{ContactId, JournalId, SessionId, Time};
 
 use super::batch::{BATCH, Turn};
 use super::{Job, JobEvent};
@@ -164,12 +164,15 @@ impl Job {
         request: &mut Request,
         keep: &[SessionId],
     ) -> Result<bool> {
+        let excluded_before = (self.privacy.source.center().level >= provenance::LEVEL)
+            .then_some(if request.excluded == 0 { Time(0) } else { request.requested_at });
         let mut is_held = false;
         for contact in request.contacts.clone() {
             let mut found = self.find_contact(request, contact, keep).await?;
             if matches!(found, Found::Remaining) {
                 *request = self.note_progress(request, request.erased).await?;
-                let subject = Subject::Contact { contact, keep: keep.to_vec(), unused_since: None };
+                let subject =
+                    Subject::Contact { contact, keep: keep.to_vec(), unused_since: None, excluded_before };
                 turn.erase(&[subject], Cause::Request).await?;
                 found = self.find_contact(request, contact, keep).await?;
             }

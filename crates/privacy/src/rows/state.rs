@@ -73,6 +73,7 @@ pub enum Subject {
         #[store(5)] contact: ContactId,
         #[store(6, put = put_sessions, get = get_sessions)] keep: Vec<SessionId>,
         #[store(7)] unused_since: Option<Time>,
+        #[store(170, level = 4)] excluded_before: Option<Time>,
     },
 }
 

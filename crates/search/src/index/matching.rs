@@ -21,7 +21,8 @@ pub(crate) fn matching(segment: &SegmentReader, request: &Request) -> tantivy::R
     let exact = segment.inverted_index(EXACT)?;
     let mut docs = Docs::all(segment.max_doc());
     for filter in &request.filters {
-        docs = with_any(&exact, filter.any_of.iter().map(|value| key_term(&filter.name, value)), &docs)?;
+        let keys = filter.any_of.iter().map(|value| key_term(&filter.name, value));
+        docs = with_any(&exact, keys.chain(filter.granted.iter().map(id_term)), &docs)?;
     }
     let scopes: &[Scope] = if request.restricted { &[OPEN, RESTRICTED] } else { &[OPEN] };
     let mut clauses: Vec<&Clause> = request.query.iter().flat_map(|query| &query.clauses).collect();

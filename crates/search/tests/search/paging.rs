@@ -49,6 +49,7 @@ fn all_conditions_must_hold() {
         let filter = |(name, values): &(&str, &[&str])| Filter {
             name: (*name).to_owned(),
             any_of: values.iter().map(|value| (*value).to_owned()).collect(),
+            granted: Vec::new(),
         };
         find(Request { filters: filters.iter().map(filter).collect(), ..Request::default() })
     };

@@ -14,7 +14,7 @@ mod responses;
 mod sessions;
 
 use crate::edge::resource::Routes;
-pub use profile::find_contacts;
+pub use profile::{find_contacts, typed_identifiers};
 pub use responses::{ContactIdentifier, ContactList, ContactSummary};
 
 pub(super) fn routes() -> Routes {

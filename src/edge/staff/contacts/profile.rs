@@ -10,11 +10,12 @@ use super::history::newest_attributes;
 use super::input::Sanitizer;
 use super::responses::{Contact, ContactList, ContactWritten};
 use crate::center::Center;
-use crate::contact::{Change, IdentifierKind, limits, search_identifiers};
+use crate::contact::{Change, Identifier, IdentifierKind, SearchTerm, limits, search_identifiers};
 use crate::edge::http::params::Given;
 use crate::edge::http::{Body, Key, Params};
 use crate::edge::policy::contacts::{ContactPath, ContactUser};
 use crate::edge::resource::{Routes, handlers};
+use crate::edge::staff::records::by_contact::contact_terms;
 use crate::json::errors::{Code, Problem};
 use crate::store::contacts::ContactReader;
 use crate::types::SessionId;
@@ -50,6 +51,21 @@ pub async fn find_contacts(
     units: &[String],
 ) -> Result<Vec<crate::contact::Contact>, Problem> {
     let (kind, term) = search_term(params)?;
+    let name = kind.is_none().then_some(term.form.as_str());
+    let found =
+        reader.search(&typed_identifiers(center, kind, term), name, units).await.map_err(unavailable)?;
+    let terms = name.filter(|_| found.is_empty()).map(|name| contact_terms(center, name)).unwrap_or_default();
+    if terms.len() < 2 {
+        return Ok(found);
+    }
+    // A name may be combined with an identifier, as in the history search.
+    let mut found = reader.matching_any(&terms, units).await.map_err(unavailable)?;
+    found.retain(|contact| SearchTerm::matching(&terms, contact).len() == terms.len());
+    Ok(found)
+}
+
+/// The identifiers that a query parameter may stand for.
+pub fn typed_identifiers(center: &Center, kind: Option<IdentifierKind>, term: &Given) -> Vec<Identifier> {
     // A plus is literal in a phone number or an email address, and otherwise a form-encoded space.
     let mut identifiers = search_identifiers(center, kind, &term.typed);
     let spaced = term
@@ -59,8 +75,7 @@ pub async fn find_contacts(
     let mut others = search_identifiers(center, kind, &spaced);
     others.retain(|other| !identifiers.contains(other));
     identifiers.extend(others);
-    let name = kind.is_none().then_some(term.form.as_str());
-    reader.search(&identifiers, name, units).await.map_err(unavailable)
+    identifiers
 }
 
 fn search_term(params: &Params) -> Result<(Option<IdentifierKind>, &Given), Problem> {

@@ -1,27 +1,55 @@
-//! Lets the words of a text query match a conversation's contact. Contacts are read at each search and are not
+//! Lets the words of a text query, and the filters on identifiers, match a conversation's contact.
+//! Contacts are read at each search and are not
 //! in the index, so links, merges and erasures apply at once.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
 use holdfast_indexer::query_parts;
 use holdfast_search::{Id, Query};
 
 use crate::center::Center;
-use crate::contact::{LEVEL, SearchTerm, search_identifiers};
+use crate::contact::{IdentifierKind, LEVEL, Policy, SearchTerm, search_identifiers};
 use crate::edge::http::Params;
+use crate::edge::http::params::Given;
 use crate::edge::policy::{Permission, Rights};
 use crate::edge::staff::contacts::errors::unavailable;
+use crate::edge::staff::contacts::typed_identifiers;
 use crate::edge::staff::search::params::text_query;
 use crate::json::errors::Problem;
 use crate::store::contacts::ContactReader;
-use crate::types::SessionId;
+use crate::types::{SessionId, Time};
 
 /// The first parts of a query that are looked up among the contacts.
 const PARTS_MAX: usize = 6;
 /// The conversations that the matching contacts add to one part: of each contact, and together.
 const PER_CONTACT_MAX: usize = 1_000;
 const PER_PART_MAX: usize = 2_000;
+
+/// The first words, phrases and numbers of a query, as terms for contacts.
+pub fn contact_terms(center: &Center, text: &str) -> Vec<SearchTerm> {
+    let term = |part: &str| SearchTerm::new(part, search_identifiers(center, None, part));
+    query_parts(text, center).into_iter().take(PARTS_MAX).map(term).collect()
+}
+
+/// The conversations in these units of the contacts that hold the value of a `contact.KEY` filter, if the key
+/// names an identifier.
+pub async fn linked_conversations(
+    (reader, center): (&ContactReader, &Center),
+    (key, value): (&str, &Given),
+    units: &[String],
+) -> Result<BTreeSet<(Time, SessionId)>, Problem> {
+    let (mut found, policy) = (BTreeSet::new(), Policy::new(center, None));
+    let Some(kind) = IdentifierKind::of_attribute(key) else { return Ok(found) };
+    let mut identifiers = typed_identifiers(center, Some(kind), value);
+    // Earlier releases joined strangers under a placeholder.
+    identifiers.retain(|one| policy.identifies(key, &one.value));
+    for contact in reader.search(&identifiers, None, units).await.map_err(unavailable)? {
+        let limit = PER_PART_MAX.saturating_sub(found.len());
+        found.extend(reader.listed_conversations(&contact, units, limit).await.map_err(unavailable)?);
+    }
+    Ok(found)
+}
 
 /// A text query, and its parts as terms for contacts.
 pub struct TextQuery {
@@ -36,9 +64,10 @@ impl TextQuery {
             return Ok(None);
         };
         let has_contacts = center.level >= LEVEL && rights.may(Permission::FindContacts);
-        let parts = if has_contacts { query_parts(&typed.form, center) } else { Vec::new() };
-        let term = |part: &str| SearchTerm::new(part, search_identifiers(center, None, part));
-        Ok(Some(Self { query, terms: parts.into_iter().take(PARTS_MAX).map(term).collect() }))
+        Ok(Some(Self {
+            query,
+            terms: if has_contacts { contact_terms(center, &typed.form) } else { Vec::new() },
+        }))
     }
 
     /// The query for the index, in which each part also matches the conversations of the contacts that it finds.
@@ -51,8 +80,8 @@ impl TextQuery {
         let mut by_part: BTreeMap<usize, Vec<Id>> = BTreeMap::new();
         let histories = try_join_all(reads).await.map_err(unavailable)?;
         for (contact, sessions) in contacts.iter().zip(histories) {
-            for (part, _) in self.terms.iter().enumerate().filter(|(_, term)| term.matches(contact)) {
-                by_part.entry(part).or_default().extend(sessions.iter().map(|session| session.0));
+            for part in SearchTerm::matching(&self.terms, contact) {
+                by_part.entry(part).or_default().extend(sessions.iter().map(|(_, session)| session.0));
             }
         }
         by_part.values_mut().for_each(|ids| ids.truncate(PER_PART_MAX));
@@ -71,9 +100,8 @@ impl TextQuery {
             Some(link) => reader.stored_contact(link.contact).await.map_err(unavailable)?,
             None => None,
         };
-        let is_match = |term: &SearchTerm| contact.as_ref().is_some_and(|contact| term.matches(contact));
-        let parts = self.terms.iter().enumerate().filter(|(_, term)| is_match(term));
-        Ok(self.query.granting(parts.map(|(part, _)| (part, vec![session.0]))))
+        let parts = contact.map(|contact| SearchTerm::matching(&self.terms, &contact)).unwrap_or_default();
+        Ok(self.query.granting(parts.into_iter().map(|part| (part, vec![session.0]))))
     }
 
     /// Like [`Self::for_conversation`], but without reads if `searched` found the hit by its text alone.

@@ -124,11 +124,13 @@ struct RecordList<'a> {
         (status = 409, description = "level_too_low"), (status = 410, description = "changes_expired"),
         (status = 503, description = "search_unavailable")))]
 async fn list(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
-    let query = query(&shared.center(), &params)?;
+    let mut query = query(&shared.center(), &params)?;
     if changed::is_requested(&params) {
         require_order(query.from, query.to)?;
         changed::reject_combinations(&params)?;
-        return caller.records(&params, &query, ListUse::Changes).await?.changes(&query, &params).await;
+        let records = caller.records(&params, &query, ListUse::Changes).await?;
+        records.add_linked(&mut query, &params).await?;
+        return records.changes(&query, &params).await;
     }
     let criteria = Criteria::parse(&shared.center(), caller.rights(), &params)?;
     let response = respond(&shared.0, &caller, &params, query, criteria);
@@ -243,9 +245,8 @@ impl List {
         }
     }
 
-    /// The first page. A `+` in a filter is literal; if no record matches, it is tried as a form-encoded space.
+    /// The first page. The exact values decide what a `+` means, before contacts add their conversations.
     async fn first(&mut self, params: &Params) -> Result<Listed, Problem> {
-        let listed = self.page().await?;
         let as_form = RecordQuery {
             contact: params
                 .below("contact.")
@@ -254,7 +255,18 @@ impl List {
             disposition: params.words("disposition").map(str::to_owned),
             ..self.query.clone()
         };
-        if !listed.page.heads.is_empty() || as_form == self.query {
+        let exact = if as_form == self.query { None } else { Some(self.page_in_either_form(as_form).await?) };
+        self.records.add_linked(&mut self.query, params).await?;
+        match exact.filter(|_| self.query.linked.is_empty()) {
+            Some(listed) => Ok(listed),
+            None => self.page().await,
+        }
+    }
+
+    /// A `+` in a filter is literal; if no record matches, it is tried as a form-encoded space.
+    async fn page_in_either_form(&mut self, as_form: RecordQuery) -> Result<Listed, Problem> {
+        let listed = self.page().await?;
+        if !listed.page.heads.is_empty() {
             return Ok(listed);
         }
         let typed = std::mem::replace(&mut self.query, as_form);

@@ -105,7 +105,11 @@ impl Criteria {
         ];
         let mut filters: Vec<_> =
             optional.into_iter().filter_map(|(key, value)| Some(key.is(value?))).collect();
-        filters.extend(query.contact.iter().map(|(key, value)| Key::Contact(key).is(value)));
+        for attribute @ (key, value) in &query.contact {
+            let linked = query.linked.get(attribute).into_iter().flatten();
+            let granted = linked.map(|(_, session)| session.0).collect();
+            filters.push(Filter { granted, ..Key::Contact(key).is(value) });
+        }
         filters.extend(self.tags.iter().map(|tag| Key::Tag.is(tag)));
         for (key, given) in &self.data {
             // A plus may be meant literally or as a space.

@@ -3,6 +3,7 @@
 mod flows;
 mod imports;
 mod random;
+mod survivors;
 mod values;
 
 use serde_json::{Value, json};

@@ -37,7 +37,7 @@ pub struct Contacts {
     #[key(List(Choice(&KINDS)), default = KINDS.map(|(_, kind)| kind).to_vec())]
     pub identify: Vec<IdentifyBy>,
     /// The country of phone numbers in national form, such as `DE`. Without it, only numbers that start with
-    /// `+` identify a customer.
+    /// `+` or `00` identify a customer.
     #[key(phone_region())]
     pub phone_region: Option<String>,
     /// Placeholder values that never identify anyone, such as `none@example.com`.

@@ -28,6 +28,10 @@ fn a_service_overrides_the_defaults() {
 fn warnings_name_the_better_setting() {
     let flow = |step: &str| format!("flow = \"f\"\n[flow]\nf = [{{ step = \"a\", {step} }}]");
     let hours = "hours = \"office\"\n";
+    let sms = "[channel.sms]\nkind = \"twilio\"\nservice = \"s\"\naccount_sid = \"AC1\"\n\
+               auth_token = \"file:token\"\nfrom = \"+15550100123\"\n";
+    assert!(warnings(sms).contains("set `phone_region` in [contacts]"));
+    assert!(!warnings(&format!("phone_region = \"DE\"\n{sms}")).contains("phone_region"));
     for (more, expected) in [
         (hours.to_owned(), "set leave_message = true"),
         (format!("{hours}leave_message = false"), ""),

@@ -92,7 +92,7 @@ fn parsed(text: &str, origin: Origin) -> Parsed {
 #[test]
 fn every_secret_can_be_a_reference_which_an_export_keeps() {
     let Parsed { mut center, warnings, .. } = parsed(&references(), Origin::New);
-    assert_eq!(warnings, []);
+    assert!(warnings.iter().all(|warning| warning.message.contains("phone_region")), "{warnings:?}");
     assert_eq!(good(&export(&center)), center);
     assert_eq!(center.clone().resolve_secrets(&SecretFiles::new()).len(), TEMPLATE.matches('<').count());
 

@@ -19,7 +19,7 @@ pub mod queues;
 pub mod request;
 pub mod staffing;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures_util::future::join;
@@ -221,6 +221,8 @@ pub struct RecordQuery {
     pub states: Vec<RecordState>,
     /// Contact attributes and their values.
     pub contact: Vec<(String, String)>,
+    /// For entries of `contact`, the conversations that match without that attribute, and when they began.
+    pub linked: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
     /// A channel or webhook to which a delivery has failed.
     pub undelivered: Option<String>,
     /// The page size, 1 to 500.

@@ -1,6 +1,6 @@
 //! Links the records that were created below level 3, oldest first, and replaces their clear-text rows in
 //! `record_index` with hashed ones. It stores its progress, so the next directory continues where this one
-//! ends.
+//! ends. When a phone region is added, it links the records whose phone number has become readable.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -9,6 +9,7 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 
 use super::{Attempt, Directory, IN_FLIGHT};
+use crate::contact::phone_regions;
 use crate::limits;
 use crate::shard::history::records::{FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month};
 use crate::store::contacts::{Backfill, rows};
@@ -57,48 +58,84 @@ impl Directory {
         }
     }
 
-    /// Waits for level 3, and then runs the backfill to its end.
+    /// Waits for level 3, and then runs the backfill to its end, and again whenever a phone region is added.
     pub(super) async fn backfill(&self) {
         self.level_reached(crate::contact::LEVEL).await;
-        while let Err(error) = self.resume_backfill().await {
-            tracing::warn!(error = %error, "the contact backfill failed; retrying");
-            self.services.runtime.sleep(Duration::from_millis(limits::REWRITE_MAX)).await;
+        loop {
+            let regions = self.phone_regions();
+            while let Err(error) = self.resume_backfill(&regions).await {
+                tracing::warn!(error = %error, "the contact backfill failed; retrying");
+                self.services.runtime.sleep(Duration::from_millis(limits::REWRITE_MAX)).await;
+            }
+            loop {
+                let version = self.services.centers.current().version;
+                if self.phone_regions() != regions {
+                    break;
+                }
+                self.services.centers.renewed(version).await;
+            }
         }
     }
 
-    async fn resume_backfill(&self) -> Attempt<()> {
-        let runtime = &self.services.runtime;
+    /// The configured regions, as [`Backfill::phone_regions`] stores them.
+    fn phone_regions(&self) -> Option<String> {
+        let center = self.services.centers.current();
+        let regions: Vec<&str> = phone_regions(&center).into_iter().flatten().collect();
+        self.tracks_sources().then(|| regions.join(","))
+    }
+
+    /// A pass over the records of earlier configurations that has not begun.
+    fn new_pass(&self, phone_regions: Option<String>) -> Backfill {
+        let config = self.services.centers.current().version;
+        Backfill {
+            stamp: 0,
+            config,
+            until: self.services.runtime.now().plus(RAISE_SPREADS),
+            reached: FIRST_RECORD,
+            last: None,
+            records: 0,
+            // A store whose first configuration has level 3 holds no earlier records.
+            is_finished: config <= 1,
+            phone_regions,
+            is_repeat: false,
+        }
+    }
+
+    async fn resume_backfill(&self, regions: &Option<String>) -> Attempt<()> {
         let mut progress = match self.services.contacts().backfill().await? {
             Some(progress) => progress,
             None => {
-                let config = self.services.centers.current().version;
-                let until = runtime.now().plus(RAISE_SPREADS);
-                // A store whose first configuration has level 3 holds no earlier records.
-                let is_finished = config <= 1;
-                let mut progress = Backfill {
-                    stamp: 0,
-                    config,
-                    until,
-                    reached: FIRST_RECORD,
-                    last: None,
-                    records: 0,
-                    is_finished,
-                };
+                let mut progress = self.new_pass(regions.clone());
                 self.store_progress(&mut progress).await?;
                 progress
             }
         };
+        self.finish_pass(&mut progress).await?;
+        let Some(current) = regions.as_deref().filter(|_| *regions != progress.phone_regions) else {
+            return Ok(());
+        };
+        let known = progress.phone_regions.as_deref().unwrap_or(current);
+        if current.split(',').any(|region| !known.contains(region)) {
+            progress = Backfill { stamp: progress.stamp, is_repeat: true, ..self.new_pass(None) };
+        }
+        progress.phone_regions.clone_from(regions);
+        self.store_progress(&mut progress).await?;
+        self.finish_pass(&mut progress).await
+    }
+
+    async fn finish_pass(&self, progress: &mut Backfill) -> Attempt<()> {
+        let runtime = &self.services.runtime;
         if progress.is_finished {
             return Ok(());
         }
         let _running = Running;
         tracing::info!(count = progress.records, "the contact backfill is linking earlier records");
-        while self.backfill_page(&mut progress).await? {}
+        while self.backfill_page(progress).await? {}
         let left = progress.until.since(runtime.now()).min(RAISE_SPREADS);
         runtime.sleep(Duration::from_millis(left)).await;
-        while self.backfill_page(&mut progress).await? {}
+        while self.backfill_page(progress).await? {}
         progress.is_finished = true;
-        self.store_progress(&mut progress).await?;
+        self.store_progress(progress).await?;
         tracing::info!(count = progress.records, "the contact backfill has finished");
         Ok(())
     }
@@ -124,8 +161,9 @@ impl Directory {
         };
         for records in page.chunks(AT_ONCE) {
             self.yield_to_requests().await;
-            let config = progress.config;
-            try_join_all(records.iter().map(|record| self.backfill_record(record.1, config))).await?;
+            let (config, is_repeat) = (progress.config, progress.is_repeat);
+            try_join_all(records.iter().map(|record| self.backfill_record(record.1, config, is_repeat)))
+                .await?;
         }
         (progress.reached, progress.last) = (reached, Some(last));
         progress.records += page.len() as u64;
@@ -161,7 +199,7 @@ impl Directory {
         Ok(Vec::new())
     }
 
-    async fn backfill_record(&self, session: SessionId, config: u64) -> Attempt<()> {
+    async fn backfill_record(&self, session: SessionId, config: u64, is_repeat: bool) -> Attempt<()> {
         let reader = self.services.contacts();
         let Some(head) = reader.head(session).await?.filter(|head| head.config < config) else {
             return Ok(());
@@ -170,6 +208,9 @@ impl Directory {
         let guard = self.lock_subjects(&[session.0], &conversation.identifiers).await;
         self.ensure_link(&conversation, None, None).await?;
         drop(guard);
+        if is_repeat {
+            return Ok(());
+        }
         let (id, month) = (JournalId::Session(session), month(head.started));
         let (mut hashed, mut clear) = (Vec::new(), Vec::new());
         for (key, value) in &head.contact {

@@ -143,7 +143,7 @@ impl Directory {
     pub(super) async fn withdraw(&self, conversation: &Conversation) -> Attempt<()> {
         let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
         let Some(link) = self.services.contacts().link(conversation.session).await? else { return Ok(()) };
-        if let Some(_guard) = self.leave_profile(conversation, &link).await? {
+        if let Some(_guard) = self.leave_profile(conversation, &link, true).await? {
             self.store_link(conversation, Link { supplied: Some(Supplied::default()), ..link }).await?;
         }
         Ok(())
@@ -176,10 +176,14 @@ impl Directory {
         &self,
         conversation: &Conversation,
         link: &Link,
+        is_erased: bool,
     ) -> Attempt<Option<Guard<'_>>> {
         let (guard, mut found) = self.lock_candidates(&[link.contact]).await?;
         let Some(before) = found.pop() else { return Ok(None) };
-        let (remainder, _) = self.without(&before, conversation, link).await?;
+        let (mut remainder, _) = self.without(&before, conversation, link).await?;
+        if is_erased {
+            remainder.mark_shared(&link.visit(conversation).supplied);
+        }
         let first = before.identifiers().into_iter().next();
         self.store_remainder(&before, remainder, (first, conversation.session)).await?;
         Ok(Some(guard))

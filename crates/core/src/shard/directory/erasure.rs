@@ -35,6 +35,7 @@ impl Directory {
         let (reader, mut erased) = (self.services.contacts(), ContactErased::default());
         let (mut round, mut identifiers) = (Vec::<HistoryRow>::new(), Vec::new());
         loop {
+            self.relink_survivors(request, &round).await?;
             let subjects: Vec<_> = round.iter().map(HistoryRow::id).chain([request.contact.0]).collect();
             let _subjects = self.lock_subjects(&subjects, &identifiers).await;
             let (_contacts, contact) = self.lock_merged(request.contact).await?;
@@ -96,8 +97,8 @@ impl Directory {
         Ok(is_item)
     }
 
-    /// Links a conversation that stays to its own contact. Its link row is not deleted, because the tombstone
-    /// would hide a link that staff set later.
+    /// Links a conversation that stays, and has got no other contact, to its own. Its link row is not deleted,
+    /// because the tombstone would hide a link that staff set later.
     async fn detach(&self, contact: &Contact, session: SessionId, row: &HistoryRow) -> Attempt<()> {
         let (head, link) = self.services.contacts().stored_head_and_link(session).await?;
         let Some(link) = link.filter(|link| contact.profile(link.contact).is_some()) else { return Ok(()) };

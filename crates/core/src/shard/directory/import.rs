@@ -68,7 +68,7 @@ impl Directory {
         if let Some(old) = old.as_ref().filter(|old| old.requests.is_empty() && old.contact != link.contact)
             && reader.stored_contact(link.contact).await?.is_some()
         {
-            self.leave_profile(&reader.conversation(&head), old).await?;
+            self.leave_profile(&reader.conversation(&head), old, false).await?;
         }
         let Some(_guard) = self.add_history(link.contact, &head.unit, head.started).await? else {
             return self.absence(link.contact).await;

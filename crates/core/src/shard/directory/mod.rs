@@ -14,6 +14,7 @@
 //! | `changes` | Edits, notes, merges, splits and items |
 //! | `import` | Contacts and links from another store |
 //! | `erasure` | Unlinks erased conversations, and erases contacts |
+//! | `survivors` | Finds another contact for a conversation that an erasure leaves |
 //! | `spreadsheet` | Applies a row of a spreadsheet import |
 //! | `backfill` | Links the records that were created below level 3 |
 //! | `prefixes` | The rows that find contacts by prefix, and their backfill |
@@ -30,6 +31,7 @@ mod names;
 mod prefixes;
 mod selection;
 mod spreadsheet;
+mod survivors;
 mod tags;
 #[cfg(test)]
 pub(in crate::shard) mod tests;

@@ -123,7 +123,8 @@ pub async fn list(
     let mut walk = Walk::begin(query, now);
     if let Some(name) = &query.undelivered {
         walk.indexes = vec![undelivered_list(name)];
-    } else if let Some((key, value)) = query.contact.first() {
+    } else if let Some(attribute @ (key, value)) = query.contact.first() {
+        walk.linked.extend(query.linked.get(attribute).into_iter().flatten());
         walk.indexes = contacts.record_lists(clear_list(key, value), (key, value)).await?;
     }
     let mut page = RecordPage::default();
@@ -185,13 +186,18 @@ pub fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
             .is_none_or(|code| head.disposition.as_deref().map(fold) == Some(fold(code)))
         && query.undelivered.as_ref().is_none_or(|name| head.undelivered.iter().any(|own| own.name == *name))
         && (query.states.is_empty() || query.states.contains(&head.state))
-        && query.contact.iter().all(|(key, value)| head.contact.get(key) == Some(value))
+        && query.contact.iter().all(|attribute @ (key, value)| {
+            head.contact.get(key) == Some(value)
+                || query.linked.get(attribute).is_some_and(|linked| linked.contains(&(head.started, head.id)))
+        })
 }
 
 /// A walk backward through the months of one index.
 struct Walk {
     /// One index, or its clear-text and hashed forms while the backfill runs.
     indexes: Vec<String>,
+    /// Conversations that are listed as if the index had them.
+    linked: Vec<(Time, SessionId)>,
     month: Date,
     last: Date,
     from: Bytes,
@@ -208,6 +214,7 @@ impl Walk {
             .map_or_else(Bytes::new, |to| index_key(Time(to.0), &JournalId::Session(SessionId([0; 16]))));
         let mut walk = Self {
             indexes: vec![best_index(query)],
+            linked: Vec::new(),
             month: first(date(newest)),
             last: first(oldest),
             from: start,
@@ -233,7 +240,11 @@ impl Walk {
 
     /// The next rows of this month, from all indexes in one order.
     async fn read(&self, rows: &dyn Rows) -> Result<ListPage, ReadError> {
-        let mut found = ListPage::default();
+        let linked = self.linked.iter().filter(|(at, _)| first(date((*at).max(FIRST_RECORD))) == self.month);
+        let keys = linked.map(|(at, session)| index_key(*at, &JournalId::Session(*session)));
+        let row = |clustering| Row { clustering, value: Bytes::new() };
+        let mut found =
+            ListPage { rows: keys.filter(|key| *key >= self.from).map(row).collect(), next: None };
         for index in &self.indexes {
             let slice = Slice {
                 table: Table::RecordIndex,

@@ -151,7 +151,7 @@ impl ContactReader {
         contact: &Contact,
         units: &[String],
         limit: usize,
-    ) -> Result<Vec<SessionId>, ReadError> {
+    ) -> Result<Vec<(Time, SessionId)>, ReadError> {
         let (mut rows, mut years) = (Vec::new(), contact.years());
         while rows.len() < limit
             && let Some(year) = years.pop_last()
@@ -159,7 +159,7 @@ impl ContactReader {
             rows.extend(self.history_rows(contact, year, None, limit - rows.len()).await?);
         }
         let session = |(row, unit): (HistoryCursor, String)| match row.subject {
-            Subject::Conversation(session) => units.contains(&unit).then_some(session),
+            Subject::Conversation(session) => units.contains(&unit).then_some((row.at, session)),
             Subject::Item(_) => None,
         };
         Ok(rows.into_iter().filter_map(session).collect())

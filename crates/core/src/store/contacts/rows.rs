@@ -39,6 +39,12 @@ pub struct Backfill {
     pub records: u64,
     #[store(7)]
     pub is_finished: bool,
+    /// The phone regions under which the records were read, separated by commas; `None` below level 4.
+    #[store(170, level = 4)]
+    pub phone_regions: Option<String>,
+    /// Whether this is a later pass, for a new phone region. It only links records.
+    #[store(171, level = 4)]
+    pub is_repeat: bool,
 }
 
 /// The value of a history row.

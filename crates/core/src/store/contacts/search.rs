@@ -35,7 +35,13 @@ impl ContactReader {
             return self.collect(listed, |contact| contact.is_visible_in(units) && is_holder(contact)).await;
         };
         let whole = SearchTerm::new(name, Vec::new());
-        let words: Vec<_> = names::words(name).iter().map(|word| SearchTerm::start_of_name(word)).collect();
+        let mut words: Vec<_> =
+            names::words(name).iter().map(|word| SearchTerm::start_of_name(word)).collect();
+        let titles = words.iter().position(|word| !word.is_title()).unwrap_or(0);
+        // `Fr. M.` is more likely the start of a name.
+        if words[titles..].iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial()) {
+            words.drain(..titles);
+        }
         let is_indexed = self.prefix_progress().await?.is_finished();
         listed.extend(self.listing(&whole, is_indexed).await?.ids);
         let listings = self.listings(&words, is_indexed).await?;

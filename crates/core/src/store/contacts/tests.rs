@@ -71,6 +71,8 @@ fn rows_match_their_golden_lines() {
         last: Some(SESSION),
         records: 3,
         is_finished: true,
+        phone_regions: None,
+        is_repeat: false,
     };
     let [item_history, _, item_row] = rows::put_item(&item, 9);
     let writes = [

@@ -14,7 +14,7 @@ use crate::edge::auth::password::temporary;
 use crate::node::cli::Wrong;
 use crate::node::config::{DEFAULT_FILE, Flags, Sources, load};
 use crate::node::exit::Exit;
-use crate::text::encoding;
+use crate::text::{encoding, phone};
 
 const SETTINGS: &str = include_str!("holdfast.toml");
 /// The `store.directory` of [`SETTINGS`].
@@ -31,7 +31,7 @@ missing. Otherwise the admin is named `admin`, and the password is read from sta
 
 Examples:
   holdfast init
-  holdfast init /srv/holdfast --admin ann@example.com --password-file password.txt")]
+  holdfast init /srv/holdfast --admin ann@example.com --password-file password.txt --phone-region DE")]
 pub struct Init {
     /// Directory for the files; it is created if necessary
     #[arg(value_name = "DIR", default_value = ".")]
@@ -42,6 +42,9 @@ pub struct Init {
     /// File containing that admin's password, of at least 8 characters
     #[arg(long, value_name = "FILE")]
     password_file: Option<PathBuf>,
+    /// Country of the phone numbers that customers write without a country code, such as DE
+    #[arg(long, value_name = "COUNTRY", value_parser = region)]
+    phone_region: Option<String>,
 }
 
 /// Writes and validates the files, and prints the next steps.
@@ -57,7 +60,8 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let (key, key_hash) = secrets::new_key()?;
     // The name is checked before the password is typed, with a hash that is never written.
     check(&center_text(&admin, &temporary(0).hash, &key_hash))?;
-    let center = center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash);
+    let contacts = contacts_text(phone_region(options)?.as_deref());
+    let center = center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash) + &contacts;
     check(&center)?;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
     let mut written = Vec::new();
@@ -91,6 +95,45 @@ fn admin_name(options: &Init) -> anyhow::Result<String> {
     }
     let name = name.trim();
     Ok(if name.is_empty() && options.admin.is_none() { DEFAULT_ADMIN } else { name }.to_owned())
+}
+
+fn region(typed: &str) -> Result<String, &'static str> {
+    let code = typed.trim().to_ascii_uppercase();
+    if phone::is_region(&code) {
+        Ok(code)
+    } else {
+        Err("must be a two-letter country code, such as DE or GB")
+    }
+}
+
+/// Servers often have the locale `en_US` wherever they are, so it is only a suggestion at a terminal.
+fn phone_region(options: &Init) -> anyhow::Result<Option<String>> {
+    if options.phone_region.is_some() || !std::io::stdin().is_terminal() {
+        return Ok(options.phone_region.clone());
+    }
+    let suggested = ["LC_ALL", "LC_TELEPHONE", "LANG"]
+        .into_iter()
+        .find_map(|name| region(std::env::var(name).ok()?.split(['_', '.', '@']).nth(1)?).ok());
+    loop {
+        let (shown, mut typed) = (suggested.as_deref().unwrap_or("none"), String::new());
+        eprint!("Country of your customers' phone numbers, such as DE, or none [{shown}]: ");
+        std::io::stdin().read_line(&mut typed)?;
+        match (typed.trim(), region(&typed)) {
+            ("", _) => return Ok(suggested),
+            ("none", _) => return Ok(None),
+            (_, Ok(code)) => return Ok(Some(code)),
+            (_, Err(why)) => eprintln!("The country {why}."),
+        }
+    }
+}
+
+fn contacts_text(region: Option<&str>) -> String {
+    let comment =
+        "\n# The country of phone numbers without a country code. Without it, they identify no customer.\n";
+    match region {
+        Some(code) => format!("{comment}[contacts]\nphone_region = \"{code}\"\n"),
+        None => format!("{comment}# [contacts]\n# phone_region = \"DE\"\n"),
+    }
 }
 
 fn password(options: &Init) -> anyhow::Result<String> {

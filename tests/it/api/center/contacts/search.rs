@@ -177,3 +177,63 @@ async fn contacts_of_level_3_are_found_before_and_after_the_raise() {
     until("the backfill", || async { is_indexed().then_some(()) }).await;
     check().await;
 }
+
+#[tokio::test]
+async fn all_searches_accept_digraphs_titles_and_a_name_with_an_identifier() {
+    let (node, staff) = start().await;
+    let contact =
+        add(&staff, "Jürgen Müller", &[("email", "jm@example.com"), ("phone", "+491713920010")]).await;
+    let other = add(&staff, "Anna Koehler", &[("email", "ak@example.com")]).await;
+    let session = chat(&node, &staff, "jm@example.com", "Toaster für Schröder und Baecker").await;
+    for typed in [
+        "Mueller",
+        "Juergen Müller",
+        "Herr Müller",
+        "Herr Dr. Mueller",
+        "Müller?",
+        "(jm@example.com).",
+        "jm@example",
+        "Müller jm@example.com",
+        "Dr. Mueller, 0171 3920010",
+    ] {
+        assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
+        for path in ["/v1/contacts", "/v1/admin/contacts"] {
+            assert_eq!(found(&staff, path, typed).await, [contact.as_str()], "{typed}");
+        }
+    }
+    assert_eq!(found(&staff, "/v1/contacts", "Frau Köhl").await, [other]);
+    for typed in ["Schroeder", "Bäcker", "schroed*"] {
+        assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
+    }
+    for typed in ["Herr", "Müller Herr", "Herr Toaster", "Müller ak@example.com", "jm@example.co"] {
+        assert!(history(&staff, typed).await.is_empty(), "{typed}");
+        assert!(found(&staff, "/v1/contacts", typed).await.is_empty(), "{typed}");
+    }
+}
+
+#[tokio::test]
+async fn a_filter_on_an_identifier_finds_the_conversations_of_its_contact() {
+    let (node, staff) = start().await;
+    add(&staff, "Lena", &[("email", "lena@example.com"), ("phone", "+491713920099")]).await;
+    let older = chat(&node, &staff, "lena@example.com", "toaster").await;
+    let newer = chat(&node, &staff, "Lena@Example.com", "blender").await;
+    let ignored = chat(&node, &staff, "none@example.com", "kettle").await;
+    let listed = async |who: &Agent, query: &str| {
+        column(&get(who, &format!("/v1/records?{query}")).await["records"], "/session")
+    };
+    let (other, agent) = (Agent::with_token(&node, OTHER_KEY), Agent::sign_in(&node, "ann").await);
+    for filter in
+        ["contact.email=lena@example.com", "contact.phone=0171+3920099", "contact.phone=+491713920099"]
+    {
+        assert_eq!(listed(&staff, filter).await, [newer.as_str(), older.as_str()], "{filter}");
+        assert_eq!(listed(&staff, &format!("{filter}&q=blender")).await, [newer.as_str()], "{filter}");
+        let first = get(&staff, &format!("/v1/records?{filter}&limit=1")).await;
+        let cursor = first["cursor"].as_str().expect("a cursor");
+        assert_eq!(listed(&staff, &format!("{filter}&cursor={cursor}")).await, [older.as_str()], "{filter}");
+        assert!(
+            listed(&other, filter).await.is_empty() && listed(&agent, filter).await.is_empty(),
+            "{filter}"
+        );
+    }
+    assert_eq!(listed(&staff, "contact.email=none@example.com").await, [ignored]);
+}

@@ -52,7 +52,12 @@ impl Setup {
     }
 
     fn request(&self) -> ContactErasure {
-        ContactErasure { contact: self.member, keep: vec![self.held], unused_since: None }
+        ContactErasure {
+            contact: self.member,
+            keep: vec![self.held],
+            unused_since: None,
+            excluded_before: None,
+        }
     }
 
     async fn assert_erased(&self, owner: &Owner, when: &str) {
@@ -140,7 +145,12 @@ fn retention_erases_only_an_unchanged_contact_without_conversations() {
         let (reader, now) = (owner.node.router.contacts(), owner.clock.runtime().now());
         let (past, future) = (now.moved(-60_000), now.plus(60_000));
         let expire = async |since: Time| {
-            let request = ContactErasure { contact, keep: Vec::new(), unused_since: Some(since) };
+            let request = ContactErasure {
+                contact,
+                keep: Vec::new(),
+                unused_since: Some(since),
+                excluded_before: None,
+            };
             owner.eraser.erase_contact(request).await.unwrap().profiles
         };
         let is_due = async |before| {
@@ -170,7 +180,12 @@ fn retention_keeps_a_contact_whose_item_is_newer_than_its_profile() {
         let item = NewItem { unit, kind, at: Some(at), title, text: None, url: None };
         owner.change("recent", Change::AddItem { identifiers: vec![email("b")], item }).await.unwrap();
         for (since, erased) in [(at, Vec::new()), (at.plus(1), vec![contact, member])] {
-            let request = ContactErasure { contact, keep: Vec::new(), unused_since: Some(since) };
+            let request = ContactErasure {
+                contact,
+                keep: Vec::new(),
+                unused_since: Some(since),
+                excluded_before: None,
+            };
             assert_eq!(owner.eraser.erase_contact(request).await.unwrap().profiles, erased);
         }
     });

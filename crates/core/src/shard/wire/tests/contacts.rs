@@ -94,7 +94,12 @@ pub(super) fn requests() -> Vec<(&'static str, Request)> {
             }),
         )
     });
-    let erasure = ContactErasure { contact: CONTACT, keep: vec![SESSION], unused_since: Some(Time(9)) };
+    let erasure = ContactErasure {
+        contact: CONTACT,
+        keep: vec![SESSION],
+        unused_since: Some(Time(9)),
+        excluded_before: None,
+    };
     let all = changes.chain([
         ("contact-identify", ContactRequest::Identify(identify)),
         ("contact-unlink", ContactRequest::Unlink(SESSION)),

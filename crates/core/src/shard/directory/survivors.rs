@@ -1,0 +1,91 @@
+//! Identifies a conversation again when its contact is erased and the conversation is not, so that its customer's
+//! later exports and erasures still cover it.
+
+use super::selection::Selection;
+use super::{Attempt, Directory};
+use crate::contact::provenance::Supplied;
+use crate::contact::scope::Scope;
+use crate::contact::withdrawal::Departure;
+use crate::contact::{Contact, ContactErasure, Conversation, Identifier, Link, Profile};
+use crate::store::contacts::HistoryRow;
+use crate::types::SessionId;
+
+impl Directory {
+    /// The caller holds no lock. The contact is not changed, so a retry decides the same.
+    pub(super) async fn relink_survivors(
+        &self,
+        request: &ContactErasure,
+        rows: &[HistoryRow],
+    ) -> Attempt<()> {
+        let Some(excluded_before) = request.excluded_before else { return Ok(()) };
+        let (reader, sessions) = (self.services.contacts(), rows.iter().filter_map(HistoryRow::session));
+        let sessions: Vec<SessionId> = sessions.collect();
+        if sessions.is_empty() {
+            return Ok(());
+        }
+        let Some(contact) = reader.stored_contact(request.contact).await? else { return Ok(()) };
+        let mut held = Vec::new();
+        for session in &request.keep {
+            let visit = reader.visit(&contact, *session).await?;
+            held.extend(visit.map(|(_, visit)| visit.supplied.identifiers).unwrap_or_default());
+        }
+        for session in sessions {
+            let (Some(head), Some(link)) = reader.head_and_link(session).await? else { continue };
+            let Some((_, visit)) = reader.visit(&contact, session).await? else { continue };
+            let added = contact.added_through(session, &visit.supplied);
+            let Supplied { mut identifiers, name } = visit.supplied;
+            identifiers.extend(added);
+            let mut conversation = Conversation { identifiers, name, ..reader.conversation(&head) };
+            if head.started < excluded_before {
+                let departure = reader.departure(&conversation, &link);
+                let typed = std::mem::take(&mut conversation.identifiers);
+                for one in typed {
+                    if one.verified || self.is_only_survivors(&contact, &one, (&departure, &held)).await? {
+                        conversation.identifiers.push(one);
+                    }
+                }
+            }
+            self.identify_again(&contact, &conversation, link).await?;
+        }
+        Ok(())
+    }
+
+    /// Whether only conversations that stay have supplied an identifier. `held` has those of the conversations
+    /// that are erased when their hold ends.
+    async fn is_only_survivors(
+        &self,
+        contact: &Contact,
+        identifier: &Identifier,
+        (departure, held): (&Departure, &[Identifier]),
+    ) -> Attempt<bool> {
+        let Some(suppliers) = contact.sole_suppliers(identifier, departure) else { return Ok(false) };
+        for supplier in suppliers {
+            // Retention erases a conversation without withdrawing its values.
+            if self.services.contacts().head(supplier).await?.is_none() {
+                return Ok(false);
+            }
+        }
+        Ok(!held.iter().any(|other| identifier.finds(other)))
+    }
+
+    /// Does nothing if the link has changed since it was read. The erasure then deletes the old history row.
+    async fn identify_again(&self, erased: &Contact, conversation: &Conversation, old: Link) -> Attempt<()> {
+        let session = conversation.session;
+        let _subjects = self.lock_subjects(&[session.0], &conversation.identifiers).await;
+        if self.services.contacts().link(session).await?.as_ref() != Some(&old) {
+            return Ok(());
+        }
+        let scope =
+            Scope::of_customer(&self.services.centers.current(), &conversation.unit).except(erased.id());
+        let request = self.own_request("survive", session, xxhash_rust::xxh3::xxh3_64(&old.contact.0));
+        let fill =
+            |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started);
+        let Selection { profile, decision, .. } =
+            self.select_for(&scope, Some(conversation), &conversation.identifiers, request, fill).await?;
+        let (verified, decided, supplied) =
+            (decision.verified, decision.position, Some(Supplied::by(conversation)));
+        self.store_link(conversation, Link { contact: profile, verified, decided, supplied, ..old })
+            .await
+            .map(drop)
+    }
+}
