@@ -110,6 +110,9 @@ async fn complete(
 
 fn classify(problem: Problem) -> ImportError {
     count(&problem);
+    if let (Code::FileTooLarge, Some(limit)) = (problem.code, problem.limit) {
+        return ImportError::TooLarge(limit);
+    }
     ImportError::Rejected(match problem.code {
         Code::FileTooLarge | Code::FilesFull => AttachmentFailure::TooLarge,
         Code::FileType => AttachmentFailure::Type,

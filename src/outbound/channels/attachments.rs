@@ -54,6 +54,8 @@ pub struct IncomingFile {
 pub enum ImportError {
     /// The file breaks a rule of the service, or is infected.
     Rejected(AttachmentFailure),
+    /// The file is larger than this many bytes.
+    TooLarge(u64),
     /// It cannot be downloaded.
     Failed(String),
     /// A later attempt may succeed.
@@ -83,10 +85,11 @@ impl Channels {
     /// Ends when the conversation has been told the result, or could not be reached.
     async fn fetch_attachment(&self, download: &Download) {
         let mut backoff = BACKOFF.into_iter();
-        let why = loop {
+        let (why, largest) = loop {
             let cause = match self.import(download).await {
                 Ok(()) => return,
-                Err(ImportError::Rejected(why)) => break why,
+                Err(ImportError::Rejected(why)) => break (why, None),
+                Err(ImportError::TooLarge(limit)) => break (AttachmentFailure::TooLarge, Some(limit)),
                 Err(ImportError::Failed(cause)) => cause,
                 Err(ImportError::Temporary(cause)) => match backoff.next() {
                     Some(seconds) => {
@@ -98,10 +101,10 @@ impl Channels {
             };
             let (outside, session) = (&download.channel, download.session);
             tracing::warn!(outside, %session, error = cause, "cannot download a customer's file");
-            break AttachmentFailure::Unavailable;
+            break (AttachmentFailure::Unavailable, None);
         };
         let id = MessageId(format!("attachment-{:032x}", self.runtime.random()));
-        let act = Act::AttachmentFailed(AttachmentFailed { attachment: download.attachment, why });
+        let act = Act::AttachmentFailed(AttachmentFailed { attachment: download.attachment, why, largest });
         let request = ActRequest { by: Actor::System, id, after: None, act };
         // While the attachment is pending, its owner starts the download again.
         let _ = self.router.ask(system(), download.session, request).await;

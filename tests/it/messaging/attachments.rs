@@ -88,6 +88,7 @@ async fn the_size_limit_and_the_scanner_of_the_service_apply() {
     phone.send(Action::file("large.png", "image/png", &[PNG, &[0; 2_000]].concat())).await;
     let session = harness.session(&phone).await;
     assert_eq!(settled(&harness, &session, 1).await["why"], "too_large");
+    harness.received(&phone, |message| message.text.ends_with("Maximum size: 1KiB")).await;
     let was_scanned =
         || std::future::ready(harness.node.log().contains("scanner is unavailable").then_some(()));
     until("the scanner to be missed", was_scanned).await;

@@ -124,6 +124,8 @@ export default {
   "texts.idle": "Wird gesendet, bevor ein Chat wegen Inaktivität beendet wird.",
   "texts.again": "Wird gesendet, wenn der Agent gegangen ist und der Kunde wieder wartet.",
   "texts.closing": "Wird bei Geschäftsschluss an wartende Kunden gesendet, die noch bedient werden.",
+  "texts.file_too_large": "Ersetzt den Standardtext für abgelehnte Dateien, wenn die Datei zu groß ist. Die Grenze folgt darauf.",
+  "texts.file_too_many": "Ersetzt den Standardtext für abgelehnte Dateien, wenn es zu viele sind. Die Grenze folgt darauf.",
   "texts.file_rejected": "Wird auf einem Messaging-Kanal gesendet, wenn eine Datei des Kunden abgelehnt wird.",
   "texts.blocked": "Wird an einen gesperrten Besucher gesendet, bevor der Chat endet.",
   "texts.resume_subject": "Der Betreff einer Fortsetzungs-E-Mail.",

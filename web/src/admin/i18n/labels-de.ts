@@ -61,6 +61,8 @@ export default {
   fcm: "Firebase",
   fields: "Formular vor dem Chat",
   file_rejected: "Datei abgelehnt",
+  file_too_large: "Datei zu groß",
+  file_too_many: "Zu viele Dateien",
   files: "Dateien",
   first_reply: "Erste Antwort innerhalb von",
   flow: "Ablauf",

@@ -61,6 +61,8 @@ export default {
   fcm: "Firebase",
   fields: "Pre-chat form",
   file_rejected: "File rejected",
+  file_too_large: "File too large",
+  file_too_many: "Too many files",
   files: "Files",
   first_reply: "First reply within",
   flow: "Flow",

@@ -191,6 +191,8 @@ impl Service {
             ServiceText::Again => Some(&self.texts.again),
             ServiceText::Closing => Some(&self.texts.closing),
             ServiceText::FileRejected => Some(&self.texts.file_rejected),
+            ServiceText::FileTooLarge => Some(&self.texts.file_too_large),
+            ServiceText::FileTooMany => Some(&self.texts.file_too_many),
             ServiceText::Blocked => Some(&self.texts.blocked),
             ServiceText::ClosedReply => Some(&self.texts.closed_reply),
             ServiceText::NextOpening => Some(&self.texts.next_opening),

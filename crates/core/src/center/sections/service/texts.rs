@@ -72,6 +72,12 @@ pub struct Texts {
         default = "We could not accept your file. Please try another format or a smaller file."
     )]
     pub file_rejected: Label,
+    /// Sent instead of the default `file_rejected` if the file is too large. The size limit follows it.
+    #[key(message(), default = "We could not accept your file. Maximum size:")]
+    pub file_too_large: Label,
+    /// Sent instead of the default `file_rejected` if there are too many files. Their limit follows it.
+    #[key(message(), default = "We could not accept your file. Maximum number of files per conversation:")]
+    pub file_too_many: Label,
     /// Sent to a blocked web visitor before the chat is closed.
     #[key(message(), default = "Chat is not available. Please contact us in another way.")]
     pub blocked: Label,
@@ -153,6 +159,10 @@ pub enum ServiceText {
     Closing,
     /// `texts.file_rejected`
     FileRejected,
+    /// `texts.file_too_large`
+    FileTooLarge,
+    /// `texts.file_too_many`
+    FileTooMany,
     /// `texts.blocked`
     Blocked,
     /// `texts.closed_reply`
@@ -195,6 +205,8 @@ impl ServiceText {
             Self::Again => "texts.again",
             Self::Closing => "texts.closing",
             Self::FileRejected => "texts.file_rejected",
+            Self::FileTooLarge => "texts.file_too_large",
+            Self::FileTooMany => "texts.file_too_many",
             Self::Blocked => "texts.blocked",
             Self::ClosedReply => "texts.closed_reply",
             Self::NextOpening => "texts.next_opening",

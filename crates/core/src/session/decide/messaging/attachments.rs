@@ -1,6 +1,6 @@
 //! Settles pending attachments: each ends with a file notice or with `AttachmentFailed`.
 
-use crate::center::{FileRefusal, Files, ServiceText};
+use crate::center::{FileRefusal, Files, ServiceText, write_size};
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
     Actor, AttachmentFailed, AttachmentFailure, AttachmentStored, EventKind, MessageMeta, Notice,
@@ -42,7 +42,10 @@ impl DecisionBuilder<'_> {
                     self.on_file_answer(&stored.name);
                 }
             }
-            Err(refusal) => self.fail_attachment(pending.seq, refusal.into()),
+            Err(FileRefusal::TooLarge { limit }) => {
+                self.fail_attachment(pending.seq, AttachmentFailure::TooLarge, Some(limit))
+            }
+            Err(refusal) => self.fail_attachment(pending.seq, refusal.into(), None),
         }
         Ok(())
     }
@@ -53,21 +56,21 @@ impl DecisionBuilder<'_> {
         failed: &AttachmentFailed,
     ) -> Result<(), Refusal> {
         require_system(caller)?;
-        self.fail_attachment(failed.attachment, failed.why);
+        self.fail_attachment(failed.attachment, failed.why, failed.largest);
         Ok(())
     }
 
     /// Bounds the state while downloads are slower than the customer.
     pub(in crate::session::decide) fn fail_excess_attachments(&mut self) {
         while let Some(seq) = self.state.messaging.attachments.pending.get(PENDING_MAX).map(|it| it.seq) {
-            self.fail_attachment(seq, AttachmentFailure::NotAllowed);
+            self.fail_attachment(seq, AttachmentFailure::NotAllowed, None);
         }
     }
 
     /// Gives up the downloads, so that the conversation can stop.
     pub(in crate::session::decide) fn fail_pending_attachments(&mut self) {
         while let Some(seq) = self.state.messaging.attachments.pending.first().map(|it| it.seq) {
-            self.fail_attachment(seq, AttachmentFailure::Unavailable);
+            self.fail_attachment(seq, AttachmentFailure::Unavailable, None);
         }
     }
 
@@ -86,15 +89,36 @@ impl DecisionBuilder<'_> {
         rules.admit(self.state.files_sent(), is_served, stored.bytes)
     }
 
-    fn fail_attachment(&mut self, attachment: Seq, why: AttachmentFailure) {
+    fn fail_attachment(&mut self, attachment: Seq, why: AttachmentFailure, largest: Option<u64>) {
         let Some(pending) = self.state.pending_attachment(attachment) else { return };
         let should_notify = !pending.external
             && !self.state.messaging.attachments.has_failed
             && self.state.phase == Phase::Online;
-        self.system(Audience::All, EventKind::AttachmentFailed(AttachmentFailed { attachment, why }));
+        self.system(
+            Audience::All,
+            EventKind::AttachmentFailed(AttachmentFailed { attachment, why, largest: None }),
+        );
         if should_notify {
-            self.say_service_text(ServiceText::FileRejected);
+            self.explain_rejection(why, largest);
         }
+    }
+
+    /// Names the limit that a file exceeded, unless the service has only its own general text.
+    fn explain_rejection(&mut self, why: AttachmentFailure, largest: Option<u64>) {
+        let service = self.rules.service;
+        let count = Files::or_default(service.files.as_ref(), true).count;
+        let is_full =
+            why == AttachmentFailure::NotAllowed && count > 0 && self.state.files_sent().count >= count;
+        let limit = match largest {
+            Some(bytes) => Some((ServiceText::FileTooLarge, write_size(bytes))),
+            None => is_full.then(|| (ServiceText::FileTooMany, count.to_string())),
+        };
+        let has_own_text = service.is_customized(ServiceText::FileRejected);
+        let text = match limit.filter(|(which, _)| !has_own_text || service.is_customized(*which)) {
+            Some((which, limit)) => format!("{} {limit}", self.service_text(which)),
+            None => self.service_text(ServiceText::FileRejected),
+        };
+        self.say(&text);
     }
 }
 

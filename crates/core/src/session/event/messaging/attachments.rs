@@ -40,6 +40,10 @@ pub struct AttachmentFailed {
     pub attachment: Seq,
     #[row(2)]
     pub why: AttachmentFailure,
+    /// The size that the file exceeded, for the text to the customer. The file store may have set it.
+    #[peer(150)]
+    #[store(skip)]
+    pub largest: Option<u64>,
 }
 
 /// Why a file was not stored.

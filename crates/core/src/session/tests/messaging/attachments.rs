@@ -83,7 +83,7 @@ fn only_the_first_result_of_the_system_counts() {
     play.ask(Actor::System, stored(seqs[0], "image/jpeg"));
     let last = play.session.seq();
     play.ask(Actor::System, stored(seqs[0], "image/png"));
-    let failed = AttachmentFailed { attachment: seqs[0], why: AttachmentFailure::Unavailable };
+    let failed = AttachmentFailed { attachment: seqs[0], why: AttachmentFailure::Unavailable, largest: None };
     play.ask(Actor::System, Act::AttachmentFailed(failed));
     assert_eq!((play.session.seq(), play.session.files_sent().count), (last, 1));
 }
@@ -103,6 +103,8 @@ fn the_file_rules_apply_and_an_album_gets_one_notice() {
     let later = add_pending(&mut play);
     play.ask(Actor::System, stored(later, "image/png"));
     assert_eq!(rejection_notices(&play), 2);
+    let said = |event: &EventKind| matches!(event, EventKind::Message { text, .. } if text.ends_with("conversation: 1"));
+    assert!(play.events.iter().any(|event| said(&event.what)), "the last notice names the limit");
 }
 
 #[test]

@@ -139,7 +139,7 @@ fn redaction() -> MessageRedacted {
 
 pub(super) fn events() -> Vec<(&'static str, Event)> {
     let pending = Box::new(AttachmentPending { media: media(), meta: meta() });
-    let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::TooLarge };
+    let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::TooLarge, largest: None };
     let others = [
         ("attachment-pending", EventKind::AttachmentPending(pending)),
         ("attachment-failed", EventKind::AttachmentFailed(failed)),
@@ -203,7 +203,7 @@ pub(crate) fn acts() -> Vec<(&'static str, Act)> {
     let removal = RemoveDeliveryTarget { kind: TargetKind::Push, id, device: Some("phone".into()), why };
     let (file, name, mime) = ("f1".into(), "a.pdf".into(), "application/pdf".into());
     let stored = AttachmentStored { attachment: SEQ, file, name, bytes: 9, mime };
-    let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected };
+    let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected, largest: None };
     let reservation = Some(PullReservation { id: ReservationId(7), deadline: Time(99) });
     let (birth, nick) = (Box::new(birth()), "Kim".into());
     let start =
