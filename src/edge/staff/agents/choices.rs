@@ -89,6 +89,8 @@ struct ServiceChoice<'a> {
     /// Whether its conversations can be parked.
     #[serde(rename = "async")]
     is_async: bool,
+    /// Whether it takes messages. A left message can be parked too.
+    leave_message: bool,
     /// The default time until a parked conversation is due, in seconds.
     park_for_s: u64,
     /// How long an agent can retract a web message, in seconds; 0 if retraction is off.
@@ -219,6 +221,7 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
                 dispositions: &known.dispositions,
                 steps: steps(center, known),
                 is_async: known.asynchronous.enabled,
+                leave_message: center.features(known).leave_message,
                 park_for_s: known.asynchronous.park_for / 1_000,
                 retract_within_s: known.retract_within / 1_000,
             })

@@ -6,7 +6,7 @@ use crate::center::{ServiceText, Timers};
 use crate::limits;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd};
 use crate::session::{Decision, DecisionContext, Phase, Presence, Present, Session};
-use crate::types::{Audience, PartyId, Seq, Time};
+use crate::types::{Audience, PartyId, Role, Seq, Time};
 
 /// Typing defers an idle deadline until this long after the last keystroke: `idle_close_after`, within these
 /// bounds in milliseconds.
@@ -134,7 +134,9 @@ impl Session {
         } else if here.away.is_none() {
             each(quiet.plus(timers.absent_after), Due::Away(party, presence.last_handed(party)));
         } else if !self.never_leaves(here, rules.service) {
-            each(quiet.plus(timers.leave_after), Due::Absent(party));
+            let is_kept =
+                here.party.role == Role::Customer && self.keeps_question(rules.center, rules.service);
+            each(quiet.plus(timers.leave_after), if is_kept { Due::Slow } else { Due::Absent(party) });
         }
     }
 

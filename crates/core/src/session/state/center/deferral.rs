@@ -2,6 +2,7 @@
 //!
 //! The mark is userdata, so that flows, webhooks and staff see it without an event of its own.
 
+use crate::center::flow::steps::Step;
 use crate::center::{Center, Service};
 use crate::codec::Row;
 use crate::session::{Phase, Session};
@@ -20,7 +21,7 @@ pub enum Deferral {
     #[peer(1)] Unstaffed,
     /// The queue was full.
     #[peer(2)] Full,
-    /// The customer waited for `leave_message_after`.
+    /// The customer waited for `leave_message_after`, or disconnected while waiting.
     #[peer(3)] Slow,
     /// Staff wrote to a customer who was not there.
     #[peer(4)] Reply,
@@ -74,8 +75,25 @@ impl Session {
 
     /// Whether it is deferred, and the customer has written nothing that an agent could answer.
     pub(crate) fn needs_message(&self) -> bool {
-        let has_message = self.park.customer_wrote > Seq(0) && !self.park.lacks_message;
-        self.deferral().is_some_and(|why| why != Deferral::Reply) && !has_message && self.channel().is_none()
+        self.deferral().is_some_and(|why| why != Deferral::Reply) && !self.has_message()
+    }
+
+    fn has_message(&self) -> bool {
+        self.park.customer_wrote > Seq(0) && !self.park.lacks_message || self.channel().is_some()
+    }
+
+    /// Whether the question of a queued customer becomes a left message if they disconnect.
+    pub(crate) fn keeps_question(&self, center: &Center, service: &Service) -> bool {
+        let step = self.flow.as_ref().and_then(|at| {
+            let (_, flow) = center.flow(&at.own.as_ref()?.flow)?;
+            flow.steps.get(flow.find(&at.step)?)
+        });
+        self.line.waiting
+            && self.deferral().is_none()
+            && self.has_message()
+            && !self.served_but(None)
+            && !step.is_some_and(Step::handles_timeout)
+            && center.features(service).leave_message
     }
 
     /// Whether it is deferred and kept, whether or not the customer stays.
@@ -108,7 +126,9 @@ impl Session {
         let customer = self.present.iter().find(|here| here.party.role == Role::Customer)?;
         let deadlines = center.reply_deadlines(service, self.place().unwrap_or(&service.queue));
         let emails = self.messaging.notify.email.as_deref();
-        let stays = self.channel().is_some() || self.never_leaves(customer, service);
+        let stays = self.channel().is_some()
+            || self.never_leaves(customer, service)
+            || self.keeps_question(center, service);
         Some(ReplyOutlook {
             deferred: self.deferral(),
             needs_message: self.needs_message() && !self.served_but(None),

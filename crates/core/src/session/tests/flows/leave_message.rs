@@ -88,6 +88,16 @@ fn a_visitor_is_queued_only_with_a_message() {
 }
 
 #[test]
+fn a_queued_question_is_kept_when_the_page_closes() {
+    let mut play = taking_messages("");
+    play.service.timers.leave_after = 60_000;
+    play.script("0:00 customer creates Hi");
+    assert_eq!(outlook(&play), ReplyOutlook::default());
+    play.script("0:01 customer disconnects\n2:00 clock");
+    assert_eq!((outlook(&play).deferred, play.session.queue()), (Some(Deferral::Slow), Some("support")));
+}
+
+#[test]
 fn a_silent_visitor_in_a_slow_queue_is_let_go() {
     let mut play = taking_messages("");
     play.script("0:00 customer creates\n34:00 clock");
