@@ -34,7 +34,7 @@ pub struct Args {
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("pace");
     machine::note_load(&mut report)?;
-    let corpus = corpus::ensure()?;
+    let corpus = corpus::ensure(&super::holdfast())?;
     let center = Center::write("pace", AGENTS, args.sessions.div_ceil(AGENTS) + 10)?;
     let server = Server::start(&folder().join("pace"), &center, true)?;
     let (empty, seconds) = (memory(server.pid())?, args.minutes * 60.0);

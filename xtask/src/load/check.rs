@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::step;
+use crate::cluster::Program;
 
 /// Judge the history that a load run wrote: was each message there once, in order, byte for byte?
 #[derive(Debug, clap::Args)]
@@ -16,14 +16,15 @@ pub struct Args {
     /// Fail unless at least this many messages were acknowledged
     #[arg(long, default_value_t = 1, value_name = "N")]
     expect: u64,
+    #[command(flatten)]
+    program: Program,
 }
 
 /// Builds, then becomes the checker, so that its exit code is ours.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     use std::os::unix::process::CommandExt as _;
-    step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
     let history = args.history.clone().unwrap_or_else(super::history);
-    let mut check = std::process::Command::new(step::target().join("release").join("holdfast"));
+    let mut check = std::process::Command::new(args.program.get()?);
     check.arg("check").arg(history).args(["--expect", &args.expect.to_string()]);
     Err(check.exec().into())
 }

@@ -13,6 +13,7 @@ use std::time::Duration;
 use anyhow::{Context as _, bail};
 use holdfast_testkit::node::Node;
 
+use crate::cluster::Program;
 use crate::{corpus, step};
 
 /// The longest wait for the node to be ready.
@@ -61,6 +62,8 @@ pub struct Args {
     store: Option<store::Kind>,
     #[command(flatten)]
     disturb: disturb::Disturb,
+    #[command(flatten)]
+    program: Program,
     /// Extra arguments for `holdfast load`
     #[arg(last = true)]
     load: Vec<String>,
@@ -78,15 +81,14 @@ pub fn history() -> PathBuf {
 
 /// Builds, starts, plays, stops; exits with the verdict's exit code.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
+    let holdfast = args.program.get()?;
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
-    let holdfast = step::target().join("release").join("holdfast");
     let mut load = Command::new(&holdfast);
     load.arg("load").arg("--history").arg(history());
     load.args(["--sessions", &args.sessions.to_string(), "--expect", &args.expect.to_string()]);
     match (args.synthetic, args.corpus.as_str()) {
         (true, _) => load.arg("--synthetic"),
-        (false, "chitchat") => load.arg("--corpus").arg(corpus::ensure()?),
+        (false, "chitchat") => load.arg("--corpus").arg(corpus::ensure(&holdfast)?),
         (false, file) => load.arg("--corpus").arg(file),
     };
     // A disturbed run plays until its time is over, and takes all conversations that it gets.
