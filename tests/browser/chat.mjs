@@ -164,7 +164,7 @@ async function story(node, person) {
   step("a customer comes while nobody is signed in");
   said.push("Is anybody there?");
   await customer.begin(node.public, "Maria", "Is anybody there?");
-  await customer.isTold(/signed in/i);
+  await customer.isTold(/No agent is available/);
   step("an agent signs in and takes the offer");
   await agent.signIn(node.staff, "ann", "holdfast-demo");
   await agent.accept();
@@ -187,10 +187,11 @@ async function story(node, person) {
   await restore(node, customer, agent);
   step("they finish");
   await exchange(customer, agent, "Thank you, goodbye");
-  const before = await judge(customer, agent);
   await customer.end();
-  await customer.page.getByRole("button", { name: "Start a new chat" }).waitFor();
+  await customer.page.getByRole("group", { name: "Your rating" }).waitFor();
   await agent.phase("wrap-up");
+  await agent.sees((await customer.messages()).at(-1).text);
+  const before = await judge(customer, agent);
   await customer.page.screenshot({ path: path.join(PICTURES, "customer.png") });
   await agent.page.screenshot({ path: path.join(PICTURES, "agent.png") });
   await agent.conclude("solved", "Parcel is at the depot");

@@ -24,6 +24,7 @@ export default defineConfig({
   retries: 0,
   // Each step has a shorter timeout of its own.
   timeout: 600_000,
+  expect: { timeout: 15_000 },
   reporter: "list",
   outputDir: path.join(PICTURES, "results"),
   use: {

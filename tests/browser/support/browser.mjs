@@ -11,9 +11,9 @@ const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.
 
 export const LAUNCH_OPTIONS = { executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--disable-gpu"] };
 
-/** Opens a page in a new context. */
-export async function openPage(browser, viewport = { width: 1280, height: 860 }) {
-  return (await browser.newContext({ viewport, locale: "en" })).newPage();
+/** Opens a page in a new context. `options` are those of Playwright, such as `locale`. */
+export async function openPage(browser, viewport = { width: 1280, height: 860 }, options = {}) {
+  return (await browser.newContext({ viewport, locale: "en", ...options })).newPage();
 }
 
 /** For commands outside the test runner: runs a story, which is given a function that opens the window of one more person. */

@@ -47,7 +47,7 @@ export const test = base.extend({
 
   /** Opens a page with its own cookies and storage. List it last, so that the pages close before the nodes stop. */
   person: async ({ browser }, use) => {
-    await use((viewport) => openPage(browser, viewport));
+    await use((viewport, options) => openPage(browser, viewport, options));
     await Promise.all(browser.contexts().map((context) => context.close()));
   },
 });

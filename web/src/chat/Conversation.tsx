@@ -1,18 +1,20 @@
 /** The running conversation: waiting in line, talking, the end and what can be done then. */
 
 import { Attach, Composer, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/index.ts";
-import { t } from "../i18n/index.ts";
 import { BubbleIcon, Button, DownloadIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
+import { t } from "./i18n.ts";
+import { Comment, Stars } from "./Survey.tsx";
+import { Waiting } from "./Waiting.tsx";
 
 export function Conversation({ chat, title }: { chat: Chat; title: string }) {
   const model = chat.model.value;
   const hasEnded = chat.ended.value !== "";
   // After the end the service may still ask something.
   const isOver = hasEnded && !chat.asks.value;
-  const place = chat.place.number.value;
-  const minutes = chat.place.minutes.value;
+  const survey = chat.survey.value;
+  const canWrite = !isOver || (chat.canReopen.value && survey !== "comment");
   return (
     <section id="chat" hidden={!model} aria-label={title}>
       {model && (
@@ -22,19 +24,17 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
           id="log"
           customer={isOver ? "over" : (text, answer) => model.send(text, { answer })}
         >
+          {survey === "stars" && <Stars model={model} />}
           <TypingIndicator model={model} />
           <Pending model={model} id="pending" onEdit={(text) => (chat.text.value = join(chat.text.value, text))} />
           <Uploads model={model} />
           {chat.ended.value === "token" && <p class="event">{t("refused.gone")}</p>}
         </Timeline>
       )}
-      <div id="queue" class="place" role="status" hidden={place === null}>
-        {place !== null && <b>{place ? t("wait.place", { count: place }) : t("wait.moment")}</b>}
-        {!!place && minutes !== null && <p>{t("wait.estimate", { count: minutes })}</p>}
-        {!!place && <p class="soft">{t("wait.more")}</p>}
-      </div>
+      <Waiting chat={chat} />
       <Notices chat={chat} />
-      {model && (!isOver || chat.canReopen.value) && (
+      {model && survey === "comment" && <Comment chat={chat} model={model} />}
+      {model && canWrite && (
         <Composer
           id="text"
           formId="composer"
@@ -45,8 +45,8 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
           onTyping={(on, text) => chat.typing(on, text)}
         />
       )}
-      <div id="after" hidden={!hasEnded || chat.canReopen.value}>
-        <Button primary id="again" icon={BubbleIcon} onClick={() => chat.again()}>
+      <div id="after" hidden={!hasEnded || chat.canReopen.value || survey === "comment"}>
+        <Button primary={!survey} id="again" icon={BubbleIcon} onClick={() => chat.again()}>
           {t("menu.new")}
         </Button>
         <Button icon={DownloadIcon} onClick={() => model && save(model, title)}>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { FieldShown } from "../api/index.ts";
-import { check } from "./Form.tsx";
+import type { FieldShown, ServiceShown } from "../api/index.ts";
+import { check, fieldsOf } from "./Form.tsx";
 
 const field = (name: string, more: Partial<FieldShown> = {}): FieldShown => ({
   name,
@@ -21,4 +21,20 @@ test("an address is looked at before it is sent", () => {
   const fields = [field("email", { kind: "email", required: false })];
   expect(Object.keys(check(fields, { email: "cora@" }))).toEqual(["email"]);
   expect(check(fields, { email: " cora@example.com " })).toEqual({});
+});
+
+const names = (service: Partial<ServiceShown>) =>
+  fieldsOf({ open: true, fields: [], ...service } as ServiceShown).map(({ name, required }) => `${name}${required ? "*" : ""}`);
+
+test("a question of the service keeps the name field", () => {
+  expect(names({})).toEqual(["name*"]);
+  expect(names({ fields: [field("order")] })).toEqual(["name", "order*"]);
+  expect(names({ fields: [field("order"), field("name")] })).toEqual(["order*", "name*"]);
+});
+
+test("a closed service asks for an address once, and only if it can send email", () => {
+  const closed = { open: false, leave_message: true };
+  expect(names(closed)).toEqual(["name*"]);
+  expect(names({ ...closed, reply_by_email: true })).toEqual(["name*", "email"]);
+  expect(names({ ...closed, reply_by_email: true, fields: [field("email")] })).toEqual(["name", "email*"]);
 });

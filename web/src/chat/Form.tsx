@@ -4,10 +4,11 @@ import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";
 import type { FieldShown as Asked, ServiceShown } from "../api/index.ts";
 import { draft } from "../conversation/index.ts";
-import { t } from "../i18n/index.ts";
 import { Store } from "../transport/index.ts";
 import { Button, Field } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
+import { t } from "./i18n.ts";
+import { takesMessage } from "./service.ts";
 import { known } from "./site/host.ts";
 
 const store = new Store("localStorage", "holdfast.");
@@ -21,8 +22,20 @@ const TYPES: Record<Asked["kind"], "text" | "email" | "tel"> = {
 };
 const COMPLETE: Record<string, string> = { name: "name", email: "email", phone: "tel" };
 
-/** The name, where the service does not say what it wants to know. */
-const NAME = (): Asked[] => [{ name: "name", label: t("form.name"), kind: "text", required: true, choices: [] }];
+/**
+ * The service's fields, with a name unless they have one; it is required only if there are no others. A message
+ * that can be answered by email also asks for the address.
+ */
+export function fieldsOf(service: ServiceShown | null): Asked[] {
+  const own = service?.fields ?? [];
+  const added = (field: Omit<Asked, "choices">) =>
+    own.some(({ name }) => name === field.name) ? [] : [{ ...field, choices: [] }];
+  const name = added({ name: "name", label: t("form.name"), kind: "text", required: own.length === 0 });
+  const email = added({ name: "email", label: t("form.address"), kind: "email", required: false });
+  return [...name, ...(takesMessage(service) && service?.reply_by_email ? email : []), ...own];
+}
+
+export const isEmail = (text: string): boolean => /^\S+@\S+\.\S+$/.test(text);
 
 type Troubles = Record<string, string>;
 
@@ -32,7 +45,7 @@ export function check(fields: readonly Asked[], values: Record<string, string>):
   for (const { name, kind, required } of fields) {
     const value = values[name]?.trim() ?? "";
     if (required && !value) troubles[name] = t("form.missing");
-    else if (kind === "email" && value && !/^\S+@\S+\.\S+$/.test(value)) troubles[name] = t("form.email");
+    else if (kind === "email" && value && !isEmail(value)) troubles[name] = t("form.email");
   }
   return troubles;
 }
@@ -45,7 +58,7 @@ interface FormProps {
 
 export function Form({ chat, service, hidden }: FormProps) {
   const troubles = useSignal<Troubles>({});
-  const fields = service?.fields.length ? service.fields : NAME();
+  const fields = fieldsOf(service);
   const isBusy = chat.view.value === "starting";
 
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
@@ -92,7 +105,7 @@ export function Form({ chat, service, hidden }: FormProps) {
         {chat.trouble.value || Object.values(troubles.value)[0]}
       </p>
       <Button type="submit" primary aria-disabled={isBusy}>
-        {t(isBusy ? "line.connecting" : "form.start")}
+        {t(isBusy ? "line.connecting" : takesMessage(service) ? "form.send" : "form.start")}
       </Button>
     </form>
   );

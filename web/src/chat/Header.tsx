@@ -2,11 +2,11 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { t } from "../i18n/index.ts";
 import { Avatar, BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, MoreIcon } from "../ui/index.tsx";
 import { isFramed } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
+import { t } from "./i18n.ts";
 import { browserPush } from "./notify/push.ts";
 import { hasSound } from "./notify/sound.ts";
 import { tellSite } from "./site/host.ts";
@@ -22,7 +22,7 @@ export function Header({ chat, title }: { chat: Chat; title: string }) {
           {partner?.nick || title}
         </h1>
         <p id="line" class="cut" role="status" data-state={state}>
-          {state === "connected" && partner
+          {state === "connected" && partner && !partner.isAway
             ? `${title}, ${t("line.here")}`
             : state && state !== "reconnecting"
               ? t(`line.${state}`)

@@ -4,7 +4,7 @@ import type { Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { ServiceShown } from "../api/index.ts";
 import { withoutMarkup } from "../conversation/index.ts";
-import { day, daysBetween, t, time } from "../i18n/index.ts";
+import { day, daysBetween, time } from "../i18n/index.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { Avatar, Button, CloseIcon } from "../ui/index.tsx";
 import { asked } from "./asked.ts";
@@ -12,7 +12,10 @@ import { Conversation } from "./Conversation.tsx";
 import type { Chat } from "./chat.ts";
 import { Form } from "./Form.tsx";
 import { Header } from "./Header.tsx";
+import { t } from "./i18n.ts";
+import { takesMessage } from "./service.ts";
 import { isShown, tellSite } from "./site/host.ts";
+import { replyTime } from "./waiting.ts";
 
 export function Page({ chat, service: { value: service } }: { chat: Chat; service: Signal<ServiceShown | null> }) {
   const title = asked.title || displayTitle(asked.service, service?.title);
@@ -57,9 +60,11 @@ function Peek({ name, text, onClose }: { name: string; text: string; onClose: ()
 
 function Greeting({ service }: { service: ServiceShown | null }) {
   const isClosed = service?.open === false;
+  const isForLater = takesMessage(service);
   return (
     <div class="hello">
-      <h2>{isClosed ? opens(service.opens_at) : t("form.hello")}</h2>
+      <h2>{isForLater ? t("form.leave") : isClosed ? opens(service.opens_at) : t("form.hello")}</h2>
+      {isForLater && <p>{replyTime(service?.opens_at)}</p>}
       {service?.greeting && !isClosed && <p dir="auto">{service.greeting}</p>}
       <svg class="wave" viewBox="0 0 400 26" preserveAspectRatio="none" aria-hidden="true">
         <path d="M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z" />

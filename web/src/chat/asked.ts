@@ -27,5 +27,8 @@ export const asked = {
   notify: hash.has("notify"),
 } as const;
 
+/** The customer's languages, in order of preference. */
+export const wantedLanguages = [asked.language.replace("_", "-"), ...navigator.languages].filter(Boolean);
+
 /** Whether another page shows this one in a frame. */
 export const isFramed = window.parent !== window;

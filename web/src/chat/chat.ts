@@ -5,9 +5,10 @@ import type { Event, ServiceShown } from "../api/index.ts";
 import { ConversationModel, draft, messageText } from "../conversation/index.ts";
 import { language } from "../i18n/index.ts";
 import { type ConnectionState, CustomerConnection, clock, hedged, Store, withRetry } from "../transport/index.ts";
-import { asked } from "./asked.ts";
+import { asked, wantedLanguages } from "./asked.ts";
 import { Push } from "./notify/push.ts";
 import { ring } from "./notify/sound.ts";
+import { partnerOf } from "./partner.ts";
 import { PageReporter } from "./site/currentPage.ts";
 import { data, isShown, known, sitePage } from "./site/host.ts";
 import {
@@ -29,6 +30,10 @@ import { calms, Idle, Place } from "./waiting.ts";
 const store = new Store("localStorage", "holdfast.");
 /** How often an ended chat that is shown asks whether staff have replied since. */
 const REPLY_CHECK_MS = 60_000;
+const SURVEY_STEPS = new Map<string, "stars" | "comment">([
+  ["survey.stars", "stars"],
+  ["survey.comment", "comment"],
+]);
 
 export class Chat {
   /** The form, the time until the server has answered it, then the conversation until a new one is begun. */
@@ -36,8 +41,12 @@ export class Chat {
   readonly model = signal<ConversationModel | null>(null);
   readonly line = signal<ConnectionState | "">("");
   readonly ended = signal<"" | "over" | "token">("");
-  /** Whether the service still asks something after the end. */
-  readonly asks = signal(false);
+  /** The flow step that waits for the customer's answer, or "". */
+  readonly step = signal("");
+  /** The open question of the built-in survey, which has its own controls. */
+  readonly survey = computed(() => (this.ended.value ? SURVEY_STEPS.get(this.step.value) : undefined));
+  /** Whether a custom flow waits for an answer from the message box, which it may do after the end too. */
+  readonly asks = computed(() => this.step.value !== "" && !this.survey.value);
   /** Why the form was not taken. */
   readonly trouble = signal("");
   readonly unread = signal(0);
@@ -48,12 +57,7 @@ export class Chat {
   readonly push: Push;
   readonly question = draft(store, `question.${asked.service}`);
   readonly text = draft(store, `draft.${asked.service}`);
-  /** Who answers: the last of staff who has joined or spoken. */
-  readonly partner = computed(() => {
-    const { value: model } = this.model;
-    const here = [...(model?.parties.value.values() ?? [])].filter(({ role }) => role === "agent" || role === "supervisor");
-    return here.at(-1) ?? null;
-  });
+  readonly partner = computed(() => (this.model.value ? partnerOf(this.model.value) : null));
   /** Whether the next message continues the ended conversation in a new one. */
   readonly canReopen = computed(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen);
   private readonly service: ReadonlySignal<ServiceShown | null>;
@@ -87,7 +91,7 @@ export class Chat {
       else this.pages.stop();
     });
     effect(() => {
-      const isAsync = !!service.value?.async;
+      const isAsync = !!(service.value?.async || service.value?.leave_message);
       if (this.model.value && isCreated(this.visit)) void renew(this.visit, this.visits, isAsync);
     });
     document.addEventListener("visibilitychange", () => this.looked());
@@ -110,7 +114,7 @@ export class Chat {
     const { token, name, email, phone } = known.value;
     const contact = { ...only({ name, email, phone }), ...fields.contact };
     const own = {
-      "customer.language": language.value,
+      "customer.language": customerLanguage(),
       ...only({ "customer.page": sitePage.value }),
       ...customerData(data.value),
       ...fields.data,
@@ -248,7 +252,7 @@ export class Chat {
         if (!this.ended.value) this.line.value = state;
       },
       onEnd: (why) => {
-        this.asks.value = false;
+        this.step.value = "";
         if (why === "over") model.thread.end();
         this.over(why);
       },
@@ -258,12 +262,11 @@ export class Chat {
 
   private happened(event: Event, visit: Created): void {
     const model = this.model.value;
-    if (event.type === "queued") void this.place.wait(visit);
-    if (event.type === "joined" && event.party.role === "agent") this.place.over();
+    if (!this.ended.value) this.place.follow(event, visit);
     if (event.type === "idle_alert") this.idle.count(event.closes_at);
     if (model && calms(event, model)) this.idle.over();
     // Of its flow a customer is shown the questions alone.
-    if (event.type === "flow") this.asks.value = event.state === "begun";
+    if (event.type === "flow") this.step.value = event.state === "begun" ? event.step : "";
     if (event.type === "closed" || (event.type === "left" && event.party === visit.party)) this.over("over");
     if (event.type === "message_deleted") this.peek.value = null;
     const text = messageText(event);
@@ -295,7 +298,7 @@ export class Chat {
     this.visit = null;
     batch(() => {
       this.model.value = null;
-      this.asks.value = false;
+      this.step.value = "";
       this.ended.value = "";
       this.line.value = "";
       this.view.value = "form";
@@ -315,6 +318,9 @@ export class Chat {
     this.model.value?.markRead();
   }
 }
+
+/** The page's language. English may be only its fallback, so then staff get the customer's first choice. */
+const customerLanguage = (): string => (language.value.startsWith("en") && wantedLanguages[0]) || language.value;
 
 const isLooking = (): boolean =>
   isShown.peek() && document.visibilityState === "visible" && (document.hasFocus() || !isShown.peek());

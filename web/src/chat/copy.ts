@@ -2,7 +2,8 @@
 
 import type { Event } from "../api/index.ts";
 import { type ConversationModel, describeForCustomer, withoutRetracted } from "../conversation/index.ts";
-import { day, fullTime, t, time } from "../i18n/index.ts";
+import { day, fullTime, time } from "../i18n/index.ts";
+import { t } from "./i18n.ts";
 
 /** Directions and names are marked for the screen; a text file is read in other programs. */
 const plain = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");

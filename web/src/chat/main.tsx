@@ -6,7 +6,7 @@ import type { ServiceShown } from "../api/index.ts";
 import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
 import { wait } from "../transport/index.ts";
 import { accentTokens } from "../ui/color.ts";
-import { asked, isFramed } from "./asked.ts";
+import { asked, isFramed, wantedLanguages } from "./asked.ts";
 import { Chat } from "./chat.ts";
 import { Prompt } from "./notify/Prompt.tsx";
 import { loadPush } from "./notify/push.ts";
@@ -35,7 +35,7 @@ const service = signal<ServiceShown | null>(null);
 const chat = asked.notify || asked.unsubscribe ? null : new Chat(service);
 // The page is there at once, with a name and a question, which can always be asked for. It is shown a moment later, with its language and
 // the service's own form if they come soon.
-const spoken = setLanguage([asked.language, ...navigator.languages].filter(Boolean), CUSTOMER_LANGUAGES);
+const spoken = setLanguage(wantedLanguages, CUSTOMER_LANGUAGES);
 const described = describe(asked.service).then((found) => {
   service.value = found;
   if (found?.track_page) tellSite("track");

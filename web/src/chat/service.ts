@@ -4,6 +4,10 @@ import type { ServiceShown } from "../api/index.ts";
 import { call, Problem, withRetry } from "../transport/index.ts";
 import { asked } from "./asked.ts";
 
+/** Whether the service is closed, but keeps a message for the next agent. */
+export const takesMessage = (service: ServiceShown | null): boolean =>
+  service?.open === false && !!(service.leave_message || service.async);
+
 /** Null where the node does not know: then the page asks for a name and a question. */
 export async function describe(service: string): Promise<ServiceShown | null> {
   const query = { language: asked.language || navigator.language };

@@ -4,8 +4,9 @@
  */
 
 import type { Entered } from "../api/index.ts";
-import { errorText, t } from "../i18n/index.ts";
+import { errorText } from "../i18n/index.ts";
 import { call, Problem, type Store, uid, withRetry } from "../transport/index.ts";
+import { t } from "./i18n.ts";
 
 export interface Visit {
   /** The creation key. It is stored before it is used, so that a repeat after a reload finds the same session. */

@@ -13,7 +13,6 @@ import { commandOf } from "./commands/keys.ts";
 import { Palette } from "./commands/Palette.tsx";
 import { Embedded, embeddedSession } from "./embedded/Embedded.tsx";
 import { FollowUpSheet } from "./followUps/FollowUpSheet.tsx";
-import { customerName } from "./i18n.ts";
 import { Lines } from "./list/Lines.tsx";
 import { Status } from "./list/Status.tsx";
 import { Preview } from "./parking/Preview.tsx";
@@ -107,7 +106,7 @@ function Work({ desk }: { desk: Desk }) {
       {palette.value && (
         <Palette
           all={palette.value}
-          customer={one?.facts.value.nick ?? ""}
+          customer={one?.name ?? ""}
           onContact={(found) => {
             if (found.contact_id === one?.facts.value.link?.contact_id) page.showPerson(true);
             else contact.value = found;
@@ -118,9 +117,7 @@ function Work({ desk }: { desk: Desk }) {
       {contact.value && (
         <ContactDialog
           summary={contact.value}
-          conversation={
-            one && desk.isActive(one.session) ? { session: one.session, name: customerName(one.facts.value.nick) } : undefined
-          }
+          conversation={one && desk.isActive(one.session) ? { session: one.session, name: one.name } : undefined}
           actions={
             <NewMessageButton
               recipient={{ name: contact.value.names[0] ?? "", identifiers: contact.value.identifiers }}

@@ -6,6 +6,3 @@ import en from "./i18n/en.ts";
 export type DeskTexts = Texts<typeof en>;
 
 export const tDesk = createTranslator(en, { de: () => import("./i18n/de.ts") });
-
-/** The customer's name, or a placeholder. */
-export const customerName = (nick?: string | null): string => nick || tDesk("customer.unknown");

@@ -1,11 +1,12 @@
 /** Translations of the customer's page and of `src/conversation`. */
 
 import en from "./customer/en.ts";
+import type widget from "./customer/en-widget.ts";
 import { createTranslator, type Texts } from "./translate.ts";
 
-export type CustomerTexts = Texts<typeof en>;
+export type CustomerTexts = Texts<typeof en & typeof widget>;
 
-const translations = {
+export const translations = {
   ar: () => import("./customer/ar.ts"),
   de: () => import("./customer/de.ts"),
   es: () => import("./customer/es.ts"),

@@ -71,6 +71,14 @@ export function dayAndTime(at: Instant, now: Instant = Date.now()): string {
   return `${date} ${time(at)}`;
 }
 
+const UNITS = { day: 86_400, hour: 3600, minute: 60, second: 1 };
+
+/** "5 minutes" or "90 seconds": the largest unit that states the period exactly. */
+export function period(seconds: number): string {
+  const [unit, size] = Object.entries(UNITS).find(([, size]) => seconds % size === 0) ?? ["second", 1];
+  return new Intl.NumberFormat(language.value, { style: "unit", unit, unitDisplay: "long" }).format(seconds / size);
+}
+
 /** "6:12" or "1:04:10" */
 export function duration(seconds: number): string {
   const whole = Math.max(0, Math.floor(seconds));

@@ -76,3 +76,6 @@ export function workbinTitle(workbin: string): string {
   if (agent === undefined) return displayTitle(workbin, workbins.value.find((one) => one.workbin === workbin)?.title);
   return agent === me.value?.agent ? tStaff("workbin.own") : tStaff("workbin.personal", { name: agentName(agent) });
 }
+
+/** Whether some conversations of a service can be parked: all asynchronous ones, and left messages. */
+export const mayPark = (service: ServiceChoice): boolean => service.async || service.leave_message;

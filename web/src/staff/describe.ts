@@ -6,6 +6,8 @@ import { describeForStaff } from "../conversation/staff.ts";
 import { isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { agentName, queueTitle, resultName, stepTitle } from "./choices.ts";
+import { givenName } from "./customerName.ts";
+import { DEFERRED, describeDeferral } from "./deferral.ts";
 import { describeCenter } from "./describeCenter.ts";
 
 const serviceOf = ({ events }: ConversationModel): string =>
@@ -37,6 +39,7 @@ const HIDDEN = ["offered", "assigned"];
 export const describeWithNames: DescribeEvent = (event, model) => {
   const text = describeCenter(event, model);
   if (text !== undefined) return text;
+  if (event.type === "data" && event.set?.[DEFERRED]) return describeDeferral(event.set);
   return HIDDEN.includes(event.type) ? null : describeForStaff(withNames(event, model), model);
 };
 
@@ -45,7 +48,6 @@ export function authorOf({ by, by_staff, by_integration }: Event, model: Convers
   const party = model.parties.value.get(by ?? 0);
   const role = party?.role ?? (by_staff ? "agent" : by_integration ? "integration" : "flow");
   const name = party?.nick || (by_staff ? agentName(by_staff) : by_integration);
-  // "Customer" is the server's name for a customer who gave none.
-  const isNamed = role !== "flow" && !(role === "customer" && name === "Customer");
+  const isNamed = role !== "flow" && (role !== "customer" || givenName(name));
   return [isNamed && name && isolate(name), tStaff(`role.${role}`)].filter(Boolean).join(" · ");
 }

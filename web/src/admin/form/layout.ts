@@ -11,7 +11,7 @@ const COMMON: Record<string, string[]> = {
   key: ["roles", "units", "key_sha256"],
   mail: ["smtp", "from", "username", "password"],
   queue: ["title", "unit", "service_level", "offer_timeout", "priority", "limit", "skills"],
-  service: ["title", "unit", "queue", "greeting", "hours", "flow", "keep"],
+  service: ["title", "unit", "queue", "greeting", "hours", "leave_message", "ask_rating", "flow", "with_flow", "keep"],
   sign_in: ["title", "issuer", "client", "secret", "group"],
   webhook: ["url", "secret", "events", "services"],
 };

@@ -5,6 +5,7 @@ export default {
   hours: "Wöchentliche Öffnungszeiten für Services und Bedingungen in Abläufen.",
   queue: "In einer Warteschlange warten Gespräche auf Agenten.",
   service: "Ein Einstiegspunkt für Kunden. Er legt Warteschlange, Begrüßung, Zeitlimits und Grenzen ihrer Chats fest.",
+  service_defaults: "Gilt für jeden Service, der diese Einstellungen nicht selbst festlegt.",
   agent: "Agenten, Supervisoren und Admins. Der Name ist der Anmeldename und darf eine E-Mail-Adresse sein.",
   key: "Ein API-Schlüssel für eine Integration oder eine Deployment-Pipeline.",
   sign_in: "Ein OpenID-Connect-Anbieter für das Single Sign-on der Mitarbeitenden.",
@@ -77,6 +78,12 @@ export default {
   "service.greeting": "Die erste Nachricht an den Kunden, als Vorlage. Standardmäßig gibt es keine.",
   "service.hours": "Ohne Öffnungszeiten ist der Service immer geöffnet.",
   "service.flow": "Ohne eigenen Ablauf sendet der Service seine Begrüßung und reiht den Kunden ein.",
+  "*.leave_message":
+    "Nimmt eine Nachricht an, wenn geschlossen ist, niemand angemeldet ist, die Warteschlange voll ist oder das Warten zu lange dauert. Das Gespräch wartet auf einen Agenten. Mit einem E-Mail-Server und einer öffentlichen URL erhält der Kunde die Antwort auch per E-Mail.",
+  "*.with_flow":
+    "Öffnungszeiten, Begrüßung, der Hinweis ohne Agenten und „Nachricht hinterlassen“ gelten auch mit einem eigenen Ablauf. Standardmäßig wie „Nachricht hinterlassen“.",
+  "*.ask_rating":
+    "Bittet nach dem Gespräch auf jedem Kanal um 1 bis 5 Sterne und einen Kommentar. Berichte zählen die Bewertung.",
   "service.keep":
     "Wie lange Gespräche nach ihrem Ende aufbewahrt werden. Danach werden sie endgültig gelöscht. Standardmäßig unbegrenzt.",
   "service.at_closing": "Was bei Geschäftsschluss mit wartenden Kunden geschieht.",
@@ -110,6 +117,8 @@ export default {
   "timers.absent_after": "Nach dieser Zeit gilt ein getrennter Teilnehmer als abwesend.",
   "timers.leave_after": "Nach dieser Zeit verlässt ein getrennter Teilnehmer den Chat. Sie muss länger als `absent_after` sein.",
   "timers.longest_wait": "Höchstzeit in der Warteschlange. Danach wird der Chat mit einem Hinweis beendet.",
+  "timers.leave_message_after":
+    "Nach dieser Wartezeit wird angeboten, eine Nachricht zu hinterlassen; spätestens nach der längsten Wartezeit.",
   "timers.idle_alert_after": "Nach so langer Inaktivität wird ein Hinweis gesendet. Bei „Aus“ bleibt ein inaktiver Chat offen.",
   "timers.idle_close_after": "Zeit vom letzten Hinweis bis zum Ende des Chats.",
   "timers.wrap_up_max": "Höchstzeit der Nachbearbeitung. Danach wird ohne den Agenten abgeschlossen.",
@@ -126,6 +135,15 @@ export default {
   "texts.closing": "Wird bei Geschäftsschluss an wartende Kunden gesendet, die noch bedient werden.",
   "texts.file_too_large": "Ersetzt den Standardtext für abgelehnte Dateien, wenn die Datei zu groß ist. Die Grenze folgt darauf.",
   "texts.file_too_many": "Ersetzt den Standardtext für abgelehnte Dateien, wenn es zu viele sind. Die Grenze folgt darauf.",
+  "texts.closed_reply": "Ersetzt den Standardtext für „Geschlossen“, wenn das Gespräch bis zur Öffnung wartet.",
+  "texts.next_opening": "Steht vor Datum und Uhrzeit der nächsten Öffnung.",
+  "texts.unavailable": "Wird gesendet, wenn gerade kein Agent antworten kann und eine Nachricht angenommen wird.",
+  "texts.leave_message": "Bittet den Kunden, eine Nachricht zu hinterlassen.",
+  "texts.ask_email": "Bittet um eine E-Mail-Adresse für die Antwort.",
+  "texts.email_saved": "Bestätigt die E-Mail-Adresse.",
+  "texts.survey": "Die Frage nach 1 bis 5 Sternen.",
+  "texts.survey_comment": "Die Frage nach einem Kommentar.",
+  "texts.survey_thanks": "Wird am Ende der Umfrage gesendet.",
   "texts.file_rejected": "Wird auf einem Messaging-Kanal gesendet, wenn eine Datei des Kunden abgelehnt wird.",
   "texts.blocked": "Wird an einen gesperrten Besucher gesendet, bevor der Chat endet.",
   "texts.resume_subject": "Der Betreff einer Fortsetzungs-E-Mail.",

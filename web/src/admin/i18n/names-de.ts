@@ -8,6 +8,7 @@ export default {
   "[queue.]": "Warteschlange",
   "[service]": "Services",
   "[service.]": "Service",
+  "[service_defaults]": "Service-Vorgaben",
   "[agent]": "Agenten",
   "[agent.]": "Agent",
   "[key]": "API-Schlüssel",

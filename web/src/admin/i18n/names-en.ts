@@ -8,6 +8,7 @@ export default {
   "[queue.]": "Queue",
   "[service]": "Services",
   "[service.]": "Service",
+  "[service_defaults]": "Service defaults",
   "[agent]": "Agents",
   "[agent.]": "Agent",
   "[key]": "API keys",

@@ -10,6 +10,8 @@ export interface Schema {
   "x-section"?: string;
   "x-secret"?: boolean;
   "x-level"?: number;
+  /** The value that a new entry starts with, where the default keeps the behavior of an earlier release. */
+  "x-new-value"?: Value;
   "x-description"?: string;
   title?: string;
   description?: string;

@@ -6,7 +6,7 @@ import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Field } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { entrySchema, listEntries, readEntry } from "../model/center.ts";
+import { entrySchema, level, listEntries, readEntry } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import { entryOf, keysOf } from "../model/schema.ts";
 import type { Values } from "../model/values.ts";
@@ -39,6 +39,8 @@ async function firstValues(draft: Draft, section: string, name: string, typed: s
   const values: Values = {};
   for (const { name: key, schema, required } of keysOf(entrySchema(section), undefined)) {
     if (["title", "nick"].includes(key) && (required || typed !== name)) values[key] = typed;
+    const recommended = schema["x-new-value"];
+    if (recommended !== undefined && (schema["x-level"] ?? 0) <= level.value) values[key] = recommended;
     const target = required && entryOf(schema)["x-section"];
     const only = target && (await onlyEntry(draft, target));
     if (only) values[key] = schema["x-kind"] === "list" ? [only] : only;

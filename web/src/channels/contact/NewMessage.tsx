@@ -5,6 +5,7 @@ import { useRef } from "preact/hooks";
 import type { ChannelChoice, OfferedTemplate, ProblemDetails } from "../../api/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { channelTitle, choices, hasLevel3 } from "../../staff/choices.ts";
+import { givenName } from "../../staff/customerName.ts";
 import { callStaff } from "../../staff/me.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
@@ -44,8 +45,7 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
   const channels = startableChannels(choices.value?.channels, recipient);
   const chosen = useSignal("");
   const typedAddresses = useSignal<Record<string, string>>({});
-  // "Customer" is the server's name for a customer who gave none.
-  const name = useSignal(recipient.name === "Customer" ? "" : recipient.name);
+  const name = useSignal(givenName(recipient.name));
   const text = useSignal("");
   /** A request whose outcome is unknown keeps its key, so that sending it again cannot start two conversations. */
   const attempt = useRef({ body: "", key: "" });

@@ -94,6 +94,7 @@ function applyReceipt(all: Map<number, Delivery>, receipt: EventOf<"delivery_sta
 function advanced(known: Delivery, progress: Progress): Delivery {
   const reached = furthest(known.reached, progress);
   // A failure or cancellation without any progress was an unknown outcome, which this receipt resolves.
-  const isSettled = known.status === "failed" || known.status === "skipped" ? !known.reached : PROGRESS.some((status) => status === known.status);
+  const isSettled =
+    known.status === "failed" || known.status === "skipped" ? !known.reached : PROGRESS.some((status) => status === known.status);
   return isSettled ? { ...known, status: reached, reached, reason: undefined, code: undefined } : { ...known, reached };
 }

@@ -2,11 +2,11 @@
 
 import { type ReadonlySignal, useSignal } from "@preact/signals";
 import type { ServiceShown } from "../../api/index.ts";
-import { t } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { call, withRetry } from "../../transport/index.ts";
 import { Button } from "../../ui/index.tsx";
 import { asked } from "../asked.ts";
+import { t } from "../i18n.ts";
 import { browserPush } from "./push.ts";
 
 /** Nothing happens before the click, because mail scanners open links. */

@@ -4,6 +4,7 @@ import type { ComponentChildren } from "preact";
 import type { ContactIdentifier } from "../../api/index.ts";
 import { Linked } from "../../conversation/index.ts";
 import { languageName } from "../../i18n/index.ts";
+import { DEFERRED } from "../../staff/deferral.ts";
 import { UnverifiedIcon, VerifiedIcon } from "../../ui/index.tsx";
 import { tContact } from "../i18n.ts";
 import { labelOf } from "../labels.ts";
@@ -20,6 +21,8 @@ export function Fact({ label, children }: { label: string; children: ComponentCh
 }
 
 export function Attribute({ name, value }: { name: string; value: string }) {
+  // The timeline explains it in words.
+  if (name === DEFERRED) return null;
   return (
     <div>
       <dt>{labelOf(name)}</dt>

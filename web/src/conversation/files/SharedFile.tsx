@@ -5,9 +5,10 @@ import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import type { FileNoticeEvent } from "../../api/index.ts";
 import { fullTime, isolate, size, t, time } from "../../i18n/index.ts";
-import { Avatar, Button, CloseIcon, DownloadIcon, EyeOffIcon, FileIcon } from "../../ui/index.tsx";
+import { Avatar, Button, DownloadIcon, EyeOffIcon, FileIcon, MoreIcon } from "../../ui/index.tsx";
 import type { ConversationModel } from "../model.ts";
 import { Author } from "../timeline/Author.tsx";
+import { Receipt } from "../timeline/Message.tsx";
 
 /** The types that the server allows inline. */
 const INLINE_TYPES = ["image/png", "image/jpeg", "image/gif", "image/webp"];
@@ -69,10 +70,11 @@ export function SharedFile({ event, model, isGone, whisper, author, isStaff, chi
         {failed.value && !isGone && <p class="trouble">{t("file.trouble")}</p>}
       </div>
       <span class="at">
-        {!isGone && model.files?.through === "" && (isMine || isStaff) && <Remove seq={seq} name={name} model={model} />}
+        {isMine && !whisper && !isGone && <Receipt seq={seq} model={model} />}
         <time dateTime={at} title={fullTime(at)}>
           {time(at)}
         </time>
+        {!isGone && model.files?.through === "" && (isMine || isStaff) && <Options seq={seq} name={name} model={model} />}
       </span>
     </div>
   );
@@ -131,18 +133,25 @@ function Picture({ seq, name, model, onError }: { seq: number; name: string; mod
   );
 }
 
-/** Deletion is permanent, so it takes two clicks. A cross-origin frame cannot open a confirmation dialog. */
-function Remove({ seq, name, model }: { seq: number; name: string; model: ConversationModel }) {
-  const isConfirming = useSignal(false);
-  const remove = () => {
-    if (isConfirming.value) void model.files?.remove(seq).catch(() => (isConfirming.value = false));
-    isConfirming.value = true;
-  };
-  return isConfirming.value ? (
-    <Button small class="remove" onClick={remove} onBlur={() => (isConfirming.value = false)}>
-      {t("file.sure")}
-    </Button>
-  ) : (
-    <Button bare small class="remove" iconLabel={t("file.remove", { file: isolate(name) })} icon={CloseIcon} onClick={remove} />
+/** The file's menu. Deletion is permanent, so it is behind it; a cross-origin frame cannot open a confirmation dialog. */
+function Options({ seq, name, model }: { seq: number; name: string; model: ConversationModel }) {
+  const isOpen = useSignal(false);
+  const close = () => (isOpen.value = false);
+  return (
+    <>
+      <Button
+        bare
+        small
+        iconLabel={t("file.options", { file: isolate(name) })}
+        icon={MoreIcon}
+        aria-expanded={isOpen.value}
+        onClick={() => (isOpen.value = !isOpen.value)}
+      />
+      {isOpen.value && (
+        <Button small class="delete" onClick={() => model.files?.remove(seq).catch(close)}>
+          {t("file.sure")}
+        </Button>
+      )}
+    </>
   );
 }

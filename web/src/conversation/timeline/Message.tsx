@@ -80,7 +80,7 @@ export function Message({ row, model, customer, whisper, author, original }: Mes
 }
 
 /** One check mark means stored, two mean read. */
-function Receipt({ seq, model }: { seq: number; model: ConversationModel }) {
+export function Receipt({ seq, model }: { seq: number; model: ConversationModel }) {
   const isRead = model.read.value >= seq;
   return (
     <>

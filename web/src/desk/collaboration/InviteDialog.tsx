@@ -12,7 +12,7 @@ import { FormDialog, Option } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
 import { Field } from "../../ui/index.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { colleagueErrorText, type Invitee, invitees } from "./invitees.ts";
 
@@ -86,7 +86,7 @@ export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () 
             name="mode"
             value={value}
             checked={mode.value === value}
-            detail={tDesk(`invite.${value}Hint`, { name: isolate(customerName(facts.nick)) })}
+            detail={tDesk(`invite.${value}Hint`, { name: isolate(one.name) })}
             onSelect={() => (mode.value = value)}
           >
             {tDesk(`invite.${value}`)}

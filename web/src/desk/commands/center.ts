@@ -2,10 +2,11 @@
 
 import { startableChannels, tChannel } from "../../channels/index.ts";
 import { availableTags, choices, hasLevel3 } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { toggleMenu } from "../../staff/parts/Menu.tsx";
 import { AddPersonIcon, BubbleIcon, ClockIcon, PersonIcon, TagIcon, TrayIcon } from "../../ui/index.tsx";
 import { colleagueActions } from "../collaboration/Consults.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { pullable } from "../list/PullQueues.tsx";
 import { TAGS } from "../sheet/Sheet.tsx";
 import type { Conversation } from "../state/conversation.ts";
@@ -36,7 +37,7 @@ export function takeCommands(desk: Desk): Command[] {
     (key: "workbin.resumeWhom" | "pull.takeWhom", icon: Command["icon"]) =>
     ({ session, nick }: { session: string; nick: string | null }): Command => ({
       group: "others",
-      label: tDesk(key, { name: customerName(nick) }),
+      label: tDesk(key, { name: customerName(nick, session) }),
       icon,
       run: () => void desk.pull(session),
     });

@@ -1,5 +1,6 @@
 /** Everything that can be done on the desk, once: the palette lists it, the keys do it. */
 
+import { customerName } from "../../staff/customerName.ts";
 import { signOut } from "../../staff/index.ts";
 import { toggleMenu } from "../../staff/parts/Menu.tsx";
 import type { Icon } from "../../ui/index.tsx";
@@ -19,7 +20,7 @@ import {
   WebIcon,
 } from "../../ui/index.tsx";
 import { LOUDNESS, type Loudness, loudness, setLoudness } from "../alarm/index.ts";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { reasonName, reasons } from "../list/Own.tsx";
 import { TRANSFER } from "../sheet/Transfer.tsx";
 import { FINISH } from "../side/Finish.tsx";
@@ -101,7 +102,7 @@ function here(desk: Desk, page: Page): Command[] {
 
 function self(desk: Desk, page: Page): Command[] {
   const [offer] = desk.offers.value;
-  const name = customerName(offer?.nick);
+  const name = offer ? customerName(offer.nick, offer.session) : "";
   const list: (Command | false)[] = [
     offer !== undefined && {
       group: "self",
@@ -143,11 +144,11 @@ function others(desk: Desk): Command[] {
     if (session) desk.choose(session);
   };
   const people = [...desk.conversations.value.values()].map((one): Command => {
-    const { nick, last } = one.facts.value;
+    const { last } = one.facts.value;
     const words = last ? `, ${last.text.slice(0, 60)}` : "";
     return {
       group: "others",
-      label: `${customerName(nick)}${words}`,
+      label: `${one.name}${words}`,
       icon: WebIcon,
       run: () => desk.choose(one.session),
     };

@@ -3,9 +3,10 @@
 import type { FollowUpItem } from "../../api/index.ts";
 import { ChannelBadge } from "../../channels/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { now } from "../../staff/index.ts";
 import { Button, TrayIcon } from "../../ui/index.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
 export function FollowUpList({ desk }: { desk: Desk }) {
@@ -43,7 +44,7 @@ function Entry({ desk, entry }: { desk: Desk; entry: FollowUpItem }) {
         <TrayIcon />
         <span class="name">
           <b class="cut" dir="auto">
-            {customerName(entry.nick)}
+            {customerName(entry.nick, entry.session)}
           </b>
           {entry.reason === "undelivered" && <span class="count">{tDesk("followUp.undelivered")}</span>}
           <ChannelBadge channel={entry.head.channel} bare />

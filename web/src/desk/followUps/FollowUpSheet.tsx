@@ -8,11 +8,12 @@ import { draft } from "../../conversation/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { serviceTitle } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { callStaff } from "../../staff/index.ts";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
 import { Button, Field } from "../../ui/index.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { Transcript } from "../sheet/Past.tsx";
 import type { Desk } from "../state/desk.ts";
 
@@ -30,9 +31,13 @@ function describeReach({ via, obstacle }: FollowUpReach): string {
 
 export function FollowUpSheet({ desk, entry }: { desk: Desk; entry: FollowUpItem }) {
   const { session, head, service } = entry;
-  const name = customerName(entry.nick);
+  const name = customerName(entry.nick, entry.session);
   // A change of the list may mean that a colleague has resolved this entry.
-  const detail = useResource(() => callStaff("GET /v1/follow-ups/{session}", { path: { session } }), session, desk.followUps.count.value);
+  const detail = useResource(
+    () => callStaff("GET /v1/follow-ups/{session}", { path: { session } }),
+    session,
+    desk.followUps.count.value,
+  );
   const { value: problem } = detail.problem;
   const reach = problem ? undefined : detail.data.value?.reach;
   const entered = Object.entries({ ...head.contact, ...detail.data.value?.data });
@@ -47,7 +52,6 @@ export function FollowUpSheet({ desk, entry }: { desk: Desk; entry: FollowUpItem
         <span class="soft">{tDesk(`followUp.${entry.reason}`)}</span>
       </header>
       {entered.length > 0 && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a long form scrolls, also by keyboard
         <dl class="entered" tabIndex={0}>
           {entered.map(([key, value]) => (
             <div key={key}>

@@ -5,7 +5,7 @@ import { ChannelBadge, ChannelIcon } from "../../channels/index.ts";
 import { withoutMarkup } from "../../conversation/index.ts";
 import { day, daysBetween, duration, time } from "../../i18n/index.ts";
 import { now, secondsSince } from "../../staff/index.ts";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { isOverdue } from "../state/facts.ts";
 
@@ -21,9 +21,9 @@ interface LineProps {
 }
 
 export function Line({ one, isHere, brief, onOpen }: LineProps) {
-  const { nick, last, since, phase, customer, invitedAs, channel } = one.facts.value;
+  const { last, since, phase, customer, invitedAs, channel } = one.facts.value;
   const { value: unread } = one.unread;
-  const name = customerName(nick);
+  const { name } = one;
   const isWriting = one.model.typists.value.has(customer);
   const isCustomer = last?.by === one.facts.value.customer;
   const preview = useMemo(() => (!last || isCustomer ? (last?.text ?? "") : withoutMarkup(last.text)), [last, isCustomer]);

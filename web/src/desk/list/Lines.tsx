@@ -3,8 +3,9 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { FollowUpList } from "../followUps/FollowUpList.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { WorkbinLists } from "../parking/WorkbinLists.tsx";
 import type { Desk } from "../state/desk.ts";
 import { isOverdue } from "../state/facts.ts";
@@ -74,10 +75,12 @@ export function Lines({ desk, onCommands, onOpen }: LinesProps) {
 
 /** Tells screen readers about overdue replies and about messages in parked conversations. */
 function Announcements({ desk }: { desk: Desk }) {
-  const overdue = [...desk.conversations.value.values()].map(({ facts }) => facts.value).filter(isOverdue);
+  const overdue = [...desk.conversations.value.values()].filter(({ facts }) => isOverdue(facts.value));
   const texts = [
-    ...overdue.map(({ nick }) => tDesk("sheet.overdue", { name: isolate(customerName(nick)) })),
-    ...desk.workbins.unread.value.map(({ nick }) => tDesk("workbin.wrote", { name: isolate(customerName(nick)) })),
+    ...overdue.map(({ name }) => tDesk("sheet.overdue", { name: isolate(name) })),
+    ...desk.workbins.unread.value.map(({ nick, session }) =>
+      tDesk("workbin.wrote", { name: isolate(customerName(nick, session)) }),
+    ),
   ];
   return (
     <p class="unseen" aria-live="assertive">

@@ -4,10 +4,11 @@ import type { OfferDetails } from "../../api/index.ts";
 import { ChannelBadge } from "../../channels/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { now, secondsSince } from "../../staff/index.ts";
 import { Button, CloseIcon, WebIcon } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Offered } from "../state/offers.ts";
 import { whyMe } from "./whyMe.ts";
 
@@ -19,9 +20,10 @@ interface OfferProps {
 }
 
 /** Who invites the agent; for the offer of a customer, the text of `key`. */
-export function offerTitle({ mode, from, nick }: OfferDetails, key: "title.offer" | "notify.offer"): string {
+export function offerTitle({ mode, from, nick, session }: OfferDetails, key: "title.offer" | "notify.offer"): string {
   if (mode) return tDesk(`offer.${mode}`, { name: from ? isolate(agentName(from)) : tDesk("offer.colleague") });
-  return tDesk(key, { name: key === "title.offer" ? customerName(nick) : isolate(customerName(nick)) });
+  const name = customerName(nick, session);
+  return tDesk(key, { name: key === "title.offer" ? name : isolate(name) });
 }
 
 export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
@@ -29,7 +31,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
   const first = offer.note || offer.summary || offer.first;
   const end = Date.parse(deadline);
   const left = Math.max(0, Math.ceil((end - now.value) / 1000));
-  const name = customerName(nick);
+  const name = customerName(nick, offer.session);
   const where = [service && serviceTitle(service), queueTitle(queue)].filter((part, at, all) => part && all.indexOf(part) === at);
   const others = agents.map(agentName).join(", ");
   const seconds = (

@@ -4,9 +4,10 @@ import type { WaitingRow } from "../../api/index.ts";
 import { ChannelBadge } from "../../channels/index.ts";
 import { duration } from "../../i18n/index.ts";
 import { choices, queueTitle } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { secondsSince } from "../../staff/index.ts";
 import { Button, ClockIcon } from "../../ui/index.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
 /** Rows per queue; the longest waits come first. */
@@ -45,7 +46,7 @@ export function PullQueues({ desk }: { desk: Desk }) {
 }
 
 function Waiting({ desk, row: { session, nick, since, overdue, channel } }: { desk: Desk; row: WaitingRow }) {
-  const name = customerName(nick);
+  const name = customerName(nick, session);
   return (
     <li class="takeable">
       <div class={`line brief ${overdue ? "hot" : ""}`}>

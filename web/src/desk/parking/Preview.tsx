@@ -4,15 +4,16 @@ import type { WorkbinItem } from "../../api/index.ts";
 import { ChannelBadge } from "../../channels/index.ts";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { serviceTitle } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { Button } from "../../ui/index.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { Transcript } from "../sheet/Past.tsx";
 import type { Desk } from "../state/desk.ts";
 
 export function Preview({ desk, entry }: { desk: Desk; entry: WorkbinItem }) {
   const latest = desk.workbins.find(entry.session);
   const { session, nick, service, due, unread, head } = latest ?? entry;
-  const name = customerName(nick);
+  const name = customerName(nick, session);
   const status = unread ? tDesk("workbin.wrote", { name: isolate(name) }) : tDesk("done.parked", { due: dayAndTime(due) });
   return (
     <section class="sheet wide preview-sheet" aria-label={tDesk("sheet.title", { name })}>

@@ -4,9 +4,10 @@ import type { WorkbinItem } from "../../api/index.ts";
 import { ChannelBadge } from "../../channels/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
 import { workbins, workbinTitle } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { now } from "../../staff/index.ts";
 import { Button, TrayIcon } from "../../ui/index.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import type { Listing } from "./workbins.ts";
 
@@ -65,7 +66,7 @@ function Workbin({ desk, listing }: { desk: Desk; listing: Listing }) {
 
 function Entry({ desk, entry }: { desk: Desk; entry: WorkbinItem }) {
   const { session, nick, due, unread, head } = entry;
-  const name = customerName(nick);
+  const name = customerName(nick, session);
   const isShown = desk.preview.value?.session === session;
   return (
     <li class="takeable">

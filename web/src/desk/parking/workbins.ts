@@ -2,7 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import type { WorkbinItem, WorkbinSummary } from "../../api/index.ts";
-import { choices, workbins } from "../../staff/choices.ts";
+import { choices, mayPark, workbins } from "../../staff/choices.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
 
@@ -59,7 +59,7 @@ export class Workbins {
   }
 
   private async read(): Promise<Listing[]> {
-    if (!choices.peek()?.services.some((service) => service.async)) return [];
+    if (!choices.peek()?.services.some(mayPark)) return [];
     workbins.value = (await callStaff("GET /v1/workbins", {})).workbins;
     const shown = workbins.peek().filter(({ own, personal, workbin }) => own || !personal || workbin === this.colleague.peek());
     return Promise.all(shown.map((summary) => this.readOne(summary)));

@@ -3,8 +3,9 @@
 import { useEffect, useRef } from "preact/hooks";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { resultName } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { Button } from "../../ui/index.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 
@@ -48,12 +49,12 @@ function Finished({ desk, one: { session, facts } }: { desk: Desk; one: Conversa
         {parked
           ? tDesk("done.parked", { due: dayAndTime(parked.due) })
           : isUnread
-            ? tDesk("workbin.wrote", { name: isolate(customerName(nick)) })
+            ? tDesk("workbin.wrote", { name: isolate(customerName(nick, session)) })
             : result}
       </span>
       {next && (
         <Button primary onClick={() => desk.choose(next.session)}>
-          {tDesk("done.next", { name: isolate(customerName(next.facts.value.nick)) })}
+          {tDesk("done.next", { name: isolate(next.name) })}
         </Button>
       )}
       <Button onClick={() => desk.close(session)}>{tDesk("done.close")}</Button>

@@ -11,6 +11,7 @@ import type { Desk } from "../state/desk.ts";
 export function Empty({ desk }: { desk: Desk }) {
   const isReady = desk.own.value?.state === "ready";
   const waits = desk.order.value.waiting[0] ?? desk.workbins.unread.value[0] ?? pullable(desk)[0];
+  const queued = desk.board.value?.queues.reduce((sum, { waiting }) => sum + waiting, 0);
   const [offer] = desk.offers.value;
   if (offer) {
     return (
@@ -27,7 +28,11 @@ export function Empty({ desk }: { desk: Desk }) {
     <section class="sheet wide" aria-label={tDesk("empty.title")}>
       <div class="empty">
         <Kelp />
-        <h2>{tDesk(waits ? "empty.some" : "empty.nobody")}</h2>
+        <h2>
+          {queued
+            ? tDesk("empty.queued", { count: queued })
+            : tDesk(waits || queued === undefined ? "empty.some" : "empty.nobody")}
+        </h2>
         <p>{tDesk(isReady ? "empty.ready" : "empty.notReady")}</p>
         {!isReady && desk.own.value && (
           <Button

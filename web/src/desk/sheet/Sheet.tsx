@@ -6,6 +6,7 @@ import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { clockTime, duration, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { availableTags, hasLevel3, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { isLeftMessage } from "../../staff/deferral.ts";
 import { asOf, isCurrent, now } from "../../staff/index.ts";
 import { Tags } from "../../staff/parts/Tags.tsx";
 import type { OutboxEntry } from "../../transport/index.ts";
@@ -13,6 +14,7 @@ import {
   AddPersonIcon,
   Button,
   EyeOffIcon,
+  MailIcon,
   OfflineIcon,
   RightIcon,
   TrayIcon,
@@ -21,7 +23,7 @@ import {
 } from "../../ui/index.tsx";
 import { InviteDialog } from "../collaboration/InviteDialog.tsx";
 import { colleagueErrorText } from "../collaboration/invitees.ts";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { ParkDialog } from "../parking/Park.tsx";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
@@ -70,7 +72,7 @@ export const TAGS = "conversation-tags";
 
 export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
   const { model } = one;
-  const { nick, service, queue, phase, invitedAs, thread, audience } = one.facts.value;
+  const { service, queue, phase, invitedAs, thread, audience, data } = one.facts.value;
   const channel = useSessionChannel(model);
   const canWrite = phase === "open" && audience === "all";
   const quote = (seq: number) => {
@@ -78,7 +80,7 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
     one.draft("quote").value = String(seq);
     document.getElementById("write")?.focus();
   };
-  const name = customerName(nick);
+  const { name } = one;
   const serves = isServing(one.facts.value);
   const closeDialog = () => (one.dialog.value = null);
   const waiting = desk.order.value.waiting.length;
@@ -97,6 +99,7 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
           {name}
         </h2>
         <ChannelBadge channel={one.facts.value.channel} />
+        {isLeftMessage(data) && <span class="left-message">{tDesk("sheet.leftMessage")}</span>}
         <span class="soft cut grow">{where.join(", ")}</span>
         {serves && hasLevel3() && (
           <Button bare small icon={AddPersonIcon} title={tDesk("invite.long")} onClick={() => (one.dialog.value = "invite")}>
@@ -193,7 +196,7 @@ function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
 
 /** What changes how one works just now: no connection, a chat that is about to close, a silent customer. */
 function Notices({ one }: { one: Conversation }) {
-  const { closesAt, phase, here, customer, nick } = one.facts.value;
+  const { closesAt, phase, here, customer, email } = one.facts.value;
   const left = closesAt ? Math.max(0, (Date.parse(closesAt) - now.value) / 1000) : 0;
   if (!isCurrent.value) {
     return (
@@ -210,7 +213,7 @@ function Notices({ one }: { one: Conversation }) {
     return (
       <p class="notice overdue">
         <WarningIcon />
-        {tDesk("sheet.overdue", { name: isolate(customerName(nick)) })}
+        {tDesk("sheet.overdue", { name: isolate(one.name) })}
       </p>
     );
   }
@@ -218,8 +221,8 @@ function Notices({ one }: { one: Conversation }) {
   if (here.get(customer)?.away) {
     return (
       <p class="notice quiet">
-        <EyeOffIcon />
-        {tDesk("sheet.away", { name: isolate(customerName(nick)) })}
+        {email ? <MailIcon /> : <EyeOffIcon />}
+        {tDesk(email ? "sheet.awayEmail" : "sheet.away", { name: isolate(one.name), email: isolate(email?.address ?? "") })}
       </p>
     );
   }

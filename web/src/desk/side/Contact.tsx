@@ -5,7 +5,7 @@ import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.
 import { shortDay } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
 import { useResource } from "../../staff/requests.ts";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { Verification } from "./Person.tsx";
@@ -28,7 +28,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
       contact={contact}
       conversation={{
         session,
-        name: customerName(nick),
+        name: one.name,
         unit,
         attributes,
         revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
@@ -37,9 +37,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
       actions={
         <>
           <NewMessageButton recipient={recipient} onOpen={(to) => (desk.newMessage.value = to)} />
-          {!invitedAs && (
-            <BlockControl session={session} name={customerName(nick)} isOnChannel={channel !== ""} revision={isClosed} />
-          )}
+          {!invitedAs && <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />}
         </>
       }
       readOnly={phase === "done"}

@@ -1,8 +1,9 @@
 /** Who is in the conversation, and who of them the customer does not see. */
 
+import { customerName } from "../../staff/customerName.ts";
 import { Avatar, BotIcon } from "../../ui/index.tsx";
 import { ColleagueActions, Invitation } from "../collaboration/Consults.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { type Here, isServing } from "../state/facts.ts";
 
@@ -10,19 +11,16 @@ export function People({ one }: { one: Conversation }) {
   const { here, me, consults } = one.facts.value;
   const people = [...here.values()].filter(({ role }) => role !== "flow");
   if (people.length === 0) return null;
+  const nameOf = ({ role, nick }: Here) => (role === "customer" ? customerName(nick, one.session) : (nick ?? ""));
   return (
     <section>
       <h2>{tDesk("people.title")}</h2>
       <ul class="people">
         {people.map((party) => (
           <li key={party.party} class={isUnseen(party) ? "unseen-by-customer" : ""}>
-            <Avatar
-              name={party.nick ?? ""}
-              highlighted={party.party === me}
-              {...(party.role === "bot" ? { icon: BotIcon } : {})}
-            />
+            <Avatar name={nameOf(party)} highlighted={party.party === me} {...(party.role === "bot" ? { icon: BotIcon } : {})} />
             <span class="grow cut" dir="auto">
-              {party.party === me ? tDesk("people.you") : customerName(party.nick)}
+              {party.party === me ? tDesk("people.you") : nameOf(party)}
             </span>
             <span class="small-text soft">{doing(party, one)}</span>
             {isServing(one.facts.value) &&

@@ -3,13 +3,13 @@
 import { Attribute } from "../../contacts/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { Avatar, UnverifiedIcon, VerifiedIcon } from "../../ui/index.tsx";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Facts } from "../state/facts.ts";
 
 export function Person({ one }: { one: Conversation }) {
   const { nick, contact, data } = one.facts.value;
-  const name = customerName(nick);
+  const { name } = one;
   const details = Object.entries(contact).filter(([key, value]) => key !== "name" || value !== nick);
   return (
     <section class="contact-section">

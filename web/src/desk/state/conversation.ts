@@ -4,6 +4,8 @@ import { computed, effect, type ReadonlySignal, type Signal, signal } from "@pre
 import type { Operation, RecordHead } from "../../api/index.ts";
 import { type ConversationModel, draft, messageText } from "../../conversation/index.ts";
 import { serviceOf } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
+import { DEFERRED } from "../../staff/deferral.ts";
 import type { StaffSocket } from "../../staff/index.ts";
 import type { OutboxEntry, Store } from "../../transport/index.ts";
 import { type Facts, follow, isServing, NOTHING } from "./facts.ts";
@@ -60,6 +62,11 @@ export class Conversation {
     this.unread = computed(() => this.news().length);
   }
 
+  /** The customer's name, or their visitor label. */
+  get name(): string {
+    return customerName(this.facts.value.nick, this.session);
+  }
+
   /** Text for customers and text for colleagues wait apart, so that none is sent to the wrong people. */
   draft(what: Draft): Signal<string> {
     return draft(this.store, `session.${this.session}.draft.${what}`);
@@ -97,7 +104,8 @@ export class Conversation {
 
   get canPark(): boolean {
     const { value: facts } = this.facts;
-    return isServing(facts) && serviceOf(facts.service)?.async === true;
+    const service = serviceOf(facts.service);
+    return isServing(facts) && !!(service?.async || (service?.leave_message && facts.data[DEFERRED]));
   }
 
   /** The server rejects this if the customer has written something that the page does not show yet. */

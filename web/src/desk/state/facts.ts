@@ -29,6 +29,8 @@ export interface Facts extends CenterFacts {
   nick: string;
   contact: Record<string, string>;
   data: Record<string, string>;
+  /** Where unread replies are emailed while the customer is away. */
+  email: { target: number; address: string } | null;
   /** Who the customer has proved to be. */
   identity: string;
   /** Our own party, and for whom it speaks: `staff` coaches, `supervisors` only listens. */
@@ -63,6 +65,7 @@ export const NOTHING: Facts = {
   nick: "",
   contact: {},
   data: {},
+  email: null,
   identity: "",
   me: 0,
   audience: "all",
@@ -111,6 +114,10 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
       return event.emoji ? { ...facts, last: { seq: event.seq, text: event.emoji, at: event.at, by: event.by ?? 0 } } : facts;
     case "data":
       return { ...facts, data: merged(facts.data, event.set, event.removed) };
+    case "delivery_target_added":
+      return event.kind === "email" ? { ...facts, email: { target: event.target, address: event.address ?? "" } } : facts;
+    case "delivery_target_removed":
+      return event.target === facts.email?.target ? { ...facts, email: null } : facts;
     case "note":
       return { ...facts, notes: [...facts.notes, event] };
     case "idle_alert":

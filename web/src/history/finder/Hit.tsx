@@ -5,6 +5,7 @@ import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
 import { ChannelBadge, redactionCount } from "../../channels/index.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
+import { customerName, givenName } from "../../staff/customerName.ts";
 import { tHistory } from "../i18n.ts";
 import { loadOpening, type Opening } from "../opening.ts";
 import { isSampleShown } from "../sample.ts";
@@ -12,8 +13,11 @@ import { ResultLink } from "./ResultLink.tsx";
 import { Snippets } from "./Snippets.tsx";
 
 /** The customer's name, or the best other detail that identifies them. */
-export const nameOf = ({ contact, identity }: Pick<RecordHead, "contact" | "identity">, nick = ""): string =>
-  contact["name"] || nick || contact["email"] || contact["phone"] || identity || Object.values(contact)[0] || "";
+export const nameOf = ({ contact, identity, session }: RecordHead, nick = ""): string =>
+  customerName(
+    contact["name"] || givenName(nick) || contact["email"] || contact["phone"] || identity || Object.values(contact)[0],
+    session,
+  );
 
 const STATES = ["new", "open", "offline"];
 
@@ -40,7 +44,7 @@ export function Hit({ head, contribution }: HitProps) {
   const place = queue ? queueTitle(queue) : serviceTitle(service);
   const end =
     (disposition && resultName(disposition)) || (STATES.includes(state) ? tHistory(`state.${state}` as "state.open") : "");
-  const name = nameOf(head, opening.value?.nick) || tHistory("finds.customer");
+  const name = nameOf(head, opening.value?.nick);
   return (
     <ResultLink parameter="session" id={session} title={name} at={started}>
       {head.snippets?.length ? (

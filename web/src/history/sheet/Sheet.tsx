@@ -79,7 +79,7 @@ export function Sheet({ session }: { session: string }) {
 function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgain: () => void }) {
   const { session, started, queue, service, state } = head;
   const all = sum(model.events.value);
-  const name = nameOf(head, all.nick) || tHistory("finds.customer");
+  const name = nameOf(head, all.nick);
   const steps = useMatches(model, asked.value["q"] ?? "");
   const place = queue ? queueTitle(queue) : serviceTitle(service);
   return (

@@ -50,6 +50,11 @@ const de: StaffTexts = {
   "form.cancel": "Abbrechen",
   "form.close": "Schließen",
 
+  "deferred.closed": "Um eine Nachricht gebeten: außerhalb der Öffnungszeiten",
+  "deferred.unstaffed": "Um eine Nachricht gebeten: kein Agent war angemeldet",
+  "deferred.full": "Um eine Nachricht gebeten: die Warteschlange war voll",
+  "deferred.slow": "Um eine Nachricht gebeten: die Wartezeit war lang",
+  "customer.visitor": "Besucher {code}",
   "role.customer": "Kunde",
   "role.agent": "Agent",
   "role.supervisor": "Supervisor",

@@ -48,6 +48,11 @@ const en = {
   "form.cancel": "Cancel",
   "form.close": "Close",
 
+  "deferred.closed": "Asked to leave a message: outside opening hours",
+  "deferred.unstaffed": "Asked to leave a message: no agent was signed in",
+  "deferred.full": "Asked to leave a message: the queue was full",
+  "deferred.slow": "Asked to leave a message: the wait was long",
+  "customer.visitor": "Visitor {code}",
   "role.customer": "Customer",
   "role.agent": "Agent",
   "role.supervisor": "Supervisor",

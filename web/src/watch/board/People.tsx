@@ -6,6 +6,7 @@ import { ChannelBadge } from "../../channels/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { now } from "../../staff/index.ts";
 import { Button, SearchIcon, WarningIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
@@ -137,7 +138,7 @@ function where({ state, queue, agent }: Person): string {
 
 function Row({ row, gone, supervisor }: { row: Person; gone: boolean; supervisor: SupervisorState }) {
   const { session, nick, service, state, since } = row;
-  const name = nick || tWatch("people.customer");
+  const name = customerName(nick, session);
   const isWaiting = state === "waiting";
   const wait = isWaiting ? waitOf(since) : null;
   const seconds = wait?.seconds ?? (now.value - Date.parse(since)) / 1000;

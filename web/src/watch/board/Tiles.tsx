@@ -45,7 +45,9 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
         heat={waiting > 0 && ready.length === 0 ? "hot" : ""}
       />
       <Tile name={tWatch("tile.open")} value={String(open.length + more.open)} more={tWatch("tile.more", { count: room })} />
-      {!!board.follow_ups && <Tile name={tWatch("tile.followUps")} value={String(board.follow_ups)} more={tWatch("tile.allUnits")} />}
+      {!!board.follow_ups && (
+        <Tile name={tWatch("tile.followUps")} value={String(board.follow_ups)} more={tWatch("tile.allUnits")} />
+      )}
     </dl>
   );
 }

@@ -56,7 +56,6 @@ const de: WatchTexts = {
   "people.none": "Niemand wartet, und niemand wird gerade bedient.",
   "people.noneFound": "So ein Gespräch gibt es gerade nicht. Nehmen Sie einen Filter weg, um mehr zu sehen.",
   "people.clear": "Alle zeigen",
-  "people.customer": "Ein Kunde",
   "people.who": "Kunde",
   "people.where": "Wo",
   "people.time": "Zeit",

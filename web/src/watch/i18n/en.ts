@@ -53,7 +53,6 @@ const en = {
   "people.none": "No queued or active conversations.",
   "people.noneFound": "No matching conversations. Remove a filter to see more.",
   "people.clear": "Clear filters",
-  "people.customer": "Customer",
   "people.who": "Customer",
   "people.where": "Status",
   "people.time": "Time",

@@ -5,6 +5,7 @@ import { Pending, TypingIndicator } from "../../conversation/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { customerName } from "../../staff/customerName.ts";
 import { way } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, CloseIcon, MoreIcon } from "../../ui/index.tsx";
@@ -23,7 +24,7 @@ const WRITES: Record<string, Parameters<typeof tWatch>[0]> = { join: "seat.part"
 export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor: SupervisorState }) {
   const { model } = chat;
   const summary = chat.summary.value;
-  const name = summary.nick || tWatch("people.customer");
+  const name = customerName(summary.nick, chat.session);
   const wait = waitOf(summary.waitingSince);
   const isLoading = model.events.value.length === 0;
   const place = summary.queue ? queueTitle(summary.queue) : summary.service && serviceTitle(summary.service);
