@@ -2,7 +2,8 @@
 
 use holdfast_core::session::event::{EventKind, Reopened, TagScope};
 use holdfast_reports::Dimension::{Agent, MissedDeadline, Queue, Tag};
-use holdfast_reports::{Metric, Options, Quarter, Vector};
+use holdfast_reports::metric::{Metric, Options};
+use holdfast_reports::{Quarter, Vector};
 
 use super::script::{Chat, ID, START, center, play, time};
 
