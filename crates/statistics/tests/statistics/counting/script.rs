@@ -241,7 +241,14 @@ impl<'a> Chat<'a> {
         let origin = ChannelOrigin { name, address: address.clone(), ..ChannelOrigin::default() };
         let birth = Box::new(SessionInit { channel: Some(origin.into()), ..self.init.clone() });
         if verb == "reaches" {
-            let start = StartOnChannel { birth, nick: "Cleo".into(), text, rich: None, reservation: None };
+            let start = StartOnChannel {
+                birth,
+                nick: "Cleo".into(),
+                text,
+                rich: None,
+                reservation: None,
+                is_follow_up: false,
+            };
             return Act::StartOnChannel(start.into());
         }
         let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
