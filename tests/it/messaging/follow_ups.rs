@@ -76,7 +76,7 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
     );
     assert_eq!(reach(&ann, session).await, (json!("email"), Value::Null));
     let transcript = format!("/v1/records/{session}/transcript");
-    assert!(ann.ask("GET", &transcript).send().await.body.contains("Where is my parcel?"));
+    assert!(ann.ask("GET", &transcript).send().await.text.contains("Where is my parcel?"));
     let customer = Customer::known(&node, session, customer.party, &customer.token);
     assert_eq!(customer.ask("POST", "/follow-up").send().await.status, 204);
 
@@ -87,7 +87,7 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
     } else {
         ((&ben, "b", second), (&ann, first))
     };
-    assert_eq!(lost.status, 409, "{}", lost.body);
+    assert_eq!(lost.status, 409, "{}", lost.text);
     let next = won.good()["session"].as_str().unwrap().to_owned();
     assert_eq!(reply(winner, session, key, body()).await.good()["session"], next);
     assert_eq!(reply(loser, session, "c", body()).await.code(), "follow_up_resolved");
@@ -118,7 +118,7 @@ async fn the_board_the_metric_and_the_report_count_until_a_dismissal_a_block_or_
     assert_eq!(reach(&sue, &sessions[1]).await, (json!("widget"), json!("no_mail_server")));
     until("the counts", || async {
         let board = sue.ask("GET", "/v1/board").send().await.good();
-        let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.body;
+        let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let report = report(&sue, "metrics=follow_ups").await;
         let is_counted = board["follow_ups"] == 3 && metrics.contains("holdfast_follow_ups{unit=\"demo\"} 3");
         (is_counted && report["total"]["metrics"]["follow_ups"] == 3).then_some(())
@@ -134,7 +134,7 @@ async fn the_board_the_metric_and_the_report_count_until_a_dismissal_a_block_or_
     sue.ask("POST", "/v1/admin/erasures").json(&erasure).send().await.good();
     listed(&sue, &[]).await;
     let audit = ask("GET", &format!("{}/v1/admin/audit?action=follow_up_dismiss", node.staff())).bearer(KEY);
-    assert!(audit.send().await.body.contains(&sessions[0]));
+    assert!(audit.send().await.text.contains(&sessions[0]));
 }
 
 #[tokio::test]
