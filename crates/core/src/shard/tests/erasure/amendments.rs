@@ -65,7 +65,8 @@ fn a_successor_completes_an_interrupted_amendment_and_stores_its_retry_once() {
         assert_eq!(settled(new, id).await, (1, 1));
         old.connection.release().await;
         assert_eq!(edit(new).await, Acknowledged::Duplicate(id));
-        assert_eq!(settled(new, id).await, (1, 1));
+        // A late active-list row is found only by the next owner.
+        assert_eq!(settled(&new.successor().await, id).await, (1, 1));
     });
 }
 
