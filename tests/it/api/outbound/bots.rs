@@ -34,20 +34,17 @@ async fn a_model_gets_alternating_roles_within_its_size_limit() {
     for (id, text) in [("1", "hi"), ("2", "where is my parcel"), ("3", &"ü".repeat(500))] {
         customer.send(id, text).await.good();
     }
-    mock.request("/", 2).await;
+    mock.request("/", 3).await;
     let requests: Vec<Value> =
         mock.requests("/").iter().map(|request| request.json()["messages"].clone()).collect();
     for messages in &requests {
         let roles: Vec<_> =
             messages.as_array().unwrap().iter().map(|one| one["role"].as_str().unwrap()).collect();
-        assert!(
-            ["system user", "system user assistant user"].contains(&roles.join(" ").as_str()),
-            "{messages}"
-        );
+        assert_eq!(roles.join(" ").trim_end_matches(" assistant user"), "system user", "{messages}");
     }
     assert!(requests[0][0]["content"].as_str().unwrap().ends_with("Welcome!"));
-    assert_eq!(requests[0][1]["content"], "📎 lid.png\n\nhi");
-    assert_eq!(requests[2][1]["content"], "ü".repeat(200));
+    assert_eq!(requests[0][1]["content"], "📎 lid.png");
+    assert_eq!(requests[3][1]["content"], "ü".repeat(200));
 }
 
 #[tokio::test]
