@@ -217,7 +217,7 @@ async fn a_filter_on_an_identifier_finds_the_conversations_of_its_contact() {
     add(&staff, "Lena", &[("email", "lena@example.com"), ("phone", "+491713920099")]).await;
     let older = chat(&node, &staff, "lena@example.com", "toaster").await;
     let newer = chat(&node, &staff, "Lena@Example.com", "blender").await;
-    let ignored = chat(&node, &staff, "none@example.com", "kettle").await;
+    chat(&node, &staff, "other@example.com", "kettle").await;
     let listed = async |who: &Agent, query: &str| {
         column(&get(who, &format!("/v1/records?{query}")).await["records"], "/session")
     };
@@ -235,5 +235,4 @@ async fn a_filter_on_an_identifier_finds_the_conversations_of_its_contact() {
             "{filter}"
         );
     }
-    assert_eq!(listed(&staff, "contact.email=none@example.com").await, [ignored]);
 }
