@@ -7,17 +7,16 @@ use crate::center::reader::formats::Flag;
 /// The switches as written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Section)]
 pub struct FeatureKeys {
-    /// Takes a message when the service is closed, no agent is signed in, or the queue is full or slow. The
-    /// conversation then waits for an agent, and the reply is also sent by email. A service's default is the
-    /// value in `[service_defaults]`, or else `false`.
+    /// Takes a message when the service is closed or unstaffed, or its queue is full or slow. Services
+    /// inherit it from `[service_defaults]`.
     #[key(Flag, on_for_new)]
     pub leave_message: Option<bool>,
-    /// Applies the opening hours, the greeting, `texts.nobody` and `leave_message` with a custom flow too. A
-    /// service's default is the value in `[service_defaults]`, or else that of `leave_message`.
+    /// Applies hours, greeting, `texts.nobody` and `leave_message` with a flow too. Inherited from
+    /// `[service_defaults]`, or else follows `leave_message`.
     #[key(Flag, on_for_new)]
     pub with_flow: Option<bool>,
-    /// Asks a customer who was served for 1 to 5 stars and a comment after the chat. A service's default is
-    /// the value in `[service_defaults]`, or else `false`.
+    /// Asks a customer who was served for 1 to 5 stars and a comment after the chat. Services inherit it from
+    /// `[service_defaults]`.
     #[key(Flag, on_for_new)]
     pub ask_rating: Option<bool>,
 }
