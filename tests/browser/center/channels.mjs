@@ -184,6 +184,19 @@ const TESTS = {
     assert.equal(await ann.draft(), "My draft");
   },
 
+  async "the entry point is shown, and Markdown arrives as its preview"({ ann }) {
+    const customer = phone("telegram", 2);
+    await customer.say("/start oak-table");
+    await ann.page.locator(".line", { hasText: "Telegram" }).click();
+    await ann.log().getByText(/The customer came from: .oak-table/).waitFor();
+    await ann.side().getByText("oak-table", { exact: true }).waitFor();
+    await ann.box().fill("It is **in stock**: [details](https://example.com/oak)");
+    const preview = await composer(ann).locator(".composer .channel-preview p").textContent();
+    await picture(ann, "markdown");
+    await ann.box().press("Enter");
+    assert.equal((await customer.gets("in stock")).text, preview);
+  },
+
   async "the messages that are left"({ ann }) {
     await phone("wechat", 4).say("Hello");
     await accept(ann, "WeChat");

@@ -12,8 +12,9 @@ use crate::support::wait::until;
 
 const CUSTOMER: &str = "12025550101";
 
-async fn session(harness: &Harness, id: &str) -> Value {
-    harness.staff("GET", &format!("/v1/sessions/{id}")).send().await.good()
+/// The latest change of a conversation's userdata.
+async fn data_event(harness: &Harness, session: &str) -> Value {
+    harness.events(session).await.into_iter().rfind(|event| event["type"] == "data").expect("userdata")
 }
 
 /// Waits until a search by name finds this many contacts.
@@ -39,13 +40,18 @@ async fn an_advertisement_is_masked_userdata_and_replaces_the_earlier_one() {
         let mut message = text(CUSTOMER, words);
         message["referral"] = referral;
         post(&harness, "wa", &batch(&[("wa", vec![message])])).await.good();
-        session(&harness, &conversations(&harness, 1).await[0]).await["data"].clone()
+        data_event(&harness, &conversations(&harness, 1).await[0]).await
     };
     let data = write("one", json!({"headline": "Oak table", "body": "4111 1111 1111 1111"})).await;
-    assert_eq!(data["system.referral_title"], "Oak table");
-    assert!(data["system.referral_text"].as_str().is_some_and(|text| text.starts_with("****")), "{data}");
+    assert_eq!(data["set"]["system.referral_title"], "Oak table");
+    assert!(
+        data["set"]["system.referral_text"].as_str().is_some_and(|text| text.starts_with("****")),
+        "{data}"
+    );
     assert_eq!(write("two", Value::Null).await, data);
-    assert_eq!(write("three", json!({"headline": "Chair"})).await, json!({"system.referral_title": "Chair"}));
+    let data = write("three", json!({"headline": "Chair"})).await;
+    assert_eq!(data["set"], json!({"system.referral_title": "Chair"}));
+    assert_eq!(data["removed"], json!(["system.referral_text"]));
 }
 
 #[tokio::test]
@@ -54,7 +60,7 @@ async fn the_parameter_of_a_telegram_link_is_userdata() {
     let phone = harness.phone(Kind::Telegram, 1);
     phone.text("/start billing").await;
     assert_eq!(
-        session(&harness, &harness.session(&phone).await).await["data"]["system.referral_ref"],
+        data_event(&harness, &harness.session(&phone).await).await["set"]["system.referral_ref"],
         "billing"
     );
 }
