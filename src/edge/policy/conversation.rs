@@ -314,6 +314,7 @@ pub struct Redactable {
 }
 
 impl Redactable {
+    /// The conversation's id.
     pub const fn session(&self) -> SessionId {
         self.session
     }

@@ -9,6 +9,7 @@ import { DEFERRED } from "../../staff/deferral.ts";
 import type { StaffSocket } from "../../staff/index.ts";
 import type { OutboxEntry, Store } from "../../transport/index.ts";
 import { type Facts, follow, isServing, NOTHING } from "./facts.ts";
+import type { Rechecks } from "./recheck.ts";
 
 /** Whom the composer speaks to. */
 export type To = "all" | "staff";
@@ -20,8 +21,7 @@ interface Owner {
   socket: Pick<StaffSocket, "open">;
   store: Store;
   agent: string;
-  /** Called when the server itself has closed a conversation at someone's request, as an erasure does. */
-  onClosedByServer?: (session: string) => void;
+  rechecks?: Pick<Rechecks, "soon">;
 }
 
 export class Conversation {
@@ -46,7 +46,8 @@ export class Conversation {
     this.model = desk.socket.open(session, {
       serverStarts,
       onEvent: (event) => {
-        if (event.type === "closed" && event.why === "asked" && event.by === undefined) desk.onClosedByServer?.(session);
+        // An erasure closes a conversation in this way.
+        if (event.type === "closed" && event.why === "asked" && event.by === undefined) desk.rechecks?.soon(session);
         // A redacted field can be the source of any fact, and `created` starts them again.
         const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
         this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);

@@ -15,7 +15,7 @@ import { Conversation } from "./conversation.ts";
 import { isFocused } from "./focus.ts";
 import { Offers } from "./offers.ts";
 import { arrange, type Order, PARTS, steady } from "./order.ts";
-import { recheck } from "./recheck.ts";
+import { Rechecks } from "./recheck.ts";
 import { sweep } from "./sweep.ts";
 
 /** Finished conversations that stay in the list, to be read once more. */
@@ -24,10 +24,6 @@ const FINISHED = 10;
 const SETTLE = 3000;
 /** Milliseconds that it takes to see a new message. */
 const GLANCE = 300;
-/** The least milliseconds between two reads of all finished conversations. */
-const RECHECK_EVERY = 60_000;
-/** An erasure stops an open conversation first, and has deleted it after so many milliseconds. */
-const ERASED_AFTER = 5000;
 
 export class Desk {
   readonly agent: string;
@@ -57,7 +53,7 @@ export class Desk {
   /** Conversations whose pull is under way. */
   readonly pulling = signal<ReadonlySet<string>>(new Set());
   private since = Date.now();
-  private recheckedAt = Date.now();
+  readonly rechecks = new Rechecks(this);
   private reading: ReturnType<typeof setTimeout> | undefined;
   private readonly ends: (() => void)[] = [];
 
@@ -83,7 +79,7 @@ export class Desk {
       effect(() => this.tab.set("chosen", this.chosen.value)),
       effect(() => this.keepFinished(this.order.value.finished)),
       effect(() => this.read()),
-      isFocused.subscribe((focused) => void (focused && this.recheckFinished())),
+      isFocused.subscribe((focused) => void (focused && this.rechecks.allFinished())),
       // Whoever comes back to the window finds "New" above what came meanwhile.
       effect(() => {
         if (isFocused.value) untracked(() => this.current.value?.unread.value && this.current.value.open());
@@ -131,7 +127,7 @@ export class Desk {
       this.current.value?.open();
     });
     if (before && before.session !== session) this.closeIfParked(before);
-    if (session && byHand) void this.recheck(session);
+    if (session && byHand) void this.rechecks.now(session);
   }
 
   showPreview(entry: WorkbinItem | FollowUpItem): void {
@@ -210,22 +206,8 @@ export class Desk {
     this.socket.close(session);
   }
 
-  onClosedByServer(session: string): void {
-    setTimeout(() => void this.recheck(session), ERASED_AFTER);
-  }
-
-  private async recheck(session: string): Promise<void> {
-    const one = this.conversations.peek().get(session);
-    if (one?.facts.peek().phase === "done" && (await recheck(one.model))) this.closeErased(session);
-  }
-
-  private recheckFinished(): void {
-    if (Date.now() - this.recheckedAt < RECHECK_EVERY) return;
-    this.recheckedAt = Date.now();
-    for (const session of this.order.peek().finished) void this.recheck(session);
-  }
-
-  private closeErased(session: string): void {
+  /** Also deletes its drafts. */
+  closeErased(session: string): void {
     this.close(session);
     for (const key of this.store.keys(`session.${session}.`)) this.store.remove(key);
   }

@@ -4,12 +4,17 @@ import type { ConversationModel } from "../../conversation/index.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Problem } from "../../transport/index.ts";
+import type { Desk } from "./desk.ts";
 
 const PAGE_EVENTS = 500;
 const PAGES_MAX = 20;
+/** The least milliseconds between two reads of all finished conversations. */
+const ALL_EVERY = 60_000;
+/** An erasure stops an open conversation first, and has deleted it after so many milliseconds. */
+const ERASED_AFTER = 5000;
 
 /** Shows the stored events. Returns whether the conversation was erased; after any other error, nothing changes. */
-export async function recheck(model: ConversationModel): Promise<boolean> {
+async function recheck(model: ConversationModel): Promise<boolean> {
   const path = { session: model.session };
   try {
     for (let page = 0, from = 0; page < PAGES_MAX; page += 1) {
@@ -22,5 +27,29 @@ export async function recheck(model: ConversationModel): Promise<boolean> {
     return false;
   } catch (problem) {
     return problem instanceof Problem && problem.code === "session_erased";
+  }
+}
+
+export class Rechecks {
+  private readonly desk: Desk;
+  private allAt = Date.now();
+
+  constructor(desk: Desk) {
+    this.desk = desk;
+  }
+
+  async now(session: string): Promise<void> {
+    const one = this.desk.conversations.peek().get(session);
+    if (one?.facts.peek().phase === "done" && (await recheck(one.model))) this.desk.closeErased(session);
+  }
+
+  soon(session: string): void {
+    setTimeout(() => void this.now(session), ERASED_AFTER);
+  }
+
+  allFinished(): void {
+    if (Date.now() - this.allAt < ALL_EVERY) return;
+    this.allAt = Date.now();
+    for (const session of this.desk.order.peek().finished) void this.now(session);
   }
 }
