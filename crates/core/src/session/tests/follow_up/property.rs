@@ -1,10 +1,13 @@
 //! Whatever the configuration and whatever happens, each question is dealt with, still open, or listed. The
 //! oracle shares no code with the rule: it knows questions and answers by the texts that the script sends.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use proptest::test_runner::RngSeed;
+use proptest::test_runner::{RngSeed, TestRunner};
 
 use super::{BOT, MENU, at_level_4, bot_turn, deliver, fail_by_receipt, new, receive, text};
 use crate::center::{AtClosing, OnMissed};
@@ -159,26 +162,41 @@ fn check(play: &Play) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-proptest! {
-    #![proptest_config(ProptestConfig { cases: 1_000, rng_seed: RngSeed::Fixed(63), ..ProptestConfig::default() })]
-
-    #[test]
-    fn every_question_is_dealt_with_still_open_or_listed(
-        setup in setup(),
-        script in vec((select(&DELAYS[..]), select(&STEPS[..])), 0..30),
-    ) {
-        let mut play = start(&setup);
-        for (delay, next) in [(0, "asks")].into_iter().chain(script) {
-            // Most conversations would otherwise end in the first long pause.
-            let is_brief = next.starts_with("serves") || next.ends_with(ANSWER);
-            play.pass(play.now.plus(if is_brief { 100 } else { delay }));
-            step(&mut play, setup.flags[0], next);
-            check(&play)?;
-        }
-        play.pass(play.now.plus(40 * 86_400_000));
+fn played(setup: &Setup, script: Vec<(u64, &str)>) -> Result<Play, TestCaseError> {
+    let mut play = start(setup);
+    for (delay, next) in [(0, "asks")].into_iter().chain(script) {
+        // Most conversations would otherwise end in the first long pause.
+        let is_brief = next.starts_with("serves") || next.ends_with(ANSWER);
+        play.pass(play.now.plus(if is_brief { 100 } else { delay }));
+        step(&mut play, setup.flags[0], next);
         check(&play)?;
+    }
+    play.pass(play.now.plus(40 * 86_400_000));
+    check(&play)?;
+    Ok(play)
+}
+
+#[test]
+fn every_question_is_dealt_with_still_open_or_listed() {
+    let (rng_seed, failure_persistence) = (RngSeed::Fixed(63), None);
+    let config = ProptestConfig { cases: 1_000, rng_seed, failure_persistence, ..ProptestConfig::default() };
+    // Chance alone would rarely get as far as a delivered reply.
+    let served = ["serves eve", "eve says answer", "delivers"].map(|step| (100, step)).to_vec();
+    let scripts = (select(vec![Vec::new(), served]), vec((select(&DELAYS[..]), select(&STEPS[..])), 0..20));
+    let endings = RefCell::new(BTreeMap::<_, u32>::new());
+    let result = TestRunner::new(config).run(&(setup(), scripts), |(setup, (first, then))| {
+        let Play { session, events, .. } = played(&setup, [first, then].concat())?;
+        let ending = (oracle(&events), session.open_follow_up().map(|entry| entry.reason));
+        *endings.borrow_mut().entry(format!("{:?} {ending:?}", session.closed.is_some())).or_default() += 1;
         let mut checkpoint = Vec::new();
-        encode_session(&play.session, &mut checkpoint);
-        prop_assert_eq!(decode_session(&checkpoint), Ok(play.session));
+        encode_session(&session, &mut checkpoint);
+        prop_assert_eq!(decode_session(&checkpoint), Ok(session));
+        Ok(())
+    });
+    result.unwrap_or_else(|failure| panic!("{failure}"));
+    let endings = endings.into_inner();
+    for ending in ["(Some(false), None)", "(Some(true), Some(Unanswered))", "(Some(true), Some(Undelivered))"]
+    {
+        assert!(endings.get(&format!("true {ending}")) >= Some(&10), "too few of {ending}: {endings:?}");
     }
 }

@@ -293,6 +293,7 @@ fn session_at_level_3() -> Session {
     for (seq, event) in (1..).zip(events.chain([sample(EventKind::TagsChanged(tags))])) {
         session.apply(&Event { seq: Seq(seq), ..event });
     }
+    session.follow_up = Default::default();
     session
 }
 
