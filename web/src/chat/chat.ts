@@ -3,33 +3,19 @@
 import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/signals";
 import type { Event, ServiceShown } from "../api/index.ts";
 import { ConversationModel, draft, messageText } from "../conversation/index.ts";
-import { language } from "../i18n/index.ts";
 import { type ConnectionState, CustomerConnection, clock, hedged, Store, withRetry } from "../transport/index.ts";
-import { asked, wantedLanguages } from "./asked.ts";
+import { asked } from "./asked.ts";
+import { type FormValues, newVisit } from "./newVisit.ts";
 import { Push } from "./notify/push.ts";
 import { ring } from "./notify/sound.ts";
 import { partnerOf } from "./partner.ts";
+import { watchForReply } from "./reply.ts";
 import { PageReporter } from "./site/currentPage.ts";
-import { data, isShown, known, sitePage } from "./site/host.ts";
-import {
-  type Created,
-  customerData,
-  enter,
-  entryError,
-  findReply,
-  isCreated,
-  isUsable,
-  only,
-  renew,
-  reopen,
-  type Visit,
-  Visits,
-} from "./visit.ts";
+import { isShown, sitePage } from "./site/host.ts";
+import { type Created, enter, entryError, isCreated, isUsable, only, renew, reopen, type Visit, Visits } from "./visit.ts";
 import { calms, Idle, Place } from "./waiting.ts";
 
 const store = new Store("localStorage", "holdfast.");
-/** How often an ended chat that is shown asks whether staff have replied since. */
-const REPLY_CHECK_MS = 60_000;
 const SURVEY_STEPS = new Map<string, "stars" | "comment">([
   ["survey.stars", "stars"],
   ["survey.comment", "comment"],
@@ -97,35 +83,14 @@ export class Chat {
     document.addEventListener("visibilitychange", () => this.looked());
     window.addEventListener("focus", () => this.looked());
     effect(() => {
-      if (this.ended.value !== "over") return;
-      const check = () => void this.openReply();
-      const timer = setInterval(() => isShown.peek() && check(), REPLY_CHECK_MS);
-      document.addEventListener("visibilitychange", check);
-      check();
-      return () => {
-        clearInterval(timer);
-        document.removeEventListener("visibilitychange", check);
-      };
+      const ended = this.ended.value === "over" ? this.visit : null;
+      return isCreated(ended) ? watchForReply(ended, this.visits, (next) => this.open(next)) : undefined;
     });
   }
 
   /** Begins a conversation with what the form holds. */
-  begin(fields: { nick?: string; text: string; contact: Record<string, string>; data: Record<string, string> }): void {
-    const { token, name, email, phone } = known.value;
-    const contact = { ...only({ name, email, phone }), ...fields.contact };
-    const own = {
-      "customer.language": customerLanguage(),
-      ...only({ "customer.page": sitePage.value }),
-      ...customerData(data.value),
-      ...fields.data,
-    };
-    const visit: Omit<Visit, "key"> = {
-      ...only({ nick: fields.nick || name, text: fields.text, identity: token }),
-      ...(Object.keys(contact).length && !this.isInvited ? { contact } : {}),
-      ...(Object.keys(own).length && !this.isInvited ? { data: own } : {}),
-      ...(this.isInvited && asked.invited ? { invitation: asked.invited.invitation, invited: asked.invited.session } : {}),
-    };
-    void this.create(this.visits.begin(visit));
+  begin(fields: FormValues): void {
+    void this.create(this.visits.begin(newVisit(fields, this.isInvited)));
   }
 
   say(text: string): void {
@@ -153,14 +118,6 @@ export class Chat {
     this.question.value = kept.join("\n\n");
     this.visit = this.visits.get();
     if (isCreated(this.visit)) this.open(this.visit);
-  }
-
-  private async openReply(): Promise<void> {
-    const ended = this.visit;
-    const next = isCreated(ended) && !document.hidden ? await findReply(ended) : null;
-    if (!next || this.visit !== ended) return;
-    this.visits.keep(next);
-    this.open(next);
   }
 
   private leaveLink(): void {
@@ -318,9 +275,6 @@ export class Chat {
     this.model.value?.markRead();
   }
 }
-
-/** The page's language. English may be only its fallback, so then staff get the customer's first choice. */
-const customerLanguage = (): string => (language.value.startsWith("en") && wantedLanguages[0]) || language.value;
 
 const isLooking = (): boolean =>
   isShown.peek() && document.visibilityState === "visible" && (document.hasFocus() || !isShown.peek());

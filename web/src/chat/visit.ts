@@ -65,13 +65,6 @@ export async function reopen(closed: Created, onRetry: () => void): Promise<Crea
   return { ...closed, ...next };
 }
 
-/** The later conversation in which staff have replied to an ended one, if there is one. */
-export async function findReply(ended: Created): Promise<Created | null> {
-  const { session, token } = ended;
-  const next = await call("POST /v1/sessions/{session}/follow-up", { token, path: { session } }).catch(() => null);
-  return next?.session ? { ...ended, ...next } : null;
-}
-
 /** Days before its expiry from which a token is renewed. An asynchronous one lasts 30, and so is renewed daily. */
 const RENEW_DAYS = { live: 3, asynchronous: 29 };
 

@@ -13,6 +13,7 @@ fn every_declared_metric_is_scraped() {
     listeners().certificate_ends.with_label_values(&["public"]).set(1);
     cluster().voters.with_label_values(&["up"]).set(3);
     shard().queue_waiting.with_label_values(&["support"]).set(2);
+    shard().follow_ups.with_label_values(&["demo"]).set(1);
     shard().outside_seconds.with_label_values(&["crm", "ok"]).observe(0.2);
     shard().flow_steps.with_label_values(&["support", "hello"]).inc();
     shard().consults_total.with_label_values(&["consult", "accepted"]).inc();

@@ -54,10 +54,12 @@ impl Key {
         Some(Self { at: Time(u64::from_be_bytes(*at)), session: SessionId(*session), seq })
     }
 
+    /// Its form in the API.
     pub fn cursor(self) -> String {
         format!("{}.{}.{}", self.at.0, self.session, self.seq.0)
     }
 
+    /// The inverse of [`Self::cursor`].
     pub fn from_cursor(text: &str) -> Option<Self> {
         let (at, rest) = text.split_once('.')?;
         let (session, seq) = rest.split_once('.')?;
@@ -145,6 +147,7 @@ impl List {
         [row].into_iter().chain(pointer).collect()
     }
 
+    /// The delete of a row in one of the two layouts.
     pub fn delete(&self, key: Key, is_by_day: bool) -> Mutation {
         delete(self.partition(is_by_day.then_some(key.day()), self.part(key)), key.bytes())
     }

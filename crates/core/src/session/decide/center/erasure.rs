@@ -3,7 +3,8 @@
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, CloseWhy, ConcludeWhy, ConsultEnd, EventKind, OfferEnd, StopWhy, TargetKind, TargetRemoval,
+    Actor, CloseWhy, ConcludeWhy, ConsultEnd, EventKind, FOLLOW_UP_LEVEL, OfferEnd, StopWhy, TargetKind,
+    TargetRemoval, Verdict,
 };
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session, Work};
 use crate::types::{Audience, Time};
@@ -39,7 +40,9 @@ impl DecisionBuilder<'_> {
     fn end_everything(&mut self) {
         self.fail_pending_attachments();
         if self.state.phase == Phase::Online {
-            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict: None });
+            // A customer who is being erased gets no follow-up.
+            let verdict = self.rules.has_level(FOLLOW_UP_LEVEL).then_some(Verdict::Answered);
+            self.system(Audience::All, EventKind::Closed { why: CloseWhy::Asked, verdict });
         }
         self.withdraw(OfferEnd::Withdrawn);
         let consults: Vec<_> = self.state.consults().iter().map(|consult| consult.seq).collect();

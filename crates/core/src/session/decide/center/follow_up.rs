@@ -34,12 +34,12 @@ impl Session {
 }
 
 impl DecisionBuilder<'_> {
-    /// The event as it is stored: a close gets its verdict.
+    /// The event as it is stored: a close gets its verdict, unless it has one.
     pub(in crate::session::decide) fn with_verdict(&self, by: &Actor, mut what: EventKind) -> EventKind {
         if let EventKind::Closed { why, verdict } = &mut what
             && self.rules.has_level(FOLLOW_UP_LEVEL)
         {
-            *verdict = Some(self.state.verdict(by, *why, self.rules.service));
+            verdict.get_or_insert_with(|| self.state.verdict(by, *why, self.rules.service));
         }
         what
     }

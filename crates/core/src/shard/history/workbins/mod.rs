@@ -236,5 +236,4 @@ impl ListReader {
 }
 
 #[cfg(test)]
-#[path = "workbins_tests.rs"]
 mod tests;
