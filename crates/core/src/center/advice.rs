@@ -7,7 +7,6 @@ use super::sections::reports::Survey;
 use super::sections::service::Service;
 use crate::center::IdentifyBy;
 use crate::center::messaging::ChannelKind;
-use crate::contact::phone_regions;
 
 /// Parts of userdata names that suggest a rating.
 const RATING_NAMES: [&str; 6] = ["rating", "stars", "score", "csat", "nps", "satisf"];
@@ -34,7 +33,7 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
 
 /// Warns once, at the first channel whose customers are known by their phone number.
 fn missing_phone_region(center: &Center, findings: &Findings) -> Option<Problem> {
-    let has_region = phone_regions(center).iter().any(Option::is_some);
+    let has_region = center.phone_regions().iter().any(Option::is_some);
     if has_region || !center.contact_rules().identify.contains(&IdentifyBy::Phone) {
         return None;
     }

@@ -1,6 +1,7 @@
 //! Queries that span several sections.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use super::sections::Center;
@@ -53,6 +54,13 @@ impl Center {
     #[must_use]
     pub fn configured_channel(&self, name: &str) -> Option<&Channel> {
         self.channels.get(name).or_else(|| self.suspended.channels.get(name))
+    }
+
+    /// The `phone_region` of `[contacts]` and of every service, with `None` if one of them has none.
+    #[must_use]
+    pub fn phone_regions(&self) -> BTreeSet<Option<&str>> {
+        let of_services = self.services.values().map(|service| service.phone_region.as_deref());
+        of_services.chain([self.contact_rules().phone_region.as_deref()]).collect()
     }
 
     /// All channels, even those whose secrets this node cannot read.

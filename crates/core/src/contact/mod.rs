@@ -47,7 +47,7 @@ pub use block::ContactBlock;
 pub use edit::ContactRow;
 pub use identifier::{Identifier, IdentifierKind, InvalidIdentifier};
 pub use placeholder::{SharedNumbers, is_placeholder};
-pub use policy::{Policy, phone_regions, search_identifiers};
+pub use policy::{Policy, search_identifiers};
 pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};
 pub use reading::{Doubt, Reading};
 pub use request::{

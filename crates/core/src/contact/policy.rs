@@ -1,6 +1,6 @@
 //! Which values identify a customer under a configuration.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::{
     ChannelAddress, Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading,
@@ -210,13 +210,6 @@ impl<'a> Policy<'a> {
     }
 }
 
-/// The `phone_region` of `[contacts]` and of every service, with `None` if one of them has none.
-#[must_use]
-pub fn phone_regions(center: &Center) -> BTreeSet<Option<&str>> {
-    let of_services = center.services.values().map(|service| service.phone_region.as_deref());
-    of_services.chain([center.contact_rules().phone_region.as_deref()]).collect()
-}
-
 /// Every identifier that a search term may stand for: of one kind, or else of each typed kind. A national
 /// phone number is read in every configured `phone_region`. Placeholders are included, because
 /// earlier releases stored them.
@@ -234,7 +227,7 @@ pub fn search_identifiers(center: &Center, kind: Option<IdentifierKind>, typed: 
         read.into_iter().chain(Identifier::normalize(kind, typed, None)).chain(trimmed)
     });
     let folded = fold(typed);
-    let numbers = phone_regions(center).into_iter().flat_map(|region| phone::readings(&folded, region));
+    let numbers = center.phone_regions().into_iter().flat_map(|region| phone::readings(&folded, region));
     for identifier in texts.chain(numbers.map(|number| Identifier::unverified(IdentifierKind::Phone, number)))
     {
         if kind.is_none_or(|kind| kind == identifier.kind) && !identifiers.contains(&identifier) {

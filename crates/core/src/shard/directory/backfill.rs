@@ -9,7 +9,6 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 
 use super::{Attempt, Directory, IN_FLIGHT};
-use crate::contact::phone_regions;
 use crate::limits;
 use crate::shard::history::records::{FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month};
 use crate::store::contacts::{Backfill, rows};
@@ -80,7 +79,7 @@ impl Directory {
     /// The configured regions, as [`Backfill::phone_regions`] stores them.
     fn phone_regions(&self) -> Option<String> {
         let center = self.services.centers.current();
-        let regions: Vec<&str> = phone_regions(&center).into_iter().flatten().collect();
+        let regions: Vec<&str> = center.phone_regions().into_iter().flatten().collect();
         self.tracks_sources().then(|| regions.join(","))
     }
 
