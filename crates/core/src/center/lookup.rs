@@ -1,7 +1,6 @@
 //! Queries that span several sections.
 
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use super::sections::Center;
