@@ -67,6 +67,7 @@ impl ContactHolds {
             // A merge keeps both profiles, and extends the hold.
             Change::FindOrCreate { .. }
             | Change::AddNote { .. }
+            | Change::AddNoteThrough { .. }
             | Change::Merge { .. }
             | Change::AddItem { .. }
             | Change::Block { .. } => false,

@@ -95,6 +95,7 @@ pub fn set_attributes(profile: &mut Profile, attributes: &BTreeMap<String, Strin
         }
     }
     profile.attributes.extend(attributes.clone());
+    profile.attribute_sources.retain(|source| !attributes.contains_key(&source.key));
 }
 
 fn remove_staff_name(profile: &mut Profile) {
@@ -103,14 +104,19 @@ fn remove_staff_name(profile: &mut Profile) {
     }
 }
 
-fn remove(profile: &mut Profile, edit: &Edit) {
-    if edit.remove.iter().any(|key| key == NAME_ATTRIBUTE) {
+pub(super) fn remove_attributes(profile: &mut Profile, keys: &[String]) {
+    if keys.iter().any(|key| key == NAME_ATTRIBUTE) {
         remove_staff_name(profile);
     }
-    profile.attributes.retain(|key, _| !edit.remove.contains(key));
+    profile.attributes.retain(|key, _| !keys.contains(key));
+    profile.attribute_sources.retain(|source| !keys.contains(&source.key));
     for member in &mut profile.members {
-        member.values.retain(|key, _| !edit.remove.contains(key));
+        member.values.retain(|key, _| !keys.contains(key));
     }
+}
+
+fn remove(profile: &mut Profile, edit: &Edit) {
+    remove_attributes(profile, &edit.remove);
     let is_removed = |held: &Identifier| {
         edit.remove_identifiers.iter().any(|removed| {
             let is_in_scope = removed.scope.is_empty() || removed.scope == held.scope;

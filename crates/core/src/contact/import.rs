@@ -139,6 +139,7 @@ impl Profile {
             years: Vec::new(),
             sources: Vec::new(),
             tag_sources: Vec::new(),
+            attribute_sources: Vec::new(),
             ..profile.clone()
         };
         // A store below level 4 keeps no sources.

@@ -17,6 +17,7 @@
 //! | `request`, `validate` | What the directory is asked, with its results and errors; the checks of input |
 
 mod address;
+pub mod attribute_sources;
 mod block;
 pub mod disclosure;
 pub mod edit;

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use super::attribute_sources::AttributeSource;
 use super::disclosure::TagSource;
 use super::provenance::{Source, Supplied, Visit};
 use super::{ContactBlock, Conversation, Identifier, limits, names};
 use crate::codec::{Redacted, Row, newtypes, not_redacted};
-use crate::types::{ContactId, Time};
+use crate::types::{ContactId, SessionId, Time};
 
 /// The id of a note or an item, derived from the request that added it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -138,6 +139,8 @@ pub struct Profile {
     pub sources: Vec<Source>,
     #[store(16, level = 4)]
     pub tag_sources: Vec<TagSource>,
+    #[store(165, level = 4)]
+    pub attribute_sources: Vec<AttributeSource>,
     /// Whether the contact was erased. The row then only reserves its id.
     #[store(244)]
     pub erased: bool,
@@ -164,6 +167,7 @@ impl Profile {
             blocks: Vec::new(),
             sources: Vec::new(),
             tag_sources: Vec::new(),
+            attribute_sources: Vec::new(),
             erased: false,
         }
     }
@@ -300,6 +304,9 @@ pub struct Note {
     pub at: Time,
     #[store(5)]
     pub text: String,
+    /// The unverified conversation through which it was written, and with which it leaves.
+    #[store(165, level = 4)]
+    pub conversation: Option<SessionId>,
 }
 
 /// An interaction in another system, such as a call or an order.

@@ -155,6 +155,14 @@ pub enum Change {
     Edit { #[peer(5)] contact: ContactId, #[peer(6)] version: u64, #[peer(7)] edit: Edit },
     #[peer(3)]
     AddNote { #[peer(5)] contact: ContactId, #[peer(4)] unit: String, #[peer(8)] text: String },
+    /// Like [`Self::AddNote`], from within a conversation. Requires level 4.
+    #[peer(165)]
+    AddNoteThrough {
+        #[peer(5)] contact: ContactId,
+        #[peer(4)] unit: String,
+        #[peer(8)] text: String,
+        #[peer(165)] through: SessionId,
+    },
     /// Succeeds if the note does not exist.
     #[peer(4)]
     DeleteNote { #[peer(5)] contact: ContactId, #[peer(9)] note: EntryId },

@@ -21,7 +21,7 @@ impl Change {
                 check_attributes("attributes", attributes)
             }
             Self::Edit { edit, .. } => check_edit(edit),
-            Self::AddNote { text, .. } => {
+            Self::AddNote { text, .. } | Self::AddNoteThrough { text, .. } => {
                 check_text("text", text)?;
                 check_size("text", text.len(), limits::NOTE_BYTES)
             }

@@ -1,5 +1,7 @@
 //! Takes out of a profile what one conversation added, when it is moved, excluded or erased.
 
+use std::collections::BTreeMap;
+
 use super::disclosure::TagSource;
 use super::provenance::{Supplied, Value, Visit};
 use super::{Contact, ContactBlock, Identifier, Profile, limits};
@@ -14,8 +16,9 @@ pub struct Departure {
 }
 
 /// What left a profile with a conversation.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct Withdrawn {
+    pub(crate) attributes: BTreeMap<String, String>,
     identifiers: Vec<Identifier>,
     tags: Vec<TagSource>,
     blocks: Vec<ContactBlock>,
@@ -76,6 +79,7 @@ impl Profile {
     /// Removes what a conversation added. A value that one of the `remaining` conversations also supplied stays,
     /// and gets the first of them as its source.
     pub(crate) fn withdraw(&mut self, departure: &Departure, remaining: &[Visit]) -> Withdrawn {
+        let attributes = self.take_attributes(departure.visit.session);
         let mut added = self.values();
         added.retain(|value| self.is_from(value, departure));
         let identifiers = self.release(added, remaining);
@@ -90,7 +94,7 @@ impl Profile {
         let blocks = self.blocks.extract_if(.., has_left).collect();
         let tags = self.take_tags(|source| source.conversation == Some(departure.visit.session));
         self.prune_sources();
-        Withdrawn { identifiers, tags, blocks }
+        Withdrawn { attributes, identifiers, tags, blocks }
     }
 
     /// Like [`Self::withdraw`], for only the `redacted` values of a conversation that stays.
@@ -126,6 +130,7 @@ impl Profile {
         for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(TagSource { verified: true, ..source });
         }
+        self.receive_attributes(visit.session, std::mem::take(&mut withdrawn.attributes));
         self.receive_blocks(withdrawn);
     }
 

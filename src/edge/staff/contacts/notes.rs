@@ -7,12 +7,13 @@ use axum::http::StatusCode;
 use super::bodies::AddNote;
 use super::input::Sanitizer;
 use super::responses::{ContactNote, ContactNotes, NoteWritten};
-use crate::contact::{Change, EntryId};
+use crate::contact::{Change, EntryId, provenance};
 use crate::edge::http::{Body, Key, Params};
 use crate::edge::policy::contacts::{ContactPath, ContactUser};
 use crate::edge::resource::{Routes, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
+use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {
     handlers![list_contact_notes, add_contact_note, delete_contact_note]
@@ -57,7 +58,12 @@ async fn add_contact_note(
         let text = Sanitizer::new(&user.center, &target.units).text(&body.text)?;
         let unit = target.units.first().ok_or(Code::Internal)?.clone();
         let contact = user.member_through(&target, &params).await?;
-        user.change(id, Change::AddNote { contact, unit, text }).await
+        let through = params.text("through").and_then(SessionId::parse);
+        let change = match through.filter(|_| user.center.level >= provenance::LEVEL) {
+            Some(through) => Change::AddNoteThrough { contact, unit, text, through },
+            None => Change::AddNote { contact, unit, text },
+        };
+        user.change(id, change).await
     };
     let written = user.audited("contact_note", contact, outcome.await)?;
     let note_id = written.entry.ok_or(Code::Internal)?.to_string();

@@ -42,6 +42,32 @@ async fn assert_moves(node: &Node, stranger: &Chat) {
 }
 
 #[tokio::test]
+async fn what_staff_wrote_through_an_unverified_conversation_leaves_with_it() {
+    let node = super::plan().start().await;
+    let (cora, stranger) = (cora(&node).await, stranger(&node).await);
+    let (path, through) =
+        (format!("/v1/contacts/{}", cora.contact), format!("?through={}", stranger.session));
+    for (query, city, text) in [("", "Lyon", "Prefers email"), (through.as_str(), "Bonn", "Is in hospital")] {
+        let version = get(&node, &path).await["version"].to_string();
+        let edit = admin(&node, "PATCH", &format!("{path}{query}")).header("if-match", &version);
+        edit.json(&json!({"set": {"city": city}})).send().await.good();
+        post(&node, &format!("{path}/notes{query}"), json!({"text": text})).await;
+    }
+    let found = async |contact: &str, exclude: &[&String]| {
+        let text = exported(&node, contact, exclude).await;
+        ["Lyon", "Prefers email", "Bonn", "hospital"].map(|value| text.contains(value))
+    };
+    assert_eq!(found(&cora.contact, &[&stranger.session]).await, [true, true, false, false]);
+    let wrong = link(&node, &stranger.session, "wrong-1").await;
+    let right = link(&node, &stranger.session, "right-2").await;
+    assert_eq!(found(&cora.contact, &[]).await, [true, true, false, false]);
+    assert_eq!(found(&wrong, &[]).await, [false; 4]);
+    assert_eq!(found(&right, &[]).await, [false, false, true, true]);
+    erase(&node, json!({"session": stranger.session})).await;
+    assert_eq!(found(&right, &[]).await, [false; 4]);
+}
+
+#[tokio::test]
 async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
     let node = released_plan().start().await;
     let (cora, stranger) = (cora(&node).await, stranger(&node).await);

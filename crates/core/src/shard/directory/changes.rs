@@ -22,15 +22,22 @@ impl Directory {
         request.change.validate(now)?;
         let applied = self.applied(request);
         let scope = |unit| Scope::of_author(&self.services.centers.current(), &request.author, unit);
+        let note = |unit: &str, text: &str, conversation| {
+            let (author, unit, text) = (request.author.clone(), unit.to_owned(), text.to_owned());
+            Note { id: EntryId(applied.id), author, unit, at: now, text, conversation }
+        };
         match &request.change {
             Change::FindOrCreate { identifiers, attributes, unit } => {
                 self.find_or_create(identifiers, (attributes, &scope(unit)), applied).await
             }
             Change::Edit { contact, version, edit } => self.edit(*contact, (*version, edit), applied).await,
             Change::AddNote { contact, unit, text } => {
-                let (author, unit, text) = (request.author.clone(), unit.clone(), text.clone());
-                let note = Note { id: EntryId(applied.id), author, unit, at: now, text };
-                self.add_note(*contact, note, applied).await
+                self.add_note(*contact, note(unit, text, None), applied).await
+            }
+            Change::AddNoteThrough { contact, unit, text, through } => {
+                let link = self.services.contacts().link(*through).await?;
+                let conversation = Some(*through).filter(|_| link.is_none_or(|link| !link.verified));
+                self.add_note(*contact, note(unit, text, conversation), applied).await
             }
             Change::DeleteNote { contact, note } => self.delete_note(*contact, *note).await,
             Change::Merge { contact, from, values } => self.merge([*contact, *from], values, applied).await,
@@ -62,6 +69,9 @@ impl Directory {
         // Earlier releases did not send it, and a retry may cross an upgrade.
         if let Change::Edit { edit, .. } = &mut change {
             edit.through = None;
+        }
+        if let Change::AddNoteThrough { contact, unit, text, .. } = change {
+            change = Change::AddNote { contact, unit, text };
         }
         let mut content = Vec::new();
         Writer::<Peer>::row(1, &mut content, |row| row.flatten(&change));

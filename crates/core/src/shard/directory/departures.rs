@@ -7,7 +7,7 @@ use crate::contact::provenance::Supplied;
 use crate::contact::scope::Scope;
 use crate::contact::withdrawal::Withdrawn;
 use crate::contact::{
-    Applied, Contact, ContactError, Conversation, Identifier, Link, Profile, Written, matching,
+    Applied, Contact, ContactError, Conversation, EntryId, Identifier, Link, Note, Profile, Written, matching,
 };
 use crate::store::contacts::rows;
 use crate::types::{ContactId, SessionId};
@@ -114,6 +114,9 @@ impl Directory {
         let doubt = if after.doubts(session) { self.doubt(&after, &[session]).await? } else { None };
         after.confirm_tags(session, doubt);
         let mut contact = self.store(Some(before), after).await?;
+        if let Some(profile) = left.as_ref().and_then(|(previous, _)| previous.profile(old.contact)) {
+            self.move_notes(&Contact::single(profile.clone()), session, Some((target, request))).await?;
+        }
         match left {
             Some((previous, _)) if previous.id() == contact.id() => {
                 let (remainder, _) = self.without(&contact, conversation, &old).await?;
@@ -182,11 +185,38 @@ impl Directory {
         let Some(before) = found.pop() else { return Ok(None) };
         let (mut remainder, _) = self.without(&before, conversation, link).await?;
         if is_erased {
+            self.move_notes(&before, conversation.session, None).await?;
             remainder.mark_shared(&link.visit(conversation).supplied);
         }
         let first = before.identifiers().into_iter().next();
         self.store_remainder(&before, remainder, (first, conversation.session)).await?;
         Ok(Some(guard))
+    }
+
+    /// Deletes the notes that were written through a conversation, after copying them to `target`. A copy gets an
+    /// id from the request, because a deleted id can never be stored again.
+    async fn move_notes(
+        &self,
+        from: &Contact,
+        session: SessionId,
+        target: Option<(ContactId, Applied)>,
+    ) -> Attempt<()> {
+        let mut notes = self.services.contacts().notes(from).await?;
+        notes.retain(|note| note.conversation == Some(session));
+        for note in notes {
+            if let Some((target, request)) = target {
+                let id = self
+                    .services
+                    .hasher
+                    .hash("moved note", &[&note.id.0.to_be_bytes(), &request.id.to_be_bytes()]);
+                self.write(vec![rows::put_note(target, &Note { id: EntryId(id), ..note.clone() })]).await;
+            }
+            self.write(
+                from.profiles().iter().map(|profile| rows::delete_note(profile.id, note.id)).collect(),
+            )
+            .await;
+        }
+        Ok(())
     }
 
     /// A locked contact without what the conversation added to it, and those values.
@@ -210,6 +240,7 @@ impl Directory {
         }
         let mut remainder = contact.clone();
         remainder.update(link.contact, |profile| *profile = after);
+        remainder.forget_choices(&withdrawn.attributes);
         Ok((remainder, withdrawn))
     }
 

@@ -47,6 +47,9 @@ impl Directory {
         after.enter(&rest.add_identifiers);
         if let Some((profile, visit)) = through {
             change.add_tags.iter().for_each(|tag| after.add_tag(profile, TagSource::of_visit(tag, &visit)));
+            if let Some(stored) = before.profile(profile).filter(|_| is_unverified) {
+                after.update(profile, |profile| profile.attribute_to(visit.session, &change.set, stored));
+            }
             let told = Visit { supplied: Supplied { identifiers: told, name: None }, ..visit };
             after.update(profile, |profile| profile.contribute(&told));
         } else if !change.add_tags.is_empty() {

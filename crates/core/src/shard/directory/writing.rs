@@ -73,7 +73,8 @@ impl Directory {
         let has_sources =
             stored.is_some_and(|stored| !stored.sources.is_empty() || !stored.tag_sources.is_empty());
         if !self.tracks_sources() && !has_sources {
-            (after.sources, after.tag_sources) = (Vec::new(), Vec::new());
+            (after.sources, after.tag_sources, after.attribute_sources) =
+                (Vec::new(), Vec::new(), Vec::new());
         } else if let Some(stored) = stored.filter(|stored| **stored != after) {
             after.adopt_sources(stored);
         }

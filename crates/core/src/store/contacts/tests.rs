@@ -50,7 +50,14 @@ fn rows_match_their_golden_lines() {
         ..Profile::of_conversation(&conversation)
     };
     let link = Link { stamp: 9, requests, ..Link::new(id, true, 6) };
-    let note = Note { id: EntryId(8), author: "agent:ann".into(), unit: unit(), at: AT, text: text() };
+    let note = Note {
+        id: EntryId(8),
+        author: "agent:ann".into(),
+        unit: unit(),
+        at: AT,
+        text: text(),
+        conversation: None,
+    };
     let (kind, url) = ("call".into(), Some("https://example.org".into()));
     let item = Item {
         id: EntryId(8),

@@ -87,7 +87,9 @@ impl ContactReader {
             let Some(profile) = contact.profile(id) else { continue };
             let remaining = self.visits(&Contact::single(profile.clone()), &sessions).await?;
             for departure in &departures {
-                contact.update(id, |profile| drop(profile.withdraw(departure, &remaining)));
+                let mut taken = BTreeMap::new();
+                contact.update(id, |profile| taken = profile.withdraw(departure, &remaining).attributes);
+                contact.forget_choices(&taken);
             }
         }
         Ok(contact)

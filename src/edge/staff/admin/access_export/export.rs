@@ -31,6 +31,7 @@ pub(super) struct Export {
     pub contact: Option<Contact>,
     /// Oldest first.
     pub sessions: Vec<SessionId>,
+    pub excluded: Vec<SessionId>,
     pub internal: bool,
 }
 
@@ -104,7 +105,8 @@ impl Export {
     }
 
     async fn write_notes(&self, archive: &mut Archive<'_>, contact: &Contact) -> Result {
-        let notes = self.router.contacts().notes(contact).await.map_err(unavailable)?;
+        let mut notes = self.router.contacts().notes(contact).await.map_err(unavailable)?;
+        notes.retain(|note| note.conversation.is_none_or(|session| !self.excluded.contains(&session)));
         let mut page = html::page("Notes about the contact");
         page += &html::paragraph(&format!("Tags: {}", contact.tags().join(", ")));
         page += &html::heading("Notes");

@@ -89,7 +89,8 @@ async fn create_access_export(
     let scope = if internal { "with" } else { "without" };
     let detail = format!("{} conversations, {scope} internal data", preview.count);
     let event = caller.event("access_export").object(subject).detail(detail);
-    let export = Export { shared: shared.0, router: router.0, contact, sessions, internal };
+    let excluded = request.exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
+    let export = Export { shared: shared.0, router: router.0, contact, sessions, excluded, internal };
     let body = start(export, event, permit).await?;
     let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
     Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)

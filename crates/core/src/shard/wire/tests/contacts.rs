@@ -50,6 +50,10 @@ fn changes() -> Vec<(&'static str, Change)> {
             Change::FindOrCreate { identifiers: identifiers(), attributes: values(), unit: unit() },
         ),
         ("contact-edit", Change::Edit { contact, version: 2, edit }),
+        (
+            "contact-add-note-through",
+            Change::AddNoteThrough { contact, unit: unit(), text: "hello".into(), through: SESSION },
+        ),
         ("contact-add-note", Change::AddNote { contact, unit: unit(), text: "hello".into() }),
         ("contact-delete-note", Change::DeleteNote { contact, note: EntryId(5) }),
         ("contact-merge", Change::Merge { contact, from: other, values: values() }),
