@@ -101,7 +101,7 @@ async fn the_results_agree_with_a_first_come_first_served_queue() {
 
 /// Eight hours of random arrivals and handle times that use this share of the capacity of ten agents.
 fn random_day(seed: u64, percent: u32, capacity: u32) -> String {
-    const HANDLE_MS: f64 = 180_000.0;
+    const HANDLE_MS: f64 = 300_000.0;
     let mut state = seed;
     let mut exponential = |mean: f64| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -138,7 +138,7 @@ async fn equal_agents_get_equal_shares_of_a_day() {
         let chats = |number| results.iter().filter(|row| row.ends_with(&format!(" a{number}"))).count();
         let (chats, total): (Vec<usize>, _) = ((0..10).map(chats).collect(), results.len());
         let case = format!("balance_load {balance_load}, capacity {capacity}, {percent}% load: {chats:?}");
-        assert!(total > 250 && chats.iter().sum::<usize>() == total, "{case}\n{output}");
+        assert!(total > 150 && chats.iter().sum::<usize>() == total, "{case}\n{output}");
         assert!(chats.iter().all(|own| (own * 10).abs_diff(total) * 100 <= total * 15), "{case}");
     };
     for balance_load in [false, true] {

@@ -2,7 +2,7 @@
 
 import { t } from "../i18n.ts";
 import { formatValue } from "../logic/format.ts";
-import type { Cell } from "../logic/table.ts";
+import { type Cell, isAllOther } from "../logic/table.ts";
 import { partName } from "../names.ts";
 import { Card } from "../parts/Card.tsx";
 import { Table } from "../parts/Table.tsx";
@@ -32,8 +32,7 @@ export function Breakdown({ view, metric, half }: { view: View; metric: Breakdow
     { key: metric, title: t(view.kind(metric) === "duration" ? "table.duration" : "table.count") },
     { key: "share", title: t("table.share") },
   ];
-  const keys = parts.map(([key]) => key).filter((key) => key !== "none");
-  const lacksCodes = metric === "dispositions" && keys.join() === "other";
+  const lacksCodes = metric === "dispositions" && isAllOther(parts.map(([key]) => key));
   return (
     <Card title={title} definition={definition} half={half}>
       {rows.length ? (

@@ -4,7 +4,7 @@ import { language } from "../../i18n/translate.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
 import { change, formatHours, formatInterval, formatShort, formatValue } from "./format.ts";
 import { labelStride, linePath, shade, ticks } from "./scales.ts";
-import { nextOrder, sortRows } from "./table.ts";
+import { isAllOther, nextOrder, sortRows } from "./table.ts";
 import { withoutEmptyWaits, withWitness } from "./waits.ts";
 
 afterEach(() => {
@@ -83,4 +83,14 @@ test("the longest wait has no value without waits, but an immediate answer is a 
   const { total, rows } = withoutEmptyWaits({ total: figures(null), rows: [figures(null), figures(0)] } as unknown as Report);
   expect([total, ...rows].map(({ metrics }) => metrics.longest_wait)).toEqual([null, null, 0]);
   expect(withWitness(["longest_wait"])).toContain("average_wait");
+});
+
+test("a breakdown is all other only if it has codes and none is configured", () => {
+  expect([["other"], ["none", "other"], ["none"], ["other", "solved"], []].map(isAllOther)).toEqual([
+    true,
+    true,
+    false,
+    false,
+    false,
+  ]);
 });

@@ -46,3 +46,6 @@ export function nextOrder(order: string, key: string): string {
   const [first, second] = key === NAME ? [key, `-${key}`] : [`-${key}`, key];
   return order === first ? second : first;
 }
+
+/** Whether a breakdown has codes, but none that is configured. */
+export const isAllOther = (parts: string[]): boolean => parts.filter((part) => part !== "none").join() === "other";

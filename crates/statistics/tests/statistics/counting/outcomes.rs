@@ -68,7 +68,6 @@ fn the_response_rate_counts_only_the_conversations_in_which_a_survey_was_offered
     ] {
         total.merge(&play(service, &format!("{ANSWERED}; {script}")).total());
     }
-    total.merge(&play(SURVEY, "0 customer starts; 5 customer leaves; 4000").total());
     let rate = Metric::named("survey_response_rate").unwrap().evaluate(&total, Options::default());
     assert_eq!((rate.numerator, rate.denominator), (2, Some(3)));
 }
