@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use super::eligibility::QueueKey;
 use crate::center::Center;
 use crate::types::routing::{Availability, Skills};
 use crate::types::{AgentId, Time};
@@ -121,7 +122,7 @@ struct Team {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Roster {
     members: BTreeMap<AgentId, Arc<Member>>,
-    teams: BTreeMap<String, Team>,
+    teams: BTreeMap<QueueKey, Team>,
     pauses: BTreeSet<(Time, Arc<AgentId>)>,
     /// The agents who changed since the last matching.
     changed: BTreeSet<Arc<AgentId>>,
@@ -217,7 +218,7 @@ impl Roster {
         self.pauses.extend(member.paused_until.map(|until| (until, member.id.clone())));
         let key = (Reverse(member.free()), member.order());
         for queue in &member.announced.queues {
-            let team = self.teams.entry(queue.clone()).or_default();
+            let team = self.teams.entry(QueueKey::of(queue)).or_default();
             team.all.insert(key.1.clone(), member.clone());
             if member.has_capacity(1) && member.paused_until.is_none() {
                 team.free.insert(key.clone(), member.clone());
@@ -231,11 +232,11 @@ impl Roster {
         }
         let key = (Reverse(member.free()), member.order());
         for queue in &member.announced.queues {
-            let Some(team) = self.teams.get_mut(queue) else { continue };
+            let Some(team) = self.teams.get_mut(&QueueKey::of(queue)) else { continue };
             team.all.remove(&key.1);
             team.free.remove(&key);
             if team.all.is_empty() {
-                self.teams.remove(queue);
+                self.teams.remove(&QueueKey::of(queue));
             }
         }
     }
@@ -249,12 +250,12 @@ impl Roster {
     }
 
     pub(super) fn signed_in(&self, queue: &str) -> impl Iterator<Item = &Member> + use<'_> {
-        self.teams.get(queue).into_iter().flat_map(|team| team.all.values()).map(Arc::as_ref)
+        self.teams.get(&QueueKey::of(queue)).into_iter().flat_map(|team| team.all.values()).map(Arc::as_ref)
     }
 
     /// The agents of a queue who may have the capacity for this weight.
-    pub(super) fn candidates(&self, queue: &str, weight: u32) -> impl Iterator<Item = &Member> + use<'_> {
-        let team = self.teams.get(queue);
+    pub(super) fn candidates(&self, queue: QueueKey, weight: u32) -> impl Iterator<Item = &Member> + use<'_> {
+        let team = self.teams.get(&queue);
         let all = team.filter(|_| weight == 0).into_iter().flat_map(|team| team.all.values());
         let free = team.filter(|_| weight > 0).into_iter().flat_map(|team| &team.free);
         let free = free.take_while(move |((Reverse(free), _), _)| *free >= weight).map(|(_, member)| member);
@@ -262,6 +263,6 @@ impl Roster {
     }
 
     pub(super) fn free_count(&self, queue: &str) -> usize {
-        self.teams.get(queue).map_or(0, |team| team.free.len())
+        self.teams.get(&QueueKey::of(queue)).map_or(0, |team| team.free.len())
     }
 }

@@ -3,13 +3,23 @@
 use std::cmp::Ordering;
 use std::hash::Hash as _;
 
-use xxhash_rust::xxh3::Xxh3;
+use xxhash_rust::xxh3::{Xxh3, xxh3_128};
 
 use super::agents::Member;
 use super::request::{ActiveTier, Waiting};
 use crate::center::Center;
 use crate::types::AgentId;
 use crate::types::routing::{Cause, RoutingRequest, Skills};
+
+/// A hash of a queue's name, which compares faster than the name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct QueueKey(u128);
+
+impl QueueKey {
+    pub(super) fn of(queue: &str) -> Self {
+        Self(xxh3_128(queue.as_bytes()))
+    }
+}
 
 /// What a tier requires. The requests of one class have the same eligible agents, apart from those whom a
 /// single request excludes.
@@ -18,6 +28,7 @@ pub(super) struct Class {
     /// A hash of the other fields, which identifies the class. Matching looks classes up too often to compare
     /// their strings.
     hash: u128,
+    pub(super) queue_key: QueueKey,
     /// `skills`, with each skill's position in the configuration instead of its name.
     pub(super) levels: Vec<(usize, u8)>,
     /// The position of `unit` in the configuration.
@@ -62,6 +73,7 @@ impl Class {
         (queue, &levels, weight, &unit).hash(&mut hasher);
         Self {
             hash: hasher.digest128(),
+            queue_key: QueueKey::of(queue),
             levels,
             unit_position,
             queue: queue.to_owned(),

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::agents::Member;
+use super::eligibility::QueueKey;
 use super::ranking::Ranking;
 use super::request::{ActiveTier, Waiting};
 use super::wait_queue::Source;
@@ -57,7 +58,7 @@ impl Matchmaker {
         match source {
             Source::Preferring(agent) => self.roster.get(agent).is_some_and(|member| member.announced.ready),
             Source::Class(class) => {
-                self.roster.candidates(&class.queue, class.weight).any(|member| class.admits(member))
+                self.roster.candidates(class.queue_key, class.weight).any(|member| class.admits(member))
             }
         }
     }
@@ -108,7 +109,7 @@ impl Matchmaker {
     ) -> impl Iterator<Item = (&'a Member, &'a ActiveTier)> {
         waiting.open_queues().flat_map(move |queue| {
             let is_same = move |other: &str| std::ptr::eq(other, queue) || other == queue;
-            self.roster.candidates(queue, waiting.weight()).filter_map(move |member| {
+            self.roster.candidates(QueueKey::of(queue), waiting.weight()).filter_map(move |member| {
                 let tier = waiting
                     .check_with(member, None, |other| is_same(other) || member.serves(other))
                     .ok()??;

@@ -6,7 +6,7 @@ use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::Arc;
 
 use super::agents::Roster;
-use super::eligibility::Class;
+use super::eligibility::{Class, QueueKey};
 use super::request::{Rank, Waiting};
 use crate::types::routing::{Estimate, RequestId, RoutingRequest};
 use crate::types::{AgentId, ReservationId, SessionId, Time};
@@ -21,11 +21,12 @@ pub(super) enum Source {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct WaitQueues {
-    requests: BTreeMap<RequestId, Waiting>,
+    /// Boxed, because a request leaves and enters the map at each change.
+    requests: BTreeMap<RequestId, Box<Waiting>>,
     /// The conversations of each queue, with the estimate that their owner was last sent. No consults.
     by_queue: BTreeMap<String, BTreeMap<Rank, Option<Estimate>>>,
     /// The classes of each queue.
-    classes: BTreeMap<String, BTreeMap<Arc<Class>, BTreeSet<Rank>>>,
+    classes: BTreeMap<QueueKey, BTreeMap<Arc<Class>, BTreeSet<Rank>>>,
     /// Also holds the requests whose preference does not apply at present.
     preferring: BTreeMap<AgentId, BTreeSet<Rank>>,
     timers: BTreeSet<(Time, RequestId)>,
@@ -39,7 +40,7 @@ impl WaitQueues {
     }
 
     pub(super) fn get(&self, id: RequestId) -> Option<&Waiting> {
-        self.requests.get(&id)
+        self.requests.get(&id).map(Box::as_ref)
     }
 
     pub(super) fn insert(&mut self, mut waiting: Waiting, roster: &Roster, now: Time) {
@@ -47,7 +48,7 @@ impl WaitQueues {
         if waiting.id().consult.is_none() {
             self.by_queue.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank, None);
         }
-        self.index(waiting, roster);
+        self.index(Box::new(waiting), roster);
     }
 
     pub(super) fn remove(&mut self, id: RequestId) -> Option<Waiting> {
@@ -58,11 +59,11 @@ impl WaitQueues {
                 self.by_queue.remove(&waiting.request.queue);
             }
         }
-        Some(waiting)
+        Some(*waiting)
     }
 
     pub(super) fn take_all(&mut self) -> Vec<Waiting> {
-        std::mem::take(self).requests.into_values().collect()
+        std::mem::take(self).requests.into_values().map(|waiting| *waiting).collect()
     }
 
     /// Whether exactly this request is registered. If so, it is renewed.
@@ -79,15 +80,19 @@ impl WaitQueues {
     }
 
     pub(super) fn set_proposal(&mut self, id: RequestId, proposal: Option<ReservationId>, roster: &Roster) {
-        if let Some(waiting) = self.unindex(id) {
-            self.index(Waiting { proposal, ..waiting }, roster);
+        if let Some(mut waiting) = self.unindex(id) {
+            waiting.proposal = proposal;
+            self.index(waiting, roster);
         }
     }
 
     /// Fires the timers that are due.
     pub(super) fn advance(&mut self, roster: &Roster, now: Time) {
         while self.next_wake().is_some_and(|at| at <= now) {
-            let due = self.timers.pop_first().and_then(|(_, id)| self.unindex(id));
+            let Some((_, id)) = self.timers.pop_first() else { break };
+            // Such a request only gains tiers, so it can stay in the lists that it is in.
+            let stays = self.get(id).is_some_and(|it| it.preferred.is_none() && it.expires().is_none());
+            let due = if stays { self.requests.remove(&id) } else { self.unindex(id) };
             if let Some(mut waiting) = due.filter(|waiting| waiting.expires().is_none_or(|at| now < at)) {
                 waiting.advance(now);
                 self.index(waiting, roster);
@@ -108,12 +113,13 @@ impl WaitQueues {
             }
         }
         let Some(member) = roster.get(agent) else { return };
-        let classes = member.announced.queues.iter().filter_map(|queue| self.classes.get(queue));
+        let classes =
+            member.announced.queues.iter().filter_map(|queue| self.classes.get(&QueueKey::of(queue)));
         let admitting = classes.flat_map(BTreeMap::keys).filter(|class| class.admits(member));
         self.pending.extend(admitting.cloned().map(Source::Class));
     }
 
-    fn index(&mut self, waiting: Waiting, roster: &Roster) {
+    fn index(&mut self, waiting: Box<Waiting>, roster: &Roster) {
         self.timers.extend(waiting.next_wake().map(|at| (at, waiting.id())));
         if waiting.proposal.is_none() {
             self.list(&waiting, roster);
@@ -130,13 +136,13 @@ impl WaitQueues {
             return;
         }
         for tier in waiting.open_tiers() {
-            let classes = self.classes.entry(tier.class.queue.clone()).or_default();
+            let classes = self.classes.entry(tier.class.queue_key).or_default();
             classes.entry(tier.class.clone()).or_default().insert(waiting.rank);
             self.pending.insert(Source::Class(tier.class.clone()));
         }
     }
 
-    fn unindex(&mut self, id: RequestId) -> Option<Waiting> {
+    fn unindex(&mut self, id: RequestId) -> Option<Box<Waiting>> {
         let waiting = self.requests.remove(&id)?;
         if let Some(at) = waiting.next_wake() {
             self.timers.remove(&(at, id));
@@ -148,10 +154,10 @@ impl WaitQueues {
             remove_rank(&mut self.preferring, &preferred.agent, waiting.rank);
         }
         for tier in waiting.open_tiers() {
-            let Some(classes) = self.classes.get_mut(&tier.class.queue) else { continue };
+            let Some(classes) = self.classes.get_mut(&tier.class.queue_key) else { continue };
             remove_rank(classes, &tier.class, waiting.rank);
             if classes.is_empty() {
-                self.classes.remove(&tier.class.queue);
+                self.classes.remove(&tier.class.queue_key);
             }
         }
         Some(waiting)
@@ -161,9 +167,9 @@ impl WaitQueues {
     pub(super) fn next_in(&self, source: &Source, after: Option<Rank>) -> Option<Rank> {
         let ranks = match source {
             Source::Preferring(agent) => self.preferring.get(agent)?,
-            Source::Class(class) => self.classes.get(&class.queue)?.get(class)?,
+            Source::Class(class) => self.classes.get(&class.queue_key)?.get(class)?,
         };
-        ranks.range((after.map_or(Unbounded, Excluded), Unbounded)).next().copied()
+        after.map_or_else(|| ranks.first(), |after| ranks.range((Excluded(after), Unbounded)).next()).copied()
     }
 
     /// The number of conversations before this request in its queue. Walks the queue up to it.
