@@ -72,6 +72,9 @@ async function setUp(page, node, smtp) {
   await ann.press("Set up");
   await ann.field("SMTP server").fill(smtp);
   await ann.field("Sender").fill("Boutique <chat@example.com>");
+  await ann.go("Public URL");
+  await ann.press("Set up");
+  await ann.field("Public URL").fill(node.public);
   await ann.create("Services", "Support");
   await ann.field("Opening hours").selectOption({ label: "office" });
   await expect(ann.field("Leave a message")).toHaveValue("true");
@@ -172,7 +175,9 @@ const UNSTAFFED = `${SHOP}leave_message = true\n${account("ann", "agent")}`;
 
 test("an unstaffed center asks for an address in the chat, and lets the customer correct it", async ({ startNode, person }) => {
   const smtp = await mailServer();
-  const node = await startNode(`mail = { smtp = "${smtp.url}", from = "chat@example.com" }\n${UNSTAFFED}`);
+  const node = await startNode(`mail = { smtp = "${smtp.url}", from = "chat@example.com" }
+messaging = { public_url = "https://chat.example.com" }
+${UNSTAFFED}`);
   const page = await person(PHONE, { locale: "ar" });
   const customer = new Customer(page, "Noor");
   await page.goto(`${node.public}/chat?service=support`);
