@@ -20,9 +20,9 @@ export function Waiting({ chat }: { chat: Chat }) {
   return (
     <div id="queue" class="place" hidden={!isLater && !isQueued}>
       <div role="status">
-        {isLater ? <Later status={status} email={addressOf(model)} /> : isQueued && <Position status={status} />}
+        {isLater ? <Later status={status} email={addressOf(chat)} /> : isQueued && <Position status={status} />}
       </div>
-      {isLater && model && <Address key={model.session} status={status} model={model} />}
+      {isLater && model && <Address key={model.session} status={status} model={model} known={addressOf(chat)} />}
     </div>
   );
 }
@@ -65,19 +65,18 @@ function Later({ status: { reply = {}, queue }, email }: { status: SessionStatus
 }
 
 /** The address that the customer gave last. */
-function addressOf(model: ConversationModel | null): string {
-  const given = model?.events.value.map((event) => {
-    if (event.type === "created") return event.data?.["customer.email"] ?? event.contact?.["email"];
+function addressOf({ model, email }: Chat): string {
+  const given = model.value?.events.value.map((event) => {
+    if (event.type === "created") return event.data?.["customer.email"];
     return event.type === "data" ? event.set?.["customer.email"] : undefined;
   });
-  return given?.findLast(Boolean) ?? "";
+  return given?.findLast(Boolean) ?? email;
 }
 
 /** Asks for the address to which the reply is emailed, or lets the customer correct it. */
-function Address({ status: { reply = {} }, model }: { status: SessionStatus; model: ConversationModel }) {
+function Address({ status: { reply = {} }, model, known }: { status: SessionStatus; model: ConversationModel; known: string }) {
   const isEditing = useSignal(false);
   const error = useSignal("");
-  const known = addressOf(model);
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const email = String(new FormData(event.currentTarget).get("email")).trim();

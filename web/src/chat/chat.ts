@@ -93,6 +93,11 @@ export class Chat {
     void this.create(this.visits.begin(newVisit(fields, this.isInvited)));
   }
 
+  /** The email address from the form. */
+  get email(): string {
+    return this.visit?.email ?? "";
+  }
+
   say(text: string): void {
     if (this.canReopen.value && !this.asks.value && isCreated(this.visit)) void this.reopen(this.visit, text);
     else this.model.value?.send(text);
@@ -151,7 +156,7 @@ export class Chat {
       const made = await withRetry(ask, () => (this.line.value = "reconnecting"));
       if (this.visit !== visit) return;
       const { key, nick } = visit;
-      const created = { ...made, key, ...only({ nick }) };
+      const created = { ...made, key, ...only({ nick, email: visit.contact?.["email"] }) };
       this.visits.keep(created);
       this.question.value = "";
       this.pages.created(made.session, visit.data?.["customer.page"] ?? "");

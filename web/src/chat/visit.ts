@@ -12,6 +12,8 @@ export interface Visit {
   /** The creation key. It is stored before it is used, so that a repeat after a reload finds the same session. */
   key: string;
   nick?: string;
+  /** The address from the form, because the server does not show `contact` to customers. */
+  email?: string;
   text?: string;
   contact?: Record<string, string>;
   data?: Record<string, string>;
