@@ -188,7 +188,10 @@ const TESTS = {
     const customer = phone("telegram", 2);
     await customer.say("/start oak-table");
     await ann.page.locator(".line", { hasText: "Telegram" }).click();
-    await ann.log().getByText(/The customer came from: .oak-table/).waitFor();
+    await ann
+      .log()
+      .getByText(/The customer came from: .oak-table/)
+      .waitFor();
     await ann.side().getByText("oak-table", { exact: true }).waitFor();
     await ann.box().fill("It is **in stock**: [details](https://example.com/oak)");
     const preview = await composer(ann).locator(".composer .channel-preview p").textContent();

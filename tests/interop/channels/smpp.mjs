@@ -145,7 +145,6 @@ async function reply(center, { session }, text, count) {
 async function checkGsm(center) {
   const [gsm, long] = ["@£$¥èéùìòÇØøÅåΔ_ΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà ^{}\\[~]|€", "payload ".repeat(60).trim()];
   await center.deliver({ short_message: gsm });
-  await center.deliver({ short_message: gsm });
   await center.deliver({ data_coding: 3, short_message: "château" });
   await center.deliver({ data_coding: 8, message_payload: `Привет ${long}` });
   await center.deliver({ message_payload: "data_sm" }, "data_sm");
