@@ -31,15 +31,15 @@ test("an unanswered customer is listed, answered once, and finds the reply", asy
   const [ann, sue] = await Promise.all(["ann", "sue"].map(async (name) => DeskUser.arrive(await open(), node, name)));
   const entry = (user, name) => user.workbin("Needs follow-up").getByRole("button", { name });
 
-  const board = await sue.page.context().newPage();
+  const board = sue.page;
   await board.goto(`${node.staff}/watch`);
   await board.locator(".tile", { hasText: "Needs follow-up" }).getByText("2", { exact: true }).waitFor();
   await look(board, "follow-ups-board");
-  await board.close();
+  await board.goto(node.staff);
 
   for (const user of [sue, ann]) {
     await entry(user, "Cleo").click();
-    await user.sees("Where is my <b>parcel</b>?");
+    await user.page.locator(".follow-up .log").getByText("Where is my <b>parcel</b>?").waitFor();
     await user.page.getByText("only if they return to the chat").waitFor();
   }
   await ann.page.getByLabel("Your reply").fill("It arrives today.");

@@ -65,21 +65,24 @@ const DELAYS: [u64; 6] = [100, 100, 2_000, 40_000, 400_000, 90_000_000];
 #[derive(Clone, Debug)]
 struct Setup {
     flow: Option<&'static str>,
-    /// On a channel, asynchronous, open, closing sends customers away, the queue is full, with deadlines.
-    flags: [bool; 6],
+    /// On a channel, asynchronous, open, closing sends customers away, the queue is full, with deadlines,
+    /// taking messages, asking for a rating.
+    flags: [bool; 8],
 }
 
 fn setup() -> impl Strategy<Value = Setup> {
-    let flags = [0.5, 0.4, 0.8, 0.5, 0.1, 0.4].map(prop::bool::weighted);
+    let flags = [0.5, 0.4, 0.8, 0.5, 0.1, 0.4, 0.3, 0.3].map(prop::bool::weighted);
     (select(vec![None, Some(BOT), Some(MENU)]), flags).prop_map(|(flow, flags)| Setup { flow, flags })
 }
 
 fn start(setup: &Setup) -> Play {
-    let [_, is_async, is_open, sends_away, is_full, has_deadlines] = setup.flags;
+    let [_, is_async, is_open, sends_away, is_full, has_deadlines, takes_messages, asks_rating] = setup.flags;
     let mut play = setup.flow.map_or_else(new, |flow| at_level_4(with(flow)));
     (play.open, play.waiting) = (is_open, if is_full { 100 } else { 0 });
     play.service.greeting = Some("Welcome".into());
     play.service.asynchronous.enabled = is_async;
+    play.service.features.leave_message = Some(takes_messages);
+    play.service.features.ask_rating = Some(asks_rating);
     play.service.at_closing = if sends_away { AtClosing::Close } else { AtClosing::Serve };
     if has_deadlines {
         let deadlines = &mut play.service.deadlines;
