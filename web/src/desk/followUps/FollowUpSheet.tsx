@@ -134,7 +134,7 @@ function Reply({ desk, session, reach, status }: ReplyProps) {
           </Button>
         )}
         <span class="grow" />
-        <Button onClick={close}>{tDesk("done.close")}</Button>
+        <Button onClick={close}>{tDesk("followUp.close")}</Button>
       </div>
     </form>
   );

@@ -251,6 +251,7 @@ const de: DeskTexts = {
   "followUp.text": "Ihre Antwort",
   "followUp.send": "Antwort senden",
   "followUp.dismiss": "Verwerfen",
+  "followUp.close": "Schließen",
   "followUp.gone": "Dieses Gespräch wurde bereits von jemand anderem beantwortet oder verworfen.",
   "followUp.channel": "Ihre Antwort beginnt ein neues Gespräch auf dem Kanal des Kunden.",
   "followUp.email": "Der Kunde erhält Ihre Antwort per E-Mail und im Chatfenster.",

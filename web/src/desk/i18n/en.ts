@@ -249,6 +249,7 @@ const en = {
   "followUp.text": "Your reply",
   "followUp.send": "Send reply",
   "followUp.dismiss": "Dismiss",
+  "followUp.close": "Close",
   "followUp.gone": "A colleague has already replied to this conversation or dismissed it.",
   "followUp.channel": "Your reply starts a new conversation on the customer's channel.",
   "followUp.email": "The customer gets your reply by email and in the chat window.",
