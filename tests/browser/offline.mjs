@@ -158,17 +158,16 @@ test("a message left at night is answered by email and rated", async ({ folder, 
   assert.match(email.subject, /nouveau message/);
   await returnAndRate(await morning.open(LAPTOP, { locale: "fr-FR" }), email.text.match(/http\S+resume=\S+/)[0]);
 
-  const reports = new ReportsPage(ann.page, "Ann");
-  await ann.page.locator(".rail").getByRole("link", { name: "Reports" }).click();
-  await ann.page.waitForURL("**/reports*");
+  const reports = new ReportsPage(await morning.open(LAPTOP), "Ann");
+  await reports.open(node.staff, "ann", PASSWORD);
   await reports.tab("Satisfaction");
   await until("the report counts the rating", 30_000, async () => {
     await reports.loaded();
     if ((await reports.tile("survey_answers").locator(".value").allTextContents())[0] === "1") return true;
-    await ann.page.reload();
+    await reports.page.reload();
   });
   await expect(reports.tile("mean_score").locator(".value")).toHaveText(/^4/);
-  assert.deepEqual(ann.errors, []);
+  assert.deepEqual([...ann.errors, ...reports.errors], []);
 });
 
 const UNSTAFFED = `${SHOP}leave_message = true\n${account("ann", "agent")}`;
