@@ -111,6 +111,7 @@ pub(super) fn menu(items: &[Item], first: usize) -> String {
         }
         menu.push(match &item.text {
             Some(description) => format!("{number}. {} - {description}", item.title),
+            None if item.title == number.to_string() => number.to_string(),
             None => format!("{number}. {}", item.title),
         });
     }

@@ -33,6 +33,20 @@ const REQUESTS: &str = "please,pls,bitte,svp,s'il vous plaît,s'il te plaît,por
     παρακαλώ,من فضلك,لو سمحت,رجاء,בבקשה,कृपया,的,お願いします,おねがいします,お願いいたします,でお願いします,\
     をお願いします,부탁합니다,부탁드립니다";
 
+/// Phrases with which a customer ends a chat. They may also answer a question, so they are no courtesies.
+const CLOSINGS: &str = "no thanks,no thank you,no thx,nope,that's all,that is all,that was all,thats all,\
+    that's it,that's everything,that will be all,no that's all,no that is all,no that's it,no that's everything,\
+    nothing else,no nothing else,all good,no all good,all set,never mind,nevermind,no problem,no worries,got it,\
+    understood,makes sense,you too,take care,good night,have a good one,problem solved,it works,that worked,\
+    that helps,nein danke,das war's,das war alles,das wäre alles,alles klar,ebenso,gleichfalls,bis bald,\
+    non merci,c'est tout,ce sera tout,à bientôt,bonne journée,no gracias,eso es todo,nada más,hasta luego,\
+    igualmente,no grazie,è tutto,não obrigado,não obrigada,nee bedankt,dat was het,tot ziens";
+
+/// Further words that may accompany a goodbye.
+const CLOSING_FILLERS: &str = "needed,m,am,ll,will,try,fine,fixed,clear,answers,answered,enjoy,rest,of,\
+    afternoon,week,one,then,on,soon,later,tomorrow,monday,tuesday,wednesday,thursday,friday,saturday,sunday,\
+    as,well,to,know,assistance,patience,update,checking,helping,sorting,out,thats,ah,yeah,yep,ja,oui";
+
 /// Phrases as search keys, the longest first, each with whether it is a courtesy by itself.
 static PHRASES: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
     let keys = |list: &'static str| list.split(',').map(search_key).filter(|key| !key.is_empty());
@@ -40,6 +54,16 @@ static PHRASES: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
     let courtesies = keys(COURTESIES).filter(|key| !requests.contains(key)).chain(keys(FAREWELLS));
     let mut phrases: Vec<_> =
         courtesies.map(|key| (key, true)).chain(keys(FILLERS).map(|key| (key, false))).collect();
+    phrases.sort_by_key(|(key, _)| std::cmp::Reverse(key.len()));
+    phrases
+});
+
+/// The same with the closings.
+static GOODBYES: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
+    let keys =
+        |list: &'static str, is_enough: bool| list.split(',').map(move |it| (search_key(it), is_enough));
+    let added = keys(CLOSINGS, true).chain(keys(CLOSING_FILLERS, false)).filter(|(key, _)| !key.is_empty());
+    let mut phrases: Vec<_> = PHRASES.iter().cloned().chain(added).collect();
     phrases.sort_by_key(|(key, _)| std::cmp::Reverse(key.len()));
     phrases
 });
@@ -54,6 +78,16 @@ pub fn has_question_mark(text: &str) -> bool {
 /// is not, so that a request is never taken for one.
 #[must_use]
 pub fn is_courtesy_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
+    consists_of(&PHRASES, text, names)
+}
+
+/// Like [`is_courtesy_to`], but it may also say that nothing more is needed.
+#[must_use]
+pub fn is_goodbye_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
+    consists_of(&GOODBYES, text, names)
+}
+
+fn consists_of<'a>(phrases: &[(String, bool)], text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
     if text.len() > BYTES_MAX || has_question_mark(text) {
         return false;
     }
@@ -65,7 +99,7 @@ pub fn is_courtesy_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) 
     let key = search_key(text);
     let (mut rest, mut has_courtesy) = (key.as_str(), false);
     while !rest.is_empty() {
-        let found = PHRASES.iter().chain(&names).find_map(|(phrase, is_courtesy)| {
+        let found = phrases.iter().chain(&names).find_map(|(phrase, is_courtesy)| {
             let after = rest.strip_prefix(phrase.as_str())?;
             let ends_word = after.is_empty() || after.starts_with(' ') || phrase.ends_with(is_unspaced);
             ends_word.then_some((after.trim_start(), *is_courtesy))

@@ -1,6 +1,7 @@
 //! Normalization, decoding and comparison of text that people type. Pure.
 
 pub mod courtesy;
+pub mod cues;
 pub mod email;
 pub mod encoding;
 pub mod lookalike;

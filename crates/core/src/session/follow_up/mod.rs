@@ -1,19 +1,22 @@
 //! Decides whether a conversation needs a follow-up: it closed with a question that no agent or bot dealt
 //! with, or a reply could not be delivered. The rule folds over the events, including those after the close.
 
+mod exchange;
 mod wording;
 
 use std::collections::VecDeque;
 
 use self::wording::Wording;
 use crate::center::flow::steps::{ANSWERED, OTHER};
+use crate::center::flow::survey;
 use crate::center::{FieldKind, Service};
 use crate::codec::{Redacted, Row};
 use crate::session::event::{
     Actor, CloseWhy, DeliveryOutcome, Event, EventKind, LeaveReason, MessageDeleted, Notice, ReceiptStatus,
     StepState, TargetId, TargetKind, Verdict,
 };
-use crate::session::{Phase, Session};
+use crate::session::{Deferral, Phase, Session};
+use crate::text::cues::is_promise;
 use crate::types::{Audience, PartyId, Role, Seq, SessionId, Time};
 
 /// The automatic messages and the failed replies that are remembered. An older message counts as a reply.
@@ -22,6 +25,8 @@ const REMEMBERED: usize = 32;
 const QUESTION_FIELDS: [&str; 3] = ["subject", "question", "message"];
 /// The results of a flow's question that got no answer.
 const UNANSWERED_RESULTS: [&str; 5] = [OTHER, "timeout", "left", "message", "due"];
+/// The ratings of the built-in survey whose comment a person must read.
+const LOW_RATINGS: [&str; 2] = ["1", "2"];
 
 /// A conversation's entry in the list. It stays after it is resolved, so that its row can be deleted.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -90,6 +95,12 @@ pub(crate) struct FollowUpState {
     /// The first reply of a person.
     #[store(9)]
     first_reply: Option<(Time, Seq)>,
+    /// Whether a person answered a web customer who was away, was not notified, and has not returned.
+    #[store(120)]
+    has_unseen_reply: bool,
+    /// Whether the first customer left by absence.
+    #[store(121)]
+    has_vanished: bool,
 }
 
 /// Who has the last word in an open chat.
@@ -121,6 +132,12 @@ struct Exchange {
     /// Whether staff removed the first customer.
     #[store(9)]
     is_removed: bool,
+    /// Whether a person's latest message asks the customer to wait.
+    #[store(122)]
+    is_on_hold: bool,
+    /// The customer's latest file on a channel, until an agent replies.
+    #[store(123)]
+    file: Option<Seq>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -148,21 +165,21 @@ impl Session {
         self.follow_up.first_reply
     }
 
+    /// Whether the chat has closed while the customer was still waiting for a first or a promised answer.
+    pub(super) fn has_closed_without_answer(&self) -> bool {
+        let FollowUpState { verdict, exchange, .. } = &self.follow_up;
+        *verdict == Some(Verdict::Unanswered) && (!exchange.has_reply || exchange.is_on_hold)
+    }
+
     /// The verdict if `by` closes the chat now.
     pub(super) fn verdict(&self, by: &Actor, why: CloseWhy, service: &Service) -> Verdict {
         let exchange = &self.follow_up.exchange;
-        // After a reply, whoever closes the chat deliberately has decided that the last words were a goodbye.
-        let threshold = match self.closer(by, why) {
-            Author::Person if exchange.has_agent_reply => Wording::Question,
-            Author::Customer if exchange.has_reply => Wording::Statement,
-            Author::Customer | Author::Person | Author::BotAgent | Author::Program | Author::Automatic => {
-                Wording::Polite
-            }
-        };
+        // Only a person can decide that a promised answer is no longer due.
+        let is_promise_open = exchange.is_on_hold && self.closer(by, why) != Author::Person;
         let has_form = self.has_form_question(service);
-        let is_unanswered = exchange.pending >= Some(threshold)
+        let is_unanswered = exchange.pending >= Some(Wording::Statement)
             || has_form && !exchange.has_reply
-            || (has_form || exchange.has_asked) && exchange.awaits_agent;
+            || (has_form || exchange.has_asked) && (exchange.awaits_agent || is_promise_open);
         if is_unanswered && !exchange.is_removed { Verdict::Unanswered } else { Verdict::Answered }
     }
 
@@ -225,7 +242,10 @@ impl Session {
         match state.verdict.filter(|_| !is_blocked)? {
             Verdict::Unanswered => Some(FollowUpReason::Unanswered),
             Verdict::Answered => {
-                (state.has_email_failed || !state.failed.is_empty()).then_some(FollowUpReason::Undelivered)
+                // Without an address, the reply to a left message can only wait in the widget.
+                let is_unseen = state.has_unseen_reply && (state.has_vanished || self.may_email_customer());
+                let has_failed = state.has_email_failed || !state.failed.is_empty();
+                (is_unseen || has_failed).then_some(FollowUpReason::Undelivered)
             }
         }
     }
@@ -259,6 +279,10 @@ impl Session {
             EventKind::Left { party, reason: LeaveReason::Removed, .. } => {
                 state.exchange.is_removed |= state.customer == Some(*party);
             }
+            EventKind::Left { party, reason: LeaveReason::Absent, .. } => {
+                state.has_vanished |= state.customer == Some(*party);
+            }
+            EventKind::AttachmentFailed(_) => state.exchange.awaits_agent |= state.exchange.loses_file(event),
             EventKind::Message { text, .. } => self.track_content(event, Some(text)),
             EventKind::AttachmentPending(_) | EventKind::Notice(Notice::Url(_) | Notice::File { .. }) => {
                 self.track_content(event, None);
@@ -293,20 +317,40 @@ impl Session {
             Audience::Only(to) => self.find(to).is_some_and(|here| here.party.role == Role::Customer),
             Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
         };
-        let state = &mut self.follow_up;
         match author {
-            Author::Customer => state.exchange.ask(event.seq, text.map_or(Wording::Statement, Wording::of)),
+            Author::Customer => self.track_question(event, text),
             Author::Person if is_for_customer => {
+                let is_unseen = self.is_out_of_reach();
+                let state = &mut self.follow_up;
+                // A reply to a mere goodbye need not be seen.
+                state.has_unseen_reply |= is_unseen && state.exchange.expects_answer();
                 state.exchange.reply(true);
+                state.exchange.is_on_hold = text.is_some_and(is_promise);
                 state.first_reply.get_or_insert((event.at, event.seq));
-                // The agent has seen these failures, and has written on.
-                state.failed.clear();
             }
             Author::BotAgent | Author::Program if is_for_customer => {
-                state.exchange.reply(author == Author::BotAgent);
+                self.follow_up.exchange.reply(author == Author::BotAgent);
             }
             Author::Person | Author::BotAgent | Author::Program | Author::Automatic => {}
         }
+    }
+
+    fn track_question(&mut self, event: &Event, text: Option<&str>) {
+        let wording = text.map_or(Wording::Statement, |text| Wording::of(text, self));
+        let state = &mut self.follow_up;
+        state.exchange.ask(event.seq, wording);
+        state.has_unseen_reply = false;
+        if matches!(event.what, EventKind::AttachmentPending(_)) {
+            state.exchange.file = Some(event.seq);
+        }
+    }
+
+    /// Whether the web customer is away and gets no notification. Staff who reply from the list know that.
+    fn is_out_of_reach(&self) -> bool {
+        let customer = self.follow_up.customer.and_then(|party| self.find(party));
+        customer.is_some_and(|here| here.away.is_some() && !self.can_be_notified(here.party.id))
+            && self.channel().is_none()
+            && self.deferral() != Some(Deferral::Reply)
     }
 
     fn track_deletion(&mut self, deleted: &MessageDeleted) {
@@ -330,14 +374,19 @@ impl Session {
             (self.follow_up.verdict, self.follow_up.exchange.pending) = (verdict, None);
         } else if let EventKind::Message { text, .. } = &event.what {
             if self.author(&event.by) == Author::Customer {
-                self.follow_up.exchange.ask(event.seq, Wording::of(text));
+                self.track_question(event, Some(text));
             }
-        } else if let EventKind::Step { state: StepState::Done(result), .. } = &event.what {
-            // The customer wrote something other than an answer to the survey.
+        } else if self.follow_up.exchange.loses_file(event) {
+            self.follow_up.verdict = self.follow_up.verdict.and(Some(Verdict::Unanswered));
+        } else if let EventKind::Step { step, state: StepState::Done(result) } = &event.what {
+            // The customer wrote a complaint, a request, or something other than an answer to the survey.
+            let is_complaint = step == survey::COMMENT
+                && self.data.get("customer.stars").is_some_and(|it| LOW_RATINGS.contains(&it.as_str()));
             let state = &mut self.follow_up;
             let (pending, is_single) = (state.exchange.pending.take(), state.exchange.is_single);
-            if pending >= Some(Wording::Statement) && UNANSWERED_RESULTS.contains(&result.as_str())
-                || pending == Some(Wording::Question) && !is_single
+            if pending >= Some(Wording::Statement)
+                && (is_complaint || UNANSWERED_RESULTS.contains(&result.as_str()))
+                || pending == Some(Wording::Question) && (!is_single || result == ANSWERED)
             {
                 state.verdict = state.verdict.and(Some(Verdict::Unanswered));
             }
@@ -348,6 +397,7 @@ impl Session {
             state.entry =
                 Some(Box::new(FollowUp { is_open: false, replied_in: resolved.replied_in, ..*entry }));
             (state.verdict, state.has_email_failed) = (Some(Verdict::Answered), false);
+            (state.has_unseen_reply, state.exchange.file) = (false, None);
             state.failed.clear();
         }
     }
@@ -378,8 +428,8 @@ impl Session {
             EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Sent => {
                 self.follow_up.has_email_failed &= self.kind_of(record.target) != Some(TargetKind::Email);
             }
-            EventKind::Back(party) => {
-                self.follow_up.has_email_failed &= self.follow_up.customer != Some(*party)
+            EventKind::Back(party) if self.follow_up.customer == Some(*party) => {
+                (self.follow_up.has_email_failed, self.follow_up.has_unseen_reply) = (false, false);
             }
             _ => {}
         }
@@ -398,37 +448,6 @@ impl Session {
 
     fn kind_of(&self, target: TargetId) -> Option<TargetKind> {
         self.target(target).map(|state| state.target.kind)
-    }
-}
-
-impl Exchange {
-    fn ask(&mut self, seq: Seq, wording: Wording) {
-        self.is_single = self.pending.is_none();
-        self.pending = self.pending.max(Some(wording));
-        self.has_asked |= wording > Wording::Goodbye;
-        (self.written, self.replies) = (seq, 0);
-    }
-
-    fn reply(&mut self, is_agents: bool) {
-        (self.pending, self.has_reply) = (None, true);
-        self.replies = self.replies.saturating_add(1);
-        self.has_agent_reply |= is_agents;
-        self.awaits_agent &= !is_agents;
-    }
-
-    /// Whatever was said before a handover, the customer now expects an agent's reply.
-    const fn pass_to_agent(&mut self) {
-        self.awaits_agent |= !self.has_agent_reply;
-    }
-
-    /// A choice is no question, and neither is a typed answer after a reply, as in a survey. Any other typed
-    /// answer may be one.
-    fn end_question(&mut self, result: &str) {
-        let is_consumed = match result {
-            ANSWERED => self.has_reply && self.pending < Some(Wording::Question),
-            choice => !UNANSWERED_RESULTS.contains(&choice),
-        };
-        self.pending.take_if(|_| is_consumed && self.is_single);
     }
 }
 

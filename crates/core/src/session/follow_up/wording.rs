@@ -1,10 +1,9 @@
-//! Tells a customer's goodbye from a message that needs a reply. In doubt, a message needs one.
+//! Distinguishes a customer's goodbye from a message that needs a reply. In doubt, a message needs one.
 
 use crate::codec::Row;
-use crate::text::courtesy::{has_question_mark, is_courtesy};
-
-/// A longer message is never a goodbye.
-const GOODBYE_BYTES: usize = 160;
+use crate::session::Session;
+use crate::text::courtesy::{has_question_mark, is_goodbye_to};
+use crate::text::cues::is_request;
 
 /// How clearly a message needs a reply, in ascending order.
 #[rustfmt::skip]
@@ -12,24 +11,19 @@ const GOODBYE_BYTES: usize = 160;
 pub(super) enum Wording {
     /// Only thanks or a farewell.
     #[store(0)] Goodbye,
-    /// Thanks or a farewell among other words.
-    #[store(1)] Polite,
     #[store(2)] Statement,
-    /// It has a question mark.
+    /// A question or a request. It needs a reply even where a statement would be an answer, as in a survey.
     #[store(3)] Question,
 }
 
 impl Wording {
-    pub(super) fn of(text: &str) -> Self {
-        let mut words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-        if has_question_mark(text) {
-            Self::Question
-        } else if text.len() > GOODBYE_BYTES {
-            Self::Statement
-        } else if is_courtesy(text) {
+    /// A goodbye may address an agent in the chat by name.
+    pub(super) fn of(text: &str, session: &Session) -> Self {
+        let staff = session.present.iter().filter(|here| here.party.agent.is_some());
+        if is_goodbye_to(text, staff.map(|here| here.party.nick.as_str())) {
             Self::Goodbye
-        } else if words.any(is_courtesy) {
-            Self::Polite
+        } else if has_question_mark(text) || is_request(text) {
+            Self::Question
         } else {
             Self::Statement
         }

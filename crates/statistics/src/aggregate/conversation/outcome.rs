@@ -118,6 +118,7 @@ impl<'a> Tracker<'a> {
         self.exchange.wrote_to_bot
             && !self.engagements.has_bot_given_up
             && !self.outcomes.has_follow_up
+            && !self.outcomes.was_listed
             && self.outcomes.full_queue.is_none()
             && self.waits.entries.is_empty()
             && self.engagements.last_agent.is_none()

@@ -11,7 +11,8 @@ use crate::center::sections::service::texts::ServiceText;
 pub const NAME: &str = "built-in.survey";
 /// The step that asks for the rating.
 pub const STARS: &str = "survey.stars";
-const COMMENT: &str = "survey.comment";
+/// The step that asks for the comment.
+pub const COMMENT: &str = "survey.comment";
 const THANKS: &str = "survey.thanks";
 /// The userdata key of the comment.
 const COMMENT_KEY: &str = "customer.comment";

@@ -51,7 +51,11 @@ impl Session {
 
     fn deserves_survey(&self, rules: &DecisionContext<'_>) -> bool {
         let is_blocked = self.contact.link.as_ref().is_some_and(|link| link.blocked);
-        rules.features().ask_rating && self.surveyed().is_some() && !is_blocked && self.was_served()
+        rules.features().ask_rating
+            && self.surveyed().is_some()
+            && !is_blocked
+            && self.was_served()
+            && !self.has_closed_without_answer()
     }
 
     /// Whether an agent or a bot has dealt with the customer.

@@ -52,7 +52,14 @@ impl Session {
     pub(in crate::session::decide) fn email_move(&self, rules: &DecisionContext<'_>) -> Option<EmailMove> {
         let emails = self.messaging.notify.email.as_deref();
         // A node that cannot read the mail server's secret must not remove the target.
-        let is_enabled = rules.service.asynchronous.resume_email
+        let service = rules.service;
+        // The target must exist before the customer goes away, so that what they have seen is known.
+        let may_miss_reply = || {
+            let is_due = service.asynchronous.enabled && !self.needs_message() || self.served_but(None);
+            (emails.is_some() || is_due && rules.center.can_email()) && rules.features().leave_message
+        };
+        let is_enabled = service.asynchronous.resume_email
+            || may_miss_reply()
             || self.is_left_message() && (emails.is_some() || self.can_email_reply(rules.center));
         if self.phase != Phase::Online || !is_enabled && emails.is_none() || !rules.has_level(MESSAGING_LEVEL)
         {

@@ -125,6 +125,21 @@ fn an_address_is_asked_for_only_if_the_reply_can_be_emailed() {
 }
 
 #[test]
+fn a_reply_to_a_customer_who_closed_the_page_is_emailed() {
+    for (takes_messages, is_async) in [(true, false), (true, true), (false, false), (false, true)] {
+        let mut play = service("");
+        add_mail(&mut play);
+        play.service.features.leave_message = Some(takes_messages);
+        play.service.asynchronous.enabled = is_async;
+        play.script("0:00 customer creates Hi\n+1s customer sets customer.email ann@example.com");
+        play.script("+1s eve reserved\n+1s eve accepts\n+1s customer disconnects\n+120s eve says Hello");
+        let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email);
+        let is_due = target.is_some_and(|target| play.session.notification_due(target).is_some());
+        assert_eq!(is_due, takes_messages, "{is_async}");
+    }
+}
+
+#[test]
 fn closing_time_keeps_a_queued_message() {
     for flow in ["", QUEUE_FLOW] {
         let mut play = taking_messages(flow);

@@ -58,7 +58,8 @@ fn a_served_customer_gives_stars_and_a_comment_with_any_flow() {
 
 #[test]
 fn nobody_is_surveyed_without_service_or_twice() {
-    for script in ["+1s customer closes", "30:00 clock"] {
+    let silent = "+1s eve reserved\n+1s eve accepts\n+1s eve concludes solved\n+0s journals answer";
+    for script in ["+1s customer closes", "30:00 clock", silent] {
         let mut play = surveying(service(""));
         play.script("0:00 customer creates Hi").script(script);
         assert!(!replies(&play).contains(&STARS) && play.session.phase() == Phase::Stopped);

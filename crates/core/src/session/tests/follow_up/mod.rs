@@ -6,8 +6,9 @@ use super::flows::with;
 use super::play::{Play, Start, birth};
 use crate::center::{FieldKind, FormField};
 use crate::session::event::{
-    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, ChannelReceipt, Correlation,
-    DeliveryOutcome, DeliveryRecorded, FollowUpResolved, Identified, Notice, ReceiptStatus, SessionInit,
+    Actor, AttachmentFailed, AttachmentFailure, ChannelEvent, ChannelEventKind, ChannelMessage,
+    ChannelOrigin, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryRecorded, EventKind,
+    FollowUpResolved, Identified, MediaRef, Notice, ReceiptStatus, SessionInit,
 };
 use crate::session::input::{Act, BotAct};
 use crate::session::{Effect, FollowUpReason, OutboundId, Phase};
@@ -155,6 +156,11 @@ fn a_goodbye_is_no_question() {
     for (last_words, end, expected) in [
         ("see you on Monday then", "eve concludes", None),
         ("see you on Monday then", "eve leaves closing", None),
+        ("No, that's all. Thanks, Eve!", "eve concludes", None),
+        ("Yes, change the address to Main Street 5", "eve concludes", UNANSWERED),
+        ("ok cancel it", "eve concludes", UNANSWERED),
+        ("I was charged twice. I have to go now, thanks", "customer closes", UNANSWERED),
+        ("Thanks for nothing", "customer closes", UNANSWERED),
         ("and the invoice?", "eve concludes", UNANSWERED),
         ("Thanks Eve, enjoy the weekend", "customer closes", None),
         ("I also need the invoice", "customer closes", UNANSWERED),
@@ -163,6 +169,69 @@ fn a_goodbye_is_no_question() {
     ] {
         let script = format!("{SERVED}\n+1s eve says tomorrow\n+1s customer says {last_words}\n+1s {end}");
         assert_eq!(ending(new(), &script), expected, "{last_words}, {end}");
+    }
+}
+
+#[test]
+fn a_promised_answer_is_due_until_a_person_gives_it_or_closes_the_chat() {
+    for (script, expected) in [
+        ("clock", UNANSWERED),
+        ("customer says ok", UNANSWERED),
+        ("customer closes", UNANSWERED),
+        ("eve says it arrives tomorrow", None),
+        ("eve concludes", None),
+    ] {
+        let script = format!("{SERVED}\n+1s eve says One moment, let me check.\n+1s {script}");
+        assert_eq!(ending(new(), &script), expected, "{script}");
+    }
+}
+
+#[test]
+fn an_answer_that_an_absent_customer_never_saw_is_listed() {
+    for (before, after, expected) in [
+        ("clock", "clock", UNDELIVERED),
+        ("customer sets customer.email ann@example.com", "eve concludes", UNDELIVERED),
+        ("customer sets customer.email ann@example.com", "customer connects\n+1s eve concludes", None),
+        ("eve says tomorrow\n+1s customer says thanks", "clock", None),
+    ] {
+        let mut play = new();
+        let timers = &mut play.service.timers;
+        (timers.absent_after, timers.leave_after) = (10_000, 60_000);
+        let script =
+            format!("+1s {before}\n+1s customer disconnects\n+20s eve says it is on its way\n+1s {after}");
+        assert_eq!(ending(play, &format!("{SERVED}\n{script}")), expected, "{script}");
+    }
+}
+
+#[test]
+fn a_complaint_or_a_request_in_the_survey_is_listed() {
+    for (stars, comment, expected) in [
+        (1, "The parcel is lost", UNANSWERED),
+        (5, "Also I need to change the address", UNANSWERED),
+        (5, "Friendly and competent", None),
+        (1, "Thanks", None),
+    ] {
+        let mut play = new();
+        play.service.features.ask_rating = Some(true);
+        play.script(SERVED).script("+1s eve says tomorrow\n+1s eve concludes\n+0s journals answer");
+        let script = format!("+1s customer says {stars}\n+1s customer says {comment}");
+        assert_eq!(ending(play, &script), expected, "{script}");
+    }
+}
+
+#[test]
+fn a_bot_cannot_answer_a_file_that_was_not_downloaded() {
+    for (why, expected) in [(AttachmentFailure::Unavailable, UNANSWERED), (AttachmentFailure::TooLarge, None)]
+    {
+        let mut play = at_level_4(with(BOT));
+        let message = ChannelMessage { files: vec![MediaRef::default()], ..ChannelMessage::default() };
+        receive(&mut play, ChannelEventKind::Message(message));
+        let pending = play.events.iter().find(|event| matches!(event.what, EventKind::AttachmentPending(_)));
+        let failed = AttachmentFailed { attachment: pending.unwrap().seq, why, largest: None };
+        play.ask(Actor::System, Act::AttachmentFailed(failed));
+        assert!(bot_turn(&mut play, Some("How can I help?"), None));
+        deliver(&mut play, DeliveryOutcome::Sent);
+        assert_eq!(ending(play, ""), expected, "{why:?}");
     }
 }
 
@@ -244,18 +313,18 @@ fn a_blocked_customer_is_not_listed() {
 }
 
 #[test]
-fn an_undelivered_reply_is_listed_until_the_agent_repairs_it() {
+fn an_undelivered_reply_is_listed_until_the_agent_resends_it() {
     for repair in ["", "resend", "write"] {
         let mut play = served_on_channel(DeliveryOutcome::Sent);
         play.script("+1s eve says tomorrow");
         let seq = deliver(&mut play, DeliveryOutcome::Failed).unwrap();
         match repair {
             "resend" => play.ask(play.by("eve"), Act::Resend { seq }),
-            "write" => drop(play.script("+1s eve says tomorrow, as I said")),
+            "write" => drop(play.script("+1s eve says have a nice day")),
             _ => {}
         }
         deliver(&mut play, DeliveryOutcome::Sent);
-        assert_eq!(ending(play, "+1s eve concludes"), UNDELIVERED.filter(|_| repair.is_empty()), "{repair}");
+        assert_eq!(ending(play, "+1s eve concludes"), UNDELIVERED.filter(|_| repair != "resend"), "{repair}");
     }
 }
 

@@ -12,7 +12,7 @@ use proptest::test_runner::{RngSeed, TestRunner};
 use super::{BOT, MENU, at_level_4, bot_turn, deliver, fail_by_receipt, new, receive, text};
 use crate::center::{AtClosing, OnMissed};
 use crate::session::Phase;
-use crate::session::event::{DeliveryOutcome, Event, EventKind, OnDue, Park, ReceiptStatus};
+use crate::session::event::{CloseWhy, DeliveryOutcome, Event, EventKind, OnDue, Park, ReceiptStatus};
 use crate::session::input::Act;
 use crate::session::tests::Play;
 use crate::session::tests::flows::with;
@@ -20,9 +20,13 @@ use crate::store::codec::{decode_session, encode_session};
 use crate::types::{Audience, Role};
 
 const QUESTION: &str = "Where is it?";
+const REQUEST: &str = "Thanks, please refund it";
+const PROMISE: &str = "Let me check";
 const ANSWER: &str = "answer";
 
-const STEPS: [&str; 36] = [
+const STEPS: [&str; 38] = [
+    "writes Thanks, please refund it",
+    "eve says Let me check",
     "asks",
     "asks",
     "asks",
@@ -142,20 +146,31 @@ fn oracle(events: &[Event]) -> Option<bool> {
     })?;
     let has_left = |event: &Event| matches!(event.what, EventKind::Left { party, .. } if party == customer);
     let seen = &events[..events.iter().position(has_left).unwrap_or(close).min(close)];
-    let since_question = &seen[seen.iter().rposition(|event| says(event, QUESTION))?..];
-    let mut answers = since_question.iter().filter(|event| says(event, ANSWER));
-    if !answers.any(|answer| !has_failed(events, answer)) {
+    if seen.iter().any(|event| says(event, ANSWER) && has_failed(events, event)) {
         return Some(true);
+    }
+    let since_question =
+        &seen[seen.iter().rposition(|event| says(event, QUESTION) || says(event, REQUEST))?..];
+    if !since_question.iter().any(|event| says(event, ANSWER)) {
+        let is_deliberate = matches!(
+            events[close].what,
+            EventKind::Closed { why: CloseWhy::Asked | CloseWhy::AfterLeave, .. }
+        );
+        let is_withdrawn = is_deliberate && since_question.iter().any(|event| says(event, PROMISE));
+        return (!is_withdrawn).then_some(true);
     }
     let is_served = seen.iter().rposition(|event| matches!(event.what, EventKind::Assigned { .. }));
     let reopens = |event: &Event| match &event.what {
-        EventKind::Message { text, .. } => ["Agent", "Note", QUESTION].contains(&text.as_str()),
+        EventKind::Message { text, .. } => ["Agent", "Note", QUESTION, REQUEST].contains(&text.as_str()),
         kind => matches!(kind, EventKind::Transferred(_) | EventKind::Assigned { .. }),
     };
     let answer = seen.iter().rposition(|event| says(event, ANSWER))?;
     let is_settled = is_served.is_some_and(|assigned| assigned < answer)
         && !events[answer..].iter().any(reopens)
-        && !events.iter().any(|event| has_failed(events, event));
+        && !seen[..answer]
+            .iter()
+            .any(|event| matches!(event.what, EventKind::Away { party, .. } if party == customer))
+        && !events.iter().any(|event| says(event, PROMISE) || has_failed(events, event));
     is_settled.then_some(false)
 }
 

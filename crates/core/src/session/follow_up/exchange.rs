@@ -1,0 +1,49 @@
+//! How questions and replies change who has the last word.
+
+use super::wording::Wording;
+use super::{Exchange, UNANSWERED_RESULTS};
+use crate::center::flow::steps::ANSWERED;
+use crate::session::event::{AttachmentFailure, Event, EventKind};
+use crate::types::Seq;
+
+impl Exchange {
+    pub(super) fn ask(&mut self, seq: Seq, wording: Wording) {
+        self.is_single = self.pending.is_none();
+        self.pending = self.pending.max(Some(wording));
+        self.has_asked |= wording > Wording::Goodbye;
+        (self.written, self.replies) = (seq, 0);
+    }
+
+    pub(super) fn reply(&mut self, is_agents: bool) {
+        (self.pending, self.has_reply) = (None, true);
+        self.replies = self.replies.saturating_add(1);
+        self.has_agent_reply |= is_agents;
+        self.awaits_agent &= !is_agents;
+        self.file = self.file.filter(|_| !is_agents);
+    }
+
+    pub(super) fn expects_answer(&self) -> bool {
+        self.pending >= Some(Wording::Statement) || self.is_on_hold || self.awaits_agent
+    }
+
+    /// Whether the event reports that a customer's file could not be downloaded. No bot can have answered it.
+    pub(super) fn loses_file(&self, event: &Event) -> bool {
+        matches!(&event.what, EventKind::AttachmentFailed(failed)
+            if failed.why == AttachmentFailure::Unavailable && Some(failed.attachment) <= self.file)
+    }
+
+    /// Whatever was said before a handover, the customer now expects an agent's reply.
+    pub(super) const fn pass_to_agent(&mut self) {
+        self.awaits_agent |= !self.has_agent_reply;
+    }
+
+    /// A choice is no question, and neither is a typed answer after a reply, as in a survey. Any other typed
+    /// answer may be one.
+    pub(super) fn end_question(&mut self, result: &str) {
+        let is_consumed = match result {
+            ANSWERED => self.has_reply && self.pending < Some(Wording::Question),
+            choice => !UNANSWERED_RESULTS.contains(&choice),
+        };
+        self.pending.take_if(|_| is_consumed && self.is_single);
+    }
+}

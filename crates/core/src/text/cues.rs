@@ -1,0 +1,54 @@
+//! Recognizes requests and promises by typical phrases in the widget's languages.
+
+use std::sync::LazyLock;
+
+use super::matching::{is_unspaced, search_key};
+
+/// A longer message is not searched.
+const BYTES_MAX: usize = 400;
+
+const REQUESTS: &str = "please,pls,i need,we need,i want,i also,i still,i would like,i'd like,can you,could you,\
+    can i,how do i,where is,where's,when will,call me,contact me,email me,send me,help me,get back to me,refund,\
+    cancel,money back,my order,my other,my account,my address,one more thing,not arrived,never arrived,\
+    not received,never received,not working,doesn't work,does not work,still not,not solved,not resolved,\
+    bitte,ich brauche,ich möchte,können sie,rückruf,stornieren,erstattung,noch nicht,s'il vous plaît,svp,\
+    j'ai besoin,je voudrais,pouvez-vous,rappelez,annuler,remboursement,toujours pas,por favor,necesito,quiero,\
+    cancelar,reembolso,per favore,ho bisogno,vorrei,annullare,rimborso,preciso de,quero,ik wil,kunt u,annuleren,\
+    proszę,potrzebuję,chcę,lütfen,istiyorum,iade,من فضلك,أريد,أحتاج,请,退款,取消,我需要,ください,返金,キャンセル";
+
+const PROMISES: &str = "one moment,a moment,moment please,one minute,just a minute,give me a,one second,\
+    just a second,one sec,a sec,hold on,hang on,please hold,please wait,bear with me,let me check,let me look,\
+    let me see,let me ask,let me find,let me have a look,let me take a look,i'll check,i will check,i'll look,\
+    i will look,i'll ask,i will ask,i'll find out,i will find out,i'm checking,i am checking,checking now,\
+    looking into,look into,get back to you,come back to you,right back,right with you,i'll let you know,\
+    i will let you know,einen moment,moment bitte,kleinen moment,augenblick,ich prüfe,ich schaue,melde mich,\
+    un instant,un moment,je vérifie,je regarde,je reviens,patienter,un momento,un segundo,voy a revisar,\
+    voy a comprobar,déjeme,un attimo,verifico,um momento,um instante,vou verificar,aguarde,een moment,momentje,\
+    ogenblik,ik kijk,chwileczkę,proszę czekać,sprawdzę,sprawdzam,bir dakika,bir saniye,kontrol ediyorum,لحظة,\
+    سأتحقق,稍等,稍候,お待ちください,確認します,確認いたします";
+
+static REQUEST_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REQUESTS));
+static PROMISE_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(PROMISES));
+
+/// Spaces around a key make it match whole words only.
+fn keys(list: &str) -> Vec<String> {
+    let keys = list.split(',').map(search_key).filter(|key| !key.is_empty());
+    keys.map(|key| if key.starts_with(is_unspaced) { key } else { format!(" {key} ") }).collect()
+}
+
+fn contains_any(text: &str, keys: &[String]) -> bool {
+    let text = format!(" {} ", search_key(text));
+    keys.iter().any(|key| text.contains(key.as_str()))
+}
+
+/// Whether a customer's message seems to ask for something. Any long message does.
+#[must_use]
+pub fn is_request(text: &str) -> bool {
+    text.len() > BYTES_MAX || contains_any(text, &REQUEST_KEYS)
+}
+
+/// Whether an agent's message asks the customer to wait for the answer.
+#[must_use]
+pub fn is_promise(text: &str) -> bool {
+    text.len() <= BYTES_MAX && contains_any(text, &PROMISE_KEYS)
+}
