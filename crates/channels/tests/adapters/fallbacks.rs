@@ -56,6 +56,12 @@ fn only_the_first_part_quotes() {
 }
 
 #[test]
+fn a_choice_that_is_its_own_number_is_not_numbered_again() {
+    let message = content(ContentKind::QuickReplies, "Stars?", items(&["1", "2"]));
+    assert_eq!(shown(&message, &SMS), one("Stars?\n1\n2", Some(Fallback::NumberedMenu)));
+}
+
+#[test]
 fn choices_are_listed_once() {
     let mut choices = items(&["Today", "Tomorrow"]);
     let message = content(ContentKind::QuickReplies, "When?\n1) today\n- Tomorrow\n", choices.clone());

@@ -9,7 +9,8 @@ use crate::center::{AtClosing, ServiceText};
 use crate::flow;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{DEFERRED, Decision, DecisionContext, Deferral, Draft, Phase, Session};
-use crate::text::email::lone_address;
+use crate::text::cues::gives_own_address;
+use crate::text::email::{find_address, lone_address};
 use crate::types::{Audience, Role, Seq, Time};
 
 /// Milliseconds by which the longest wait is extended for a customer who was asked for a message.
@@ -98,7 +99,8 @@ impl Session {
             if let EventKind::Message { text, .. } = &what
                 && self.is_customer_writing(&by, &what)
             {
-                typed = lone_address(text).filter(|_| self.asks_email(rules.center));
+                let own = || find_address(text).filter(|_| gives_own_address(text));
+                typed = lone_address(text).or_else(own).filter(|_| self.asks_email(rules.center));
             }
             builder.push(by, audience, what);
         }

@@ -140,6 +140,17 @@ fn a_reply_to_a_customer_who_closed_the_page_is_emailed() {
 }
 
 #[test]
+fn an_address_in_a_sentence_is_used_if_it_is_the_customers_own() {
+    let mut play = taking_messages("");
+    add_mail(&mut play);
+    play.staffed = false;
+    play.script(
+        "0:00 customer creates Hi\n+1s customer says Sure, my email address is ann@example.com thanks",
+    );
+    assert!(outlook(&play).by_email);
+}
+
+#[test]
 fn closing_time_keeps_a_queued_message() {
     for flow in ["", QUEUE_FLOW] {
         let mut play = taking_messages(flow);
