@@ -318,7 +318,7 @@ impl Session {
             Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
         };
         match author {
-            Author::Customer => self.track_question(event, text),
+            Author::Customer => self.track_customer_content(event, text),
             Author::Person if is_for_customer => {
                 let is_unseen = self.is_out_of_reach();
                 let state = &mut self.follow_up;
@@ -335,7 +335,7 @@ impl Session {
         }
     }
 
-    fn track_question(&mut self, event: &Event, text: Option<&str>) {
+    fn track_customer_content(&mut self, event: &Event, text: Option<&str>) {
         let wording = text.map_or(Wording::Statement, |text| Wording::of(text, self));
         let state = &mut self.follow_up;
         state.exchange.ask(event.seq, wording);
@@ -374,7 +374,7 @@ impl Session {
             (self.follow_up.verdict, self.follow_up.exchange.pending) = (verdict, None);
         } else if let EventKind::Message { text, .. } = &event.what {
             if self.author(&event.by) == Author::Customer {
-                self.track_question(event, Some(text));
+                self.track_customer_content(event, Some(text));
             }
         } else if self.follow_up.exchange.loses_file(event) {
             self.follow_up.verdict = self.follow_up.verdict.and(Some(Verdict::Unanswered));
