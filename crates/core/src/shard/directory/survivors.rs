@@ -38,16 +38,28 @@ impl Directory {
             let mut conversation = Conversation { identifiers, name, ..reader.conversation(&head) };
             if head.started < excluded_before {
                 let departure = reader.departure(&conversation, &link);
-                let typed = std::mem::take(&mut conversation.identifiers);
-                for one in typed {
-                    if one.verified || self.is_only_survivors(&contact, &one, (&departure, &held)).await? {
-                        conversation.identifiers.push(one);
-                    }
-                }
+                conversation.identifiers =
+                    self.own_identifiers(&contact, conversation.identifiers, (&departure, &held)).await?;
             }
             self.identify_again(&contact, &conversation, link).await?;
         }
         Ok(())
+    }
+
+    /// The identifiers that an excluded conversation proved, or that only conversations which stay supplied.
+    async fn own_identifiers(
+        &self,
+        contact: &Contact,
+        supplied: Vec<Identifier>,
+        others: (&Departure, &[Identifier]),
+    ) -> Attempt<Vec<Identifier>> {
+        let mut own = Vec::new();
+        for one in supplied {
+            if one.verified || self.is_only_survivors(contact, &one, others).await? {
+                own.push(one);
+            }
+        }
+        Ok(own)
     }
 
     /// Whether only conversations that stay have supplied an identifier. `held` has those of the conversations

@@ -9,9 +9,12 @@ use tokio::sync::OnceCell;
 
 use crate::store::rows::ReadError;
 
-/// The results by key, each with the monotonic time at which it expires.
+/// A result, and the monotonic time at which it expires.
+type Shared<V> = (u64, Arc<OnceCell<V>>);
+
+/// The results by key.
 pub struct RecentReads<K, V> {
-    reads: Mutex<BTreeMap<K, (u64, Arc<OnceCell<V>>)>>,
+    reads: Mutex<BTreeMap<K, Shared<V>>>,
 }
 
 impl<K, V> Default for RecentReads<K, V> {

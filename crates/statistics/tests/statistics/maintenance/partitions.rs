@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use holdfast_audit::{Class, Entry, Outcome, restore};
 use holdfast_core::contact::{Conversation, Profile};
-use holdfast_core::shard::{record_month, workbin_rows};
+use holdfast_core::shard::{dated_workbin_rows, record_month};
 use holdfast_core::store::changes::{Change, ChangeState, Subject};
 use holdfast_core::store::contacts::{Hasher, rows as contact_rows};
 use holdfast_core::store::journal::{lists, record};
@@ -160,7 +160,7 @@ fn workbin() -> u64 {
     let entry =
         WorkbinEntry { workbin: WorkbinId::Group("all".into()), due: MARCH, seq: Seq(9), unread: false };
     largest(ids(PARKED).map(|(id, count)| {
-        (workbin_rows(SessionId(id), (None, Some(&entry)), Some(entry.due)).remove(0), count)
+        (dated_workbin_rows(SessionId(id), (None, Some(&entry)), Some(entry.due)).remove(0), count)
     }))
 }
 

@@ -90,7 +90,7 @@ fn attributes(row: &Row) -> BTreeMap<String, String> {
 
 /// Two rows of a unit that share an identifier are the same person, unless a stronger one tells them apart.
 fn reject_same_person(rows: &mut [Planned], contacts: &[(usize, ContactRow)]) {
-    let mut holders: HashMap<(&str, &str, &str), Vec<&(usize, ContactRow)>> = HashMap::new();
+    let mut holders: HashMap<_, Vec<&(usize, ContactRow)>> = HashMap::new();
     for entry @ (index, contact) in contacts {
         for (rank, shared) in contact.identifiers.iter().enumerate() {
             let stronger = || contact.identifiers[..rank].iter().filter(|own| own.kind != shared.kind);

@@ -69,6 +69,12 @@ pub fn rows(
     puts.into_iter().chain(replaced.map(|(list, key)| list.delete(key, now.is_some()))).collect()
 }
 
+/// Like [`rows`], in the layout of level 3.
+#[must_use]
+pub fn undated_rows(session: SessionId, before: Option<&WorkbinEntry>, now: Option<&WorkbinEntry>) -> Vec<Mutation> {
+    rows(session, (before, now), None)
+}
+
 /// The writes that make the follow-up list agree with a head.
 #[must_use]
 pub fn follow_up_rows(head: &Head, now: Time) -> Vec<Mutation> {
