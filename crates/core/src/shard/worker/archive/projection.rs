@@ -158,6 +158,10 @@ fn has_changed(journal: &OpenJournal) -> bool {
         return true;
     }
     let since = journal.projection.upto;
+    // Events that otherwise leave the head alone can list it, such as the end of a survey step.
+    if journal.session().and_then(Session::open_follow_up).is_some_and(|entry| entry.seq > since) {
+        return true;
+    }
     journal.recent.iter().rev().take_while(|recent| recent.seq > since).any(|recent| match &recent.item {
         Item::Session(event) => event.what.properties().changes_head,
         Item::Agent(_) => false,
