@@ -27,7 +27,9 @@ const NIGHT = Date.parse("2031-01-14T22:30:00+01:00");
 const MORNING = Date.parse("2031-01-15T09:05:00+01:00");
 const QUESTION = "Où est ma commande ?";
 const REPLY = "Elle arrive demain.";
-const FAKETIME = ["", ...readdirSync("/usr/lib")].map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`).find(existsSync);
+const FAKETIME = ["", ...readdirSync("/usr/lib")]
+  .map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`)
+  .find(existsSync);
 
 /** A clock that shows `time` now and runs on: as a node's environment, and as a function that opens a page. */
 function clockAt(time, person) {

@@ -57,7 +57,8 @@ export function assertShows(text, value, what) {
 }
 
 /** The API has a longest wait of 0 where nobody waited, and the page has no value. */
-const shownValue = (row, metric) => (metric === "longest_wait" && row?.metrics.average_wait === null ? null : row?.metrics[metric]);
+const shownValue = (row, metric) =>
+  metric === "longest_wait" && row?.metrics.average_wait === null ? null : row?.metrics[metric];
 
 /** Runs in the page: each element's metric, row and figure, without the text for screen readers. */
 const readFigures = (elements) =>
