@@ -110,7 +110,8 @@ async fn channels_and_push_services_are_tested_without_a_message() {
         Harness::builder(&[Kind::Telegram, Kind::WhatsApp]).push(&[Push::Web, Push::Fcm, Push::Apns]);
     let harness = builder.start().await;
     let node = &harness.node;
-    for integration in ["channel/telegram", "channel/whatsapp", "push/web", "push/fcm", "push/apns"] {
+    assert_eq!(test(node, "channel/telegram").await["detail"], "The bot has no webhook.");
+    for integration in ["channel/whatsapp", "push/web", "push/fcm", "push/apns"] {
         let result = test(node, integration).await;
         assert_eq!(result["ok"], true, "{integration}: {result}");
     }

@@ -232,12 +232,12 @@ mod tests {
 
     #[test]
     fn reading_a_result_again_does_not_change_it() {
+        let prefixes = ["", "0", "00", "000", "0015", "90", "1", "88", "06", "+550", "+4900"];
+        let numbers = ["4930901820", "30901820", "11987654321", "8005550143"];
+        let typed = prefixes.map(|prefix| numbers.map(|digits| format!("{prefix}{digits}"))).concat();
         for region in ["BR", "DE", "AR", "MX", "US", "RU", "HU", "CO", "GB"].map(Some) {
-            for prefix in ["", "0", "00", "000", "0015", "90", "1", "88", "06", "+550", "+4900"] {
-                for digits in ["4930901820", "30901820", "11987654321", "8005550143"] {
-                    let Some((number, _)) = read(&format!("{prefix}{digits}"), region) else { continue };
-                    assert_eq!(read(&number, region), Some((number, None)), "{prefix}{digits} in {region:?}");
-                }
+            for (number, _) in typed.iter().filter_map(|typed| read(typed, region)) {
+                assert_eq!(read(&number, region), Some((number, None)), "{region:?}");
             }
         }
         assert!(read("004930901820", Some("BR")).is_some());

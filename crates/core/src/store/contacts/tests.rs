@@ -27,6 +27,20 @@ fn parts(name: &str, mutation: Mutation) -> Vec<(String, Vec<u8>)> {
         .collect()
 }
 
+fn backfill() -> Backfill {
+    Backfill {
+        stamp: 9,
+        config: 2,
+        until: AT,
+        reached: AT,
+        last: Some(SESSION),
+        records: 3,
+        is_finished: true,
+        phone_regions: None,
+        is_repeat: false,
+    }
+}
+
 #[test]
 fn rows_match_their_golden_lines() {
     let (hasher, identity) = (Hasher::new(&[7; 32]), Identifier::identity("shop", "sub-1"));
@@ -70,17 +84,6 @@ fn rows_match_their_golden_lines() {
         url,
         content: 2,
     };
-    let backfill = Backfill {
-        stamp: 9,
-        config: 2,
-        until: AT,
-        reached: AT,
-        last: Some(SESSION),
-        records: 3,
-        is_finished: true,
-        phone_regions: None,
-        is_repeat: false,
-    };
     let [item_history, _, item_row] = rows::put_item(&item, 9);
     let writes = [
         ("profile", rows::put_profile(&profile)),
@@ -91,7 +94,7 @@ fn rows_match_their_golden_lines() {
         ("item-history", item_history),
         ("item", item_row),
         ("note", rows::put_note(id, &note)),
-        ("backfill", rows::put_backfill(&backfill)),
+        ("backfill", rows::put_backfill(&backfill())),
     ];
     let mut samples: Vec<(String, Vec<u8>)> =
         writes.into_iter().flat_map(|(name, write)| parts(name, write)).collect();
