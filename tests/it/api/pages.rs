@@ -152,8 +152,12 @@ async fn an_agent_reads_earlier_conversations_of_the_person_they_talk_to_and_of_
         let upload = customer.ask("POST", "/files?id=f1&name=receipt.txt").text_body(b"Paid".to_vec());
         files.push(format!("/v1/sessions/{}/files/{}", customer.session, upload.send().await.good()["seq"]));
     }
-    before.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
-    other.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
+    for customer in [&before, &other] {
+        customer.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
+        // Every agent of the unit may read a conversation while it needs a follow-up.
+        let dismissed = ben.ask("POST", &format!("/v1/follow-ups/{}/dismiss", customer.session)).send().await;
+        assert!(dismissed.status < 300, "{}", dismissed.text);
+    }
     let mut desk = ann.ready().await;
     let customer = Customer::create_with(&node, &body("c@d")).await;
     let through = format!("through={}", customer.session);

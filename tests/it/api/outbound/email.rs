@@ -36,7 +36,7 @@ async fn send(node: &Node) -> String {
 async fn the_email_has_everything_the_customer_saw_in_their_language() {
     let server = SmtpServer::start(Behavior::PlainOnly).await;
     let texts = "subject = { en = \"Your chat\", de = \"Ihr Chat\\nBcc: eve@example.com\" }; text = { de = \"Danke.\" }";
-    let flow = service("help", &["ask = \"Fertig?\"", &format!("{MAIL_STEP}; {texts}")]);
+    let flow = service("help", &["ask = \"Foto?\"", "ask = \"Fertig?\"", &format!("{MAIL_STEP}; {texts}")]);
     let node =
         start(&server, "smtp://HOST", &format!("{flow}[service.help.files]\nwith_agent = false")).await;
     let create = json!({ "service": "help", "nick": "Cleo", "data": { "customer.language": "de-AT" } });
@@ -66,7 +66,7 @@ async fn the_email_has_everything_the_customer_saw_in_their_language() {
     assert!(headers.contains(&format!("Message-ID: <{}.", customer.session)), "{headers}");
     let words: Vec<_> =
         body.split_whitespace().filter(|word| !word.starts_with(|c: char| c.is_ascii_digit())).collect();
-    let expected = "Danke. (UTC) Fertig? Cleo: =F0=9F=93=8E lid.png Vom CRM Nur an Sie Hier Retoure \
+    let expected = "Danke. (UTC) Foto? Cleo: =F0=9F=93=8E lid.png Fertig? Vom CRM Nur an Sie Hier Retoure \
                     https://a.example/r https://a.example/label Cleo: Ja";
     assert_eq!(words.join(" "), expected);
 }
