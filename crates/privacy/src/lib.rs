@@ -91,7 +91,7 @@ impl Privacy {
 
     /// Until the backfill has finished, some conversations of a contact are not linked to it.
     async fn require_backfill(&self) -> Result<()> {
-        let is_finished = self.contacts().backfill().await?.is_some_and(|backfill| backfill.is_finished);
+        let is_finished = self.contacts().backfill().await?.is_some_and(|backfill| backfill.has_linked_all());
         if is_finished { Ok(()) } else { Err(PrivacyError::BackfillRunning) }
     }
 }

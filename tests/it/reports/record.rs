@@ -32,8 +32,8 @@ async fn staff_get_the_figures_of_the_parties_that_they_may_see() {
     ann.accept(&mut desk, &customer.session).await;
     post(&sue, &format!("{session}/join"), json!({"as": "supervisor", "audience": "supervisors"})).await;
     post(&sue, &format!("{session}/messages"), json!({"text": "Unseen"})).await;
-    ann.say(&mut desk, &customer.session, ("m1", "Grüezi")).await;
     customer.send("c1", "4111 1111 1111 1111").await.good();
+    ann.say(&mut desk, &customer.session, ("m1", "Grüezi")).await;
     post(&ann, &format!("{session}/conclude"), json!({})).await;
     let record = format!("/v1/records/{}", customer.session);
     until("the record", || async { (get(&sue, &record).await["state"] == "closed").then_some(()) }).await;

@@ -14,7 +14,7 @@ impl Records {
     pub async fn start_run(&self, actor: &str, action: Action) -> Result<RecordsRun, RecordsError> {
         // Until then, earlier conversations lack the links and contacts that the archive should have.
         if action == Action::Export
-            && !self.router.contacts().backfill().await?.is_some_and(|backfill| backfill.is_finished)
+            && !self.router.contacts().backfill().await?.is_some_and(|backfill| backfill.has_linked_all())
         {
             return Err(RecordsError::BackfillRunning);
         }

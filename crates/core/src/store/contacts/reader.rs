@@ -163,7 +163,7 @@ impl ContactReader {
         if self.center.level < LEVEL {
             return Ok(vec![clear]);
         }
-        let is_running = self.backfill().await?.is_none_or(|backfill| !backfill.is_finished);
+        let is_running = self.backfill().await?.is_none_or(|backfill| !backfill.has_linked_all());
         Ok(is_running.then_some(clear).into_iter().chain([self.hasher.record_list(key, value)]).collect())
     }
 

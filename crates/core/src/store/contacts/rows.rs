@@ -47,6 +47,15 @@ pub struct Backfill {
     pub is_repeat: bool,
 }
 
+impl Backfill {
+    /// Whether the first pass has ended. Nothing waits for a later one, because a change of the configuration
+    /// must not make requests fail.
+    #[must_use]
+    pub const fn has_linked_all(&self) -> bool {
+        self.is_finished || self.is_repeat
+    }
+}
+
 /// The value of a history row.
 #[derive(Row)]
 pub(super) struct HistoryValue {
