@@ -70,6 +70,12 @@ async fn a_message_left_at_night_is_answered_by_email_and_rated() {
     assert_eq!(back.ask("GET", "").send().await.good()["asks"], true);
     back.send("r1", "5").await.good();
     back.send("r2", "Très bien").await.good();
+    let status = format!("{}/v1/sessions/{session}", node.staff());
+    // No email about the thanks for the rating delays the end.
+    until("the stop", || async {
+        (ask("GET", &status).bearer(KEY).send().await.good()["state"] == "stopped").then_some(())
+    })
+    .await;
     let url = format!("{}/v1/records/{session}/statistics", node.staff());
     until("the rating to count", || async {
         let statistics = ask("GET", &url).bearer(KEY).send().await.good();

@@ -1,11 +1,11 @@
 //! Tracks what notified customers have not seen, and makes that pending for their push and email targets.
 
-use crate::session::Session;
 use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryTargetAdded, Event, EventKind, LeaveReason, Notice, TargetKind,
     TargetRemoval,
 };
 use crate::session::state::messaging::notify::{Emails, Notified};
+use crate::session::{Phase, Session};
 use crate::types::{Audience, PartyId, Seq};
 
 impl Session {
@@ -20,6 +20,8 @@ impl Session {
         let mut customers = std::mem::take(&mut self.messaging.notify.customers);
         customers.retain_mut(|customer| {
             let stays = customer.follow(event);
+            // No `back` follows the close, so an answer to the survey is the only sign of a return.
+            customer.is_away &= self.phase == Phase::Online || event.by != Actor::Party(customer.party);
             self.update_pending(customer, event);
             stays
         });
