@@ -97,7 +97,14 @@ async function historyNamesCustomersAndAuthors({ node, agent, supervisor }) {
   await checkFormatting(log);
   const authors = (await log.locator(".author:visible").allInnerTexts()).map((text) => text.replace(/\p{Cf}/gu, ""));
   // The automated messages are the greeting and the survey.
-  assert.deepEqual(authors.toSorted(), ["Ann · Agent", "Ann · Agent", "Automated message", "Automated message", "Zoë · Customer", "Zoë · Customer"]);
+  assert.deepEqual(authors.toSorted(), [
+    "Ann · Agent",
+    "Ann · Agent",
+    "Automated message",
+    "Automated message",
+    "Zoë · Customer",
+    "Zoë · Customer",
+  ]);
   await look(page, "messages-history");
 }
 

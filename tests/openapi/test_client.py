@@ -89,7 +89,9 @@ class GeneratedClient(unittest.TestCase):
             document, models = DOCUMENTS[listener], importlib.import_module(f"{package}.models")
             for (method, path), operation in document.operations.items():
                 name = PythonIdentifier(operation["operationId"], prefix="")
-                module = importlib.import_module(f"{package}.api.{operation['tags'][0]}.{name}")
+                module = importlib.import_module(
+                    f"{package}.api.{operation['tags'][0].replace('-', '_')}.{name}"
+                )
                 # The generator silently overwrites an operation that has the same tag and id as another.
                 source = Path(module.__file__).read_text()
                 self.assertIn(f'"method": "{method.lower()}"', source)
