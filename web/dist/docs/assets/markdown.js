@@ -175,7 +175,7 @@ var y = ((e = "") => {
 	blockquoteBeginRegex: _((e) => RegExp(`^ {0,${e}}>`)),
 	nestedContainerMarkers: /^(?: {0,3}(?:(?:[*+-]|\d{1,9}[.)])[ \t]+|>[ \t]?))+/,
 	listTextInterrupt: /^(?:[><]|#{1,6}(?:[ \t]|$)|```|~~~|(?:[*+-]|\d{1,9}[.)])(?:[ \t]|$)|(?:=+|-+)[ \t]*$|(?:[-*_][ \t]*){3,}$)|\|/
-}, ee = /^(?:[ \t]*(?:\n|$))+/, S = /^((?: {4}| {0,3}\t)[^\n]+(?:\n(?:[ \t]*(?:\n|$))*)?)+/, te = /^ {0,3}(`{3,}(?=[^`\n]*(?:\n|$))|~{3,})([^\n]*)(?:\n|$)(?:|([\s\S]*?)(?:\n|$))(?: {0,3}(?:(?=`)\1`*|(?=~)\1~*)[ \t]*(?=\n|$)|$)/, C = /^ {0,3}((?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/, ne = /^ {0,3}(#{1,6})(?=[ \t\n]|$)(.*)(?:\n+|$)/, w = / {0,3}#{1,6}(?:[ \t\n]|$)/, re = / {0,3}(?:[*+-]|\d{1,9}[.)])/, ie = "address|article|aside|base|basefont|blockquote|body|caption|center|col|colgroup|dd|details|dialog|dir|div|dl|dt|fieldset|figcaption|figure|footer|form|frame|frameset|h[1-6]|head|header|hr|html|iframe|legend|li|link|main|menu|menuitem|meta|nav|noframes|ol|optgroup|option|p|param|search|section|summary|table|tbody|td|tfoot|th|thead|title|tr|track|ul", T = v(" {0,3}(?:</?(?:tag)(?:[ \\t]+|\\n|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)").replace("tag", ie).getRegex(), ae = /^(?!bull |blockCode|fences|blockquote|heading|html|table)((?:.|\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html|table))+?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, oe = (e, t = x.listInterruptsParagraph) => v(ae).replace("listInterrupt", t).replace(/bull/g, re).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, e).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/\|table/g, "").replace(/html/g, T).getRegex(), se = oe(w), ce = v(ae).replace("listInterrupt", x.listInterruptsParagraph).replace(/bull/g, re).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, w).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/table/g, / {0,3}\|?(?:[:\- ]*\|)+[\:\- ]*\n/).replace(/html/g, T).getRegex(), le = /^([^\n]+(?:\n(?!hr|heading|lheading|blockquote|fences|list|html|table|[ \t]+\n)[^\n]+)*)/, ue = /^[^\n]+/, de = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\\n]|\n(?![ \t]*\n))+/, et = v(/^ {0,3}\[(label)\]: *(?:\n[ \t]*)?([^<\s][^\s]*|<(?:\\.|[^\n<>\\])*>)(?:(?: +(?:\n[ \t]*)?| *\n[ \t]*)(title))? *(?:\n+|$)/).replace("label", de).replace("title", /(?:"(?:\\[^\n]|\\(?=\n)|[^"\\\n]|\n(?![ \t]*\n))*"|'(?:\\[^\n]|\\(?=\n)|[^'\\\n]|\n(?![ \t]*\n))*'|\((?:\\[^\n]|\\(?=\n)|[^()\\\n]|\n(?![ \t]*\n))*\))/).getRegex(), tt = v(/^(bull)([ \t][^\n]*?)?(?:\n|$)/).replace(/bull/g, re).getRegex(), nt = /<!--(?:-?>|[\s\S]*?(?:-->|$))/, rt = v("^ {0,3}(?:<(script|pre|style|textarea)(?:[\\s>]|$)[\\s\\S]*?(?:</(?:script|pre|style|textarea)>[^\\n]*\\n*|$)|comment[^\\n]*(\\n+|$)|<(?=\\?)[\\s\\S]*?(?:\\?>[^\\n]*\\n*|$)|<![A-Z][\\s\\S]*?(?:>[^\\n]*\\n*|$)|<!\\[CDATA\\[[\\s\\S]*?(?:\\]\\]>[^\\n]*\\n*|$)|</?(tag)(?:[ \\t]+|\\n|/?>|$)[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|<(?!(?:script|pre|style|textarea)(?![a-z0-9-]))([a-z][a-z0-9-]*)(?:attribute)*?[ \\t]*/?>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|</[a-z][a-z0-9-]*[ \\t]*>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$))", "i").replace("comment", nt).replace("tag", ie).replace("attribute", /[ \t]+[a-zA-Z:_][\w.:-]*(?:[ \t]*=[ \t]*"[^"\n]*"|[ \t]*=[ \t]*'[^'\n]*'|[ \t]*=[ \t]*[^\s"'=<>`]+)?/).getRegex(), it = (e, t = w) => v(le).replace("hr", C).replace("heading", t).replace("|lheading", "").replace("|table", "").replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", e).replace("html", T).getRegex(), at = it(x.listInterruptsParagraph), E = / {0,3}(?:[*+-]|\d{1,9}[.)])(?:[ \t]|\n|$)/, ot = it(E), st = / {0,3}> ?(?:(?!blank)(paragraph)|[^\n]*)(?:\n|$)/, ct = (e) => v(/^(first)(?:next)*/).replace("first", v(st).replace("blank", /[ \t]*(?:\n|$)| {4}/).getRegex()).replace("next", v(st).replace("blank", /[ \t]*(?:\n|$)/).getRegex()).replace(/paragraph/g, e).getRegex(), D = {
+}, ee = /^(?:[ \t]*(?:\n|$))+/, S = /^((?: {4}| {0,3}\t)[^\n]+(?:\n(?:[ \t]*(?:\n|$))*)?)+/, te = /^ {0,3}(`{3,}(?=[^`\n]*(?:\n|$))|~{3,})([^\n]*)(?:\n|$)(?:|([\s\S]*?)(?:\n|$))(?: {0,3}(?:(?=`)\1`*|(?=~)\1~*)[ \t]*(?=\n|$)|$)/, C = /^ {0,3}((?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/, ne = /^ {0,3}(#{1,6})(?=[ \t\n]|$)(.*)(?:\n+|$)/, w = / {0,3}#{1,6}(?:[ \t\n]|$)/, re = / {0,3}(?:[*+-]|\d{1,9}[.)])/, ie = "address|article|aside|base|basefont|blockquote|body|caption|center|col|colgroup|dd|details|dialog|dir|div|dl|dt|fieldset|figcaption|figure|footer|form|frame|frameset|h[1-6]|head|header|hr|html|iframe|legend|li|link|main|menu|menuitem|meta|nav|noframes|ol|optgroup|option|p|param|search|section|summary|table|tbody|td|tfoot|th|thead|title|tr|track|ul", T = v(" {0,3}(?:</?(?:tag)(?:[ \\t]+|\\n|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)").replace("tag", ie).getRegex(), ae = /^(?!bull |blockCode|fences|blockquote|heading|html|table)((?:.|\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html|table))+?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, oe = (e, t = x.listInterruptsParagraph) => v(ae).replace("listInterrupt", t).replace(/bull/g, re).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, e).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/\|table/g, "").replace(/html/g, T).getRegex(), se = oe(w), ce = v(ae).replace("listInterrupt", x.listInterruptsParagraph).replace(/bull/g, re).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, w).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/table/g, / {0,3}\|?(?:[:\- ]*\|)+[\:\- ]*\n/).replace(/html/g, T).getRegex(), le = /^([^\n]+(?:\n(?!hr|heading|lheading|blockquote|fences|list|html|table|[ \t]+\n)[^\n]+)*)/, ue = /^[^\n]+/, de = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\\n]|\n(?![ \t]*\n))+/, et = v(/^ {0,3}\[(label)\]: *(?:\n[ \t]*)?([^<\s][^\s]*|<(?:\\.|[^\n<>\\])*>)(?:(?: +(?:\n[ \t]*)?| *\n[ \t]*)(title))? *(?:\n+|$)/).replace("label", de).replace("title", /(?:"(?:\\[^\n]|\\(?=\n)|[^"\\\n]|\n(?![ \t]*\n))*"|'(?:\\[^\n]|\\(?=\n)|[^'\\\n]|\n(?![ \t]*\n))*'|\((?:\\[^\n]|\\(?=\n)|[^()\\\n]|\n(?![ \t]*\n))*\))/).getRegex(), tt = v(/^(bull)([ \t][^\n]*?)?(?:\n|$)/).replace(/bull/g, re).getRegex(), nt = /<!--(?:-?>|[\s\S]*?(?:-->|$))/, rt = v("^ {0,3}(?:<(script|pre|style|textarea)(?:[\\s>]|$)[\\s\\S]*?(?:</(?:script|pre|style|textarea)>[^\\n]*\\n*|$)|comment[^\\n]*(\\n+|$)|<(?=\\?)[\\s\\S]*?(?:\\?>[^\\n]*\\n*|$)|<![A-Z][\\s\\S]*?(?:>[^\\n]*\\n*|$)|<!\\[CDATA\\[[\\s\\S]*?(?:\\]\\]>[^\\n]*\\n*|$)|</?(tag)(?:[ \\t]+|\\n|/?>|$)[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|<(?!(?:script|pre|style|textarea)(?![a-z0-9-]))([a-z][a-z0-9-]*)(?:attribute)*?[ \\t]*/?>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|</[a-z][a-z0-9-]*[ \\t]*>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$))", "i").replace("comment", nt).replace("tag", ie).replace("attribute", /[ \t]+[a-zA-Z:_][\w.:-]*(?:[ \t]*=[ \t]*"[^"\n]*"|[ \t]*=[ \t]*'[^'\n]*'|[ \t]*=[ \t]*[^\s"'=<>`]+)?/).getRegex(), it = (e, t = w) => v(le).replace("hr", C).replace("heading", t).replace("|lheading", "").replace("|table", "").replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", e).replace("html", T).getRegex(), at = it(x.listInterruptsParagraph), E = / {0,3}(?:[*+-]|\d{1,9}[.)])(?:[ \t]|\n|$)/, ot = it(E), st = / {0,3}> ?(?:(?!blank)(paragraph)|[^\n]*)(?:\n|$)/, ct = (e) => v(/^(first)(?:next)*/).replace("first", v(st).replace("blank", /[ \t]*(?:\n|$)| {4}/).getRegex()).replace("next", v(st).replace("blank", /[ \t]*(?:\n|$)/).getRegex()).replace(/paragraph/g, e).getRegex(), lt = {
 	blockquote: ct(ot),
 	code: S,
 	def: et,
@@ -190,116 +190,116 @@ var y = ((e = "") => {
 	paragraph: at,
 	table: g,
 	text: ue
-}, lt = v(b + "(?:\\n((?:(?! *\\n|hr|heading|blockquote|code|fences|list|html).*(?:\\n|$))*)\\n*|$)").replace("hr", C).replace("heading", w).replace("blockquote", " {0,3}>").replace("code", "(?: {4}| {0,3}	)[^\\n]").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", E).replace("html", T).getRegex(), ut = {
-	...D,
+}, ut = v(b + "(?:\\n((?:(?! *\\n|hr|heading|blockquote|code|fences|list|html).*(?:\\n|$))*)\\n*|$)").replace("hr", C).replace("heading", w).replace("blockquote", " {0,3}>").replace("code", "(?: {4}| {0,3}	)[^\\n]").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", E).replace("html", T).getRegex(), dt = {
+	...lt,
 	lheading: ce,
 	lheadingAfterDef: v(ce).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
-	table: lt,
+	table: ut,
 	paragraph: v(le).replace("hr", C).replace("heading", w).replace("|lheading", "").replace("table", x.tableHeader).replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", x.listInterruptsParagraph).replace("html", T).getRegex()
-}, dt = / {0,3}#{1,6}(?:\s|$)/, en = oe(dt, /bull /), tn = {
-	...D,
-	blockquote: ct(it(E, dt)),
+}, en = / {0,3}#{1,6}(?:\s|$)/, tn = oe(en, /bull /), nn = {
+	...lt,
+	blockquote: ct(it(E, en)),
 	html: v("^ *(?:comment(?: *\\n|\\s*$)|<(tag)[\\s\\S]+?</\\1>(?: *\\n{2,}|\\s*$)|<tag(?:\"[^\"]*\"|'[^']*'|\\s[^'\"/>\\s]*)*?/?>(?: *\\n{2,}|\\s*$))").replace("comment", nt).replace(/tag/g, "(?!(?:a|em|strong|small|s|cite|q|dfn|abbr|data|time|code|var|samp|kbd|sub|sup|i|b|u|mark|ruby|rt|rp|bdi|bdo|span|br|wbr|ins|del|img)\\b)\\w+(?!:|[^\\w\\s@]*@)\\b").getRegex(),
 	def: /^ *\[([^\]]+)\]: *<?([^\s>]+)>?(?: +(["(][^\n]+[")]))? *(?:\n+|$)/,
 	heading: /^(#{1,6})(.*)(?:\n+|$)/,
 	fences: g,
 	lheading: /^(.+?)\n {0,3}(=+|-+) *(?:\n+|$)/,
-	paragraph: v(le).replace("hr", C).replace("heading", " *#{1,6} *[^\n]").replace("|table", "").replace("blockquote", " {0,3}>").replace("|fences", "").replace("|list", "").replace("|html", "").replace("lheading", en).getRegex()
-}, nn = /^\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/, rn = /^(`+)([^`]|[^`][\s\S]*?[^`])\1(?!`)/, an = /^( {2,}|\\)\n(?!\s*$)[ \t]*/, on = /^(`+|[^`])(?:(?= {2,}\n)|[\s\S]*?(?:(?=[\\<!\[`*_]|\b_|$)|[^ ](?= {2,}\n)))/, O = /[\p{P}\p{S}]/u, k = /[\s\p{P}\p{S}]/u, A = /[^\s\p{P}\p{S}]/u, sn = v(/^((?![*_])punctSpace)/, "u").replace(/punctSpace/g, k).getRegex(), cn = /[\p{Pi}\p{Ps}"']/u, ln = /(?!~)[\p{P}\p{S}]/u, un = /(?!~)[\s\p{P}\p{S}]/u, dn = /(?:[^\s\p{P}\p{S}]|~)/u, er = v(/link|precode-code|html/, "g").replace("link", /\[(?:[^\[\]`]|(?<a>`+)[^`]+\k<a>(?!`))*?\]\((?:\\[\s\S]|[^\\\(\)]|\((?:\\[\s\S]|[^\\\(\)])*\))*\)/).replace("precode-", y ? "(?<!`)()" : "(^^|[^`])").replace("code", /(?<b>`+)[^`]+\k<b>(?!`)/).replace("html", /<(?! )(?:[^<>]*?>|(?=[^<>]*<))/).getRegex(), tr = /^(?:\*+(?:((?!\*)punct)|([^\s*]))?)|^_+(?:((?!_)punct)|([^\s_]))?/, nr = v(tr, "u").replace(/punct/g, O).getRegex(), rr = v(tr, "u").replace(/punct/g, ln).getRegex(), ir = v(/^(?:\*+(?:((?!\*)(?!openQuote)punct)|([^\s*]))?)|^_+(?:((?!_)(?!openQuote)punct)|([^\s_]))?/, "u").replace(/openQuote/g, cn).replace(/punct/g, O).getRegex(), ar = "^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)punctSpace(\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|notPunctSpace(\\*+)(?=notPunctSpace)", or = v(ar, "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), sr = v(ar, "gu").replace(/\(\?=\[\\s\]\|\$\)/g, "(?=~*(?:[\\s]|$))").replace(/\(\?=punctSpace\|\$\)/g, "(?=~*(?:punctSpace|$))").replace(/\(\?=notPunctSpace\)/g, `(?=~*${A.source})`).replace(/\(\?=punct\)/g, "(?=~*punct)").replace(/notPunctSpace/g, dn).replace(/punctSpace/g, un).replace(/punct/g, ln).getRegex(), cr = v("^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)[\\s](\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|(?:(?!\\*)punct|notPunctSpace)(\\*+)(?!\\*)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), lr = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)punctSpace(_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), ur = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)[\\s](_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)|(?:(?!_)punct|notPunctSpace)(_+)(?!_)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), dr = v(/^~~?(?:((?!~)punct)|[^\s~])/, "u").replace(/punct/g, O).getRegex(), ei = v("^[^~]+(?=[^~])|(?!~)punct(~~?)(?=[\\s]|$)|notPunctSpace(~~?)(?!~)(?=punctSpace|$)|(?!~)punctSpace(~~?)(?=notPunctSpace)|[\\s](~~?)(?!~)(?=punct)|(?!~)punct(~~?)(?!~)(?=punct)|notPunctSpace(~~?)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), ti = /\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/g, ni = v(/(`+)(?:[^`]|[^`][\s\S]*?[^`])\1(?!`)|`+|\\(punct)/, "gu").replace(/punct/g, O).getRegex(), ri = v(/^<(scheme:[^ \x00-\x1f<>]*|email)>/).replace("scheme", /[a-zA-Z][a-zA-Z0-9+.-]{1,31}/).replace("email", /[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+(@)[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)+(?![-_])/).getRegex(), ii = v(nt).replace("(?:-->|$)", "-->").getRegex(), ai = v("^comment|^</[a-zA-Z][a-zA-Z0-9-]*\\s*>|^<[a-zA-Z][a-zA-Z0-9-]*(?:attribute)*?\\s*/?>|^<\\?[\\s\\S]*?\\?>|^<![a-zA-Z]+\\s[\\s\\S]*?>|^<!\\[CDATA\\[[\\s\\S]*?\\]\\]>").replace("comment", ii).replace("attribute", /\s+[a-zA-Z:_][\w.:-]*(?:\s*=\s*"[^"]*"|\s*=\s*'[^']*'|\s*=\s*[^\s"'=<>`]+)?/).getRegex(), oi = /\[(?:\\[\s\S]|[^\[\]\\])*\]/, j = v(/(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\])|[^\[\]\\`])*?/).replace("brackets", oi).getRegex(), M = /\\[^ \t\n\x00-\x1f]|\\(?=[ \t\n])|[^ \t\n\x00-\x1f\\()]/, si = v(/\((?:char)*\)/).replace("char", M).getRegex(), ci = v(/\((?:char|p1)*\)/).replace("char", M).replace("p1", si).getRegex(), li = v(/\((?:char|p2)*\)/).replace("char", M).replace("p2", ci).getRegex(), ui = v(/(?!<)(?:char|p3)+/).replace("char", M).replace("p3", li).getRegex(), di = v(/^!?\[(label)\]\([ \t\n]*(href)(?:(?:[ \t]+(?:\n[ \t]*)?|\n[ \t]*)(title))?[ \t\n]*\)/).replace("label", j).replace("href", v(/<(?:\\.|[^\n<>\\])*>|bareHref|(?=\))/).replace("bareHref", ui).getRegex()).replace("title", /"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\((?:\\[\s\S]|[^()\\])*\)/).getRegex(), ea = v(/^!?\[(label)\]\[(ref)\]/).replace("label", j).replace("ref", de).getRegex(), ta = v(/^!?\[(ref)\](?:\[\])?/).replace("ref", de).getRegex(), na = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, ra = v(/(?:[^\[\]\\`]*(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\]))){0,999}?[^\[\]\\`]*?/).replace("brackets", oi).getRegex(), ia = v("reflink|nolink(?!\\()", "g").replace("reflink", v(/^!?\[(label)\]\[(ref)\]/).replace("label", ra).replace("ref", na).getRegex()).replace("nolink", v(/^!?\[(ref)\](?:\[\])?/).replace("ref", na).getRegex()).getRegex(), aa = /[hH][tT][tT][pP][sS]?|[fF][tT][pP]/, oa = /[a-zA-Z0-9-_]+(?:\.[a-zA-Z0-9-_]*[a-zA-Z0-9])+(?![\w-])/, sa = v(/[A-Za-z0-9._+-]+@domain/).replace("domain", oa).getRegex(), ca = v(/(?:mailto:email|xmpp:email(?:\/[A-Za-z0-9@.]+)?)/).replace(/email/g, sa).getRegex(), la = {
+	paragraph: v(le).replace("hr", C).replace("heading", " *#{1,6} *[^\n]").replace("|table", "").replace("blockquote", " {0,3}>").replace("|fences", "").replace("|list", "").replace("|html", "").replace("lheading", tn).getRegex()
+}, rn = /^\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/, an = /^(`+)([^`]|[^`][\s\S]*?[^`])\1(?!`)/, on = /^( {2,}|\\)\n(?!\s*$)[ \t]*/, sn = /^(`+|[^`])(?:(?= {2,}\n)|[\s\S]*?(?:(?=[\\<!\[`*_]|\b_|$)|[^ ](?= {2,}\n)))/, D = /[\p{P}\p{S}]/u, O = /[\s\p{P}\p{S}]/u, k = /[^\s\p{P}\p{S}]/u, cn = v(/^((?![*_])punctSpace)/, "u").replace(/punctSpace/g, O).getRegex(), ln = /[\p{Pi}\p{Ps}"']/u, un = /(?!~)[\p{P}\p{S}]/u, dn = /(?!~)[\s\p{P}\p{S}]/u, er = /(?:[^\s\p{P}\p{S}]|~)/u, tr = v(/link|precode-code|html/, "g").replace("link", /\[(?:[^\[\]`]|(?<a>`+)[^`]+\k<a>(?!`))*?\]\((?:\\[\s\S]|[^\\\(\)]|\((?:\\[\s\S]|[^\\\(\)])*\))*\)/).replace("precode-", y ? "(?<!`)()" : "(^^|[^`])").replace("code", /(?<b>`+)[^`]+\k<b>(?!`)/).replace("html", /<(?! )(?:[^<>]*?>|(?=[^<>]*<))/).getRegex(), nr = /^(?:\*+(?:((?!\*)punct)|([^\s*]))?)|^_+(?:((?!_)punct)|([^\s_]))?/, rr = v(nr, "u").replace(/punct/g, D).getRegex(), ir = v(nr, "u").replace(/punct/g, un).getRegex(), ar = v(/^(?:\*+(?:((?!\*)(?!openQuote)punct)|([^\s*]))?)|^_+(?:((?!_)(?!openQuote)punct)|([^\s_]))?/, "u").replace(/openQuote/g, ln).replace(/punct/g, D).getRegex(), or = "^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)punctSpace(\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|notPunctSpace(\\*+)(?=notPunctSpace)", sr = v(or, "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), cr = v(or, "gu").replace(/\(\?=\[\\s\]\|\$\)/g, "(?=~*(?:[\\s]|$))").replace(/\(\?=punctSpace\|\$\)/g, "(?=~*(?:punctSpace|$))").replace(/\(\?=notPunctSpace\)/g, `(?=~*${k.source})`).replace(/\(\?=punct\)/g, "(?=~*punct)").replace(/notPunctSpace/g, er).replace(/punctSpace/g, dn).replace(/punct/g, un).getRegex(), lr = v("^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)[\\s](\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|(?:(?!\\*)punct|notPunctSpace)(\\*+)(?!\\*)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), ur = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)punctSpace(_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)", "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), dr = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)[\\s](_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)|(?:(?!_)punct|notPunctSpace)(_+)(?!_)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), ei = v(/^~~?(?:((?!~)punct)|[^\s~])/, "u").replace(/punct/g, D).getRegex(), ti = v("^[^~]+(?=[^~])|(?!~)punct(~~?)(?=[\\s]|$)|notPunctSpace(~~?)(?!~)(?=punctSpace|$)|(?!~)punctSpace(~~?)(?=notPunctSpace)|[\\s](~~?)(?!~)(?=punct)|(?!~)punct(~~?)(?!~)(?=punct)|notPunctSpace(~~?)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, k).replace(/punctSpace/g, O).replace(/punct/g, D).getRegex(), ni = /\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/g, ri = v(/(`+)(?:[^`]|[^`][\s\S]*?[^`])\1(?!`)|`+|\\(punct)/, "gu").replace(/punct/g, D).getRegex(), ii = v(/^<(scheme:[^ \x00-\x1f<>]*|email)>/).replace("scheme", /[a-zA-Z][a-zA-Z0-9+.-]{1,31}/).replace("email", /[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+(@)[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)+(?![-_])/).getRegex(), ai = v(nt).replace("(?:-->|$)", "-->").getRegex(), oi = v("^comment|^</[a-zA-Z][a-zA-Z0-9-]*\\s*>|^<[a-zA-Z][a-zA-Z0-9-]*(?:attribute)*?\\s*/?>|^<\\?[\\s\\S]*?\\?>|^<![a-zA-Z]+\\s[\\s\\S]*?>|^<!\\[CDATA\\[[\\s\\S]*?\\]\\]>").replace("comment", ai).replace("attribute", /\s+[a-zA-Z:_][\w.:-]*(?:\s*=\s*"[^"]*"|\s*=\s*'[^']*'|\s*=\s*[^\s"'=<>`]+)?/).getRegex(), si = /\[(?:\\[\s\S]|[^\[\]\\])*\]/, A = v(/(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\])|[^\[\]\\`])*?/).replace("brackets", si).getRegex(), j = /\\[^ \t\n\x00-\x1f]|\\(?=[ \t\n])|[^ \t\n\x00-\x1f\\()]/, ci = v(/\((?:char)*\)/).replace("char", j).getRegex(), li = v(/\((?:char|p1)*\)/).replace("char", j).replace("p1", ci).getRegex(), ui = v(/\((?:char|p2)*\)/).replace("char", j).replace("p2", li).getRegex(), di = v(/(?!<)(?:char|p3)+/).replace("char", j).replace("p3", ui).getRegex(), ea = v(/^!?\[(label)\]\([ \t\n]*(href)(?:(?:[ \t]+(?:\n[ \t]*)?|\n[ \t]*)(title))?[ \t\n]*\)/).replace("label", A).replace("href", v(/<(?:\\.|[^\n<>\\])*>|bareHref|(?=\))/).replace("bareHref", di).getRegex()).replace("title", /"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\((?:\\[\s\S]|[^()\\])*\)/).getRegex(), ta = v(/^!?\[(label)\]\[(ref)\]/).replace("label", A).replace("ref", de).getRegex(), na = v(/^!?\[(ref)\](?:\[\])?/).replace("ref", de).getRegex(), ra = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, ia = v(/(?:[^\[\]\\`]*(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\]))){0,999}?[^\[\]\\`]*?/).replace("brackets", si).getRegex(), aa = v("reflink|nolink(?!\\()", "g").replace("reflink", v(/^!?\[(label)\]\[(ref)\]/).replace("label", ia).replace("ref", ra).getRegex()).replace("nolink", v(/^!?\[(ref)\](?:\[\])?/).replace("ref", ra).getRegex()).getRegex(), oa = /[hH][tT][tT][pP][sS]?|[fF][tT][pP]/, sa = /[a-zA-Z0-9-_]+(?:\.[a-zA-Z0-9-_]*[a-zA-Z0-9])+(?![\w-])/, ca = v(/[A-Za-z0-9._+-]+@domain/).replace("domain", sa).getRegex(), la = v(/(?:mailto:email|xmpp:email(?:\/[A-Za-z0-9@.]+)?)/).replace(/email/g, ca).getRegex(), ua = {
 	_backpedal: g,
-	anyPunctuation: ti,
-	anyPunctuationOutsideCode: ni,
-	autolink: ri,
-	blockSkip: er,
-	br: an,
-	code: rn,
+	anyPunctuation: ni,
+	anyPunctuationOutsideCode: ri,
+	autolink: ii,
+	blockSkip: tr,
+	br: on,
+	code: an,
 	del: g,
 	delLDelim: g,
 	delRDelim: g,
-	emStrongLDelim: nr,
-	emStrongRDelimAst: or,
-	emStrongRDelimUnd: lr,
-	escape: nn,
-	link: di,
-	nolink: ta,
-	punctuation: sn,
-	reflink: ea,
-	reflinkSearch: ia,
-	tag: ai,
-	text: on,
-	url: g
-}, ua = {
-	...la,
-	emStrongLDelim: ir,
-	emStrongRDelimAst: cr,
+	emStrongLDelim: rr,
+	emStrongRDelimAst: sr,
 	emStrongRDelimUnd: ur,
-	link: v(/^!?\[(label)\]\((.*?)\)/).replace("label", j).getRegex(),
-	reflink: v(/^!?\[(label)\]\s*\[([^\]]*)\]/).replace("label", j).getRegex()
+	escape: rn,
+	link: ea,
+	nolink: na,
+	punctuation: cn,
+	reflink: ta,
+	reflinkSearch: aa,
+	tag: oi,
+	text: sn,
+	url: g
+}, da = {
+	...ua,
+	emStrongLDelim: ar,
+	emStrongRDelimAst: lr,
+	emStrongRDelimUnd: dr,
+	link: v(/^!?\[(label)\]\((.*?)\)/).replace("label", A).getRegex(),
+	reflink: v(/^!?\[(label)\]\s*\[([^\]]*)\]/).replace("label", A).getRegex()
 };
-function da(e) {
-	return v(/^(?:emailHead[^a-zA-Z0-9](?=emailProtocol)|(`+|~+|[^`~])(?:(?=[`~])|(?= {2,}\n)|emailAhead[\s\S]*?(?:(?=[\\<!\[`*~_]|\b_|protocolStart(?:protocol):\/\/|wwwStart|$)|[^ ](?= {2,}\n)|[^a-zA-Z0-9](?=emailProtocol)emailTail)))/).replace("emailHead", e ? /[A-Za-z0-9.+-]+(?=@)|/ : "").replace("emailAhead", e ? /(?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)|/ : "").replace("emailTail", e ? /|[^a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-](?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)/ : "").replace("protocolStart", y ? "(?<![a-zA-Z])" : "").replace("protocol", aa).replace(/emailProtocol/g, /(?:mailto|xmpp):/).replace("wwwStart", y ? "(?<![^\\s*_~(])www\\." : "www\\.").getRegex();
-}
 function eo(e) {
+	return v(/^(?:emailHead[^a-zA-Z0-9](?=emailProtocol)|(`+|~+|[^`~])(?:(?=[`~])|(?= {2,}\n)|emailAhead[\s\S]*?(?:(?=[\\<!\[`*~_]|\b_|protocolStart(?:protocol):\/\/|wwwStart|$)|[^ ](?= {2,}\n)|[^a-zA-Z0-9](?=emailProtocol)emailTail)))/).replace("emailHead", e ? /[A-Za-z0-9.+-]+(?=@)|/ : "").replace("emailAhead", e ? /(?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)|/ : "").replace("emailTail", e ? /|[^a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-](?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)/ : "").replace("protocolStart", y ? "(?<![a-zA-Z])" : "").replace("protocol", oa).replace(/emailProtocol/g, /(?:mailto|xmpp):/).replace("wwwStart", y ? "(?<![^\\s*_~(])www\\." : "www\\.").getRegex();
+}
+function to(e) {
 	return v(e).replace("\\b_", "\\b_| {2,}\\n").replace(/\{2,\}/g, "*").getRegex();
 }
-var N = {
-	...la,
-	emStrongRDelimAst: sr,
-	emStrongLDelim: rr,
-	delLDelim: dr,
-	delRDelim: ei,
-	url: v(/^emailProtocol|^((?:protocol):\/\/|www\.)(?:[a-zA-Z0-9\-]+\.?)+[^\s<]*|^email/).replace("emailProtocol", ca).replace("protocol", aa).replace("email", v(sa).replace("@", "(@)").getRegex()).getRegex(),
+var M = {
+	...ua,
+	emStrongRDelimAst: cr,
+	emStrongLDelim: ir,
+	delLDelim: ei,
+	delRDelim: ti,
+	url: v(/^emailProtocol|^((?:protocol):\/\/|www\.)(?:[a-zA-Z0-9\-]+\.?)+[^\s<]*|^email/).replace("emailProtocol", la).replace("protocol", oa).replace("email", v(ca).replace("@", "(@)").getRegex()).getRegex(),
 	_backpedal: /(?:[^?!.,:;*_'"~()&]+|\([^)]*\)|&(?![a-zA-Z0-9]+;$)|[?!.,:;*_'"~)]+(?!$))+/,
 	del: /^(~~?)(?=[^\s~])((?:\\[\s\S]|[^\\])*?(?:\\[\s\S]|[^\s~\\]))\1(?=[^~]|$)/,
-	text: da(!0)
-}, to = {
-	...N,
-	br: v(an).replace("{2,}", "*").getRegex(),
-	text: eo(N.text)
-}, P = {
-	bare: v(/(^|[^A-Za-z0-9._+-])[A-Za-z0-9._+-]+(?=@domain)/, "g").replace("domain", oa).getRegex(),
-	urlStart: v(/^(?:(?:protocol):\/\/|www\.[a-zA-Z0-9-]|(?:mailto|xmpp):)/).replace("protocol", aa).getRegex(),
-	text: da(!1)
+	text: eo(!0)
 }, no = {
-	...P,
-	text: eo(P.text)
+	...M,
+	br: v(on).replace("{2,}", "*").getRegex(),
+	text: to(M.text)
+}, N = {
+	bare: v(/(^|[^A-Za-z0-9._+-])[A-Za-z0-9._+-]+(?=@domain)/, "g").replace("domain", sa).getRegex(),
+	urlStart: v(/^(?:(?:protocol):\/\/|www\.[a-zA-Z0-9-]|(?:mailto|xmpp):)/).replace("protocol", oa).getRegex(),
+	text: eo(!1)
+}, ro = {
+	...N,
+	text: to(N.text)
 };
-function ro(e) {
-	if (e.url === N.url) {
-		if (e.text === N.text) return P;
-		if (e.text === to.text) return no;
+function io(e) {
+	if (e.url === M.url) {
+		if (e.text === M.text) return N;
+		if (e.text === no.text) return ro;
 	}
 }
-var F = {
-	normal: D,
-	gfm: ut,
-	pedantic: tn
-}, I = {
-	normal: la,
-	gfm: N,
-	breaks: to,
-	pedantic: ua
-}, io = {
+var P = {
+	normal: lt,
+	gfm: dt,
+	pedantic: nn
+}, F = {
+	normal: ua,
+	gfm: M,
+	breaks: no,
+	pedantic: da
+}, ao = {
 	"&": "&amp;",
 	"<": "&lt;",
 	">": "&gt;",
 	"\"": "&quot;",
 	"'": "&#39;"
-}, ao = (e) => io[e];
-function L(e, t) {
+}, oo = (e) => ao[e];
+function I(e, t) {
 	if (t) {
-		if (x.escapeTest.test(e)) return e.replace(x.escapeReplace, ao);
-	} else if (x.escapeTestNoEncode.test(e)) return e.replace(x.escapeReplaceNoEncode, ao);
+		if (x.escapeTest.test(e)) return e.replace(x.escapeReplace, oo);
+	} else if (x.escapeTestNoEncode.test(e)) return e.replace(x.escapeReplaceNoEncode, oo);
 	return e;
 }
-function oo(e) {
+function so(e) {
 	return x.numericCharacterReference.test(e) ? e.replace(x.numericCharacterReferenceOrAmpersand, (e, t, n) => {
 		if (t === void 0 && n === void 0) return "&amp;";
 		let r = t === void 0 ? Number.parseInt(n, 16) : Number.parseInt(t, 10);
 		return r === 0 || r > 1114111 || r >= 55296 && r <= 57343 ? "�" : r === 38 ? "&amp;" : String.fromCodePoint(r);
 	}) : e;
 }
-function so(e) {
+function co(e) {
 	try {
 		e = encodeURI(e).replace(x.percentDecode, "%");
 	} catch {
@@ -307,7 +307,7 @@ function so(e) {
 	}
 	return e;
 }
-function co(e, t) {
+function lo(e, t) {
 	let n = e.replace(x.findPipe, (e, t, n) => {
 		let r = !1, i = t;
 		for (; --i >= 0 && n[i] === "\\";) r = !r;
@@ -329,7 +329,7 @@ function co(e, t) {
 	}
 	return n;
 }
-function R(e, t, n) {
+function L(e, t, n) {
 	let r = e.length;
 	if (r === 0) return "";
 	let i = 0;
@@ -341,7 +341,7 @@ function R(e, t, n) {
 	}
 	return e.slice(0, r - i);
 }
-function lo(e) {
+function uo(e) {
 	let t = e.length;
 	for (; t > 0;) {
 		let n = e.charCodeAt(t - 1);
@@ -350,16 +350,16 @@ function lo(e) {
 	}
 	return e.slice(0, t);
 }
-function uo(e) {
+function es(e) {
 	let t = e.split("\n"), n = t.length - 1;
 	for (; n >= 0 && x.blankLine.test(t[n]);) n--;
 	return t.length - n <= 2 ? e : t.slice(0, n + 1).join("\n");
 }
-function z(e, t = !1) {
+function R(e, t = !1) {
 	let n = t ? x.multipleSpaceGlobal : x.multipleSpaceTabGlobal;
 	return e.trim().replace(n, " ").toLowerCase().toUpperCase().toLowerCase();
 }
-function es(e, t) {
+function ts(e, t) {
 	if (e.indexOf(t[0]) === -1 && e.indexOf(t[1]) === -1) return -1;
 	let n = 0;
 	for (let r = 0; r < e.length; r++) if (e[r] === "\\") r++;
@@ -367,8 +367,8 @@ function es(e, t) {
 	else if (e[r] === t[1] && --n < 0) return r;
 	return n > 0 ? -2 : -1;
 }
-var B = new WeakMap();
-function V(e) {
+var z = new WeakMap();
+function B(e) {
 	let t = {
 		"*": -1,
 		_: -1
@@ -386,19 +386,19 @@ function V(e) {
 		lastPossibleDelCloserIndex: n
 	};
 }
-function ts(e) {
-	let t = B.get(e);
-	t && (t.pop(), t.length === 0 && B.delete(e));
+function ns(e) {
+	let t = z.get(e);
+	t && (t.pop(), t.length === 0 && z.delete(e));
 }
-function ns(e, t, n) {
-	let r = B.get(e)?.at(-1);
-	return r && r.maskedSrc === t ? r.lastPossibleEmStrongCloserIndex[n] : V(t).lastPossibleEmStrongCloserIndex[n];
+function rs(e, t, n) {
+	let r = z.get(e)?.at(-1);
+	return r && r.maskedSrc === t ? r.lastPossibleEmStrongCloserIndex[n] : B(t).lastPossibleEmStrongCloserIndex[n];
 }
-function rs(e, t) {
-	let n = B.get(e)?.at(-1);
-	return n && n.maskedSrc === t ? n.lastPossibleDelCloserIndex : V(t).lastPossibleDelCloserIndex;
+function is(e, t) {
+	let n = z.get(e)?.at(-1);
+	return n && n.maskedSrc === t ? n.lastPossibleDelCloserIndex : B(t).lastPossibleDelCloserIndex;
 }
-function H(e, t = 0) {
+function V(e, t = 0) {
 	let n = t, r = "";
 	for (let t of e) if (t === "	") {
 		let e = 4 - n % 4;
@@ -406,11 +406,11 @@ function H(e, t = 0) {
 	} else r += t, n++;
 	return r;
 }
-function is(e) {
+function as(e) {
 	let t, n = !1;
 	return e.map((e) => {
 		if (n) return e;
-		let { depth: r, expanded: i, keptIndent: a, content: o } = as(e, t?.depth ?? 1 / 0);
+		let { depth: r, expanded: i, keptIndent: a, content: o } = os(e, t?.depth ?? 1 / 0);
 		if (t?.depth !== r && (t = void 0), t) {
 			let e = x.blockquoteFenceClose.exec(o)?.[1];
 			return !e || e[0] !== t.marker[0] || e.length < t.marker.length ? a : (t = void 0, i);
@@ -423,11 +423,11 @@ function is(e) {
 		}), i;
 	}).join("\n");
 }
-function as(e, t) {
+function os(e, t) {
 	let n = 0, r = 0, i = 0, a = 0, o = "";
 	for (; i < t;) {
 		let t = n, s = r;
-		for (; e[t] === " " || e[t] === "	";) s += os(e[t], s), t++;
+		for (; e[t] === " " || e[t] === "	";) s += ss(e[t], s), t++;
 		if (e[t] !== ">" || s - a > 3) break;
 		o += " ".repeat(s - r) + ">", i++, n = t + 1, r = s + 1, a = e[n] === " " || e[n] === "	" ? r + 1 : r;
 	}
@@ -439,7 +439,7 @@ function as(e, t) {
 	};
 	let s = "", c = "";
 	for (; (e[n] === " " || e[n] === "	") && r < a + 4;) {
-		let t = os(e[n], r);
+		let t = ss(e[n], r);
 		s += " ".repeat(t), c += r < a && t > 1 ? " ".repeat(t) : e[n], r += t, n++;
 	}
 	let l = e.slice(n);
@@ -450,10 +450,10 @@ function as(e, t) {
 		content: " ".repeat(Math.max(0, r - a)) + l
 	};
 }
-function os(e, t) {
+function ss(e, t) {
 	return e === "	" ? 4 - t % 4 : 1;
 }
-function ss(e, t) {
+function cs(e, t) {
 	let n = "";
 	for (let r = 0; r < e.length; r++) {
 		if (e[r] === "`") {
@@ -467,8 +467,8 @@ function ss(e, t) {
 	}
 	return n;
 }
-function cs(e, t, n, r, i) {
-	let a = t.href, o = t.title || null, s = ss(e[1], i), c = e[0].charAt(0) === "!", l = r.state.inLink, u = r.state.linkEmitted, d = r.state.inRawBlock;
+function ls(e, t, n, r, i) {
+	let a = t.href, o = t.title || null, s = cs(e[1], i), c = e[0].charAt(0) === "!", l = r.state.inLink, u = r.state.linkEmitted, d = r.state.inRawBlock;
 	r.state.inLink = !0, r.state.linkEmitted = !1;
 	let f = r.inlineTokens(e[1]), p = r.state.linkEmitted;
 	if (r.state.linkEmitted = u, r.state.inLink = l, !c) {
@@ -487,7 +487,7 @@ function cs(e, t, n, r, i) {
 		tokens: f
 	};
 }
-function ls(e, t, n, r) {
+function us(e, t, n, r) {
 	let i = n.other.indentCodeCompensation.exec(e);
 	if (i === null) return t;
 	let a = i[1].length;
@@ -502,7 +502,7 @@ function ls(e, t, n, r) {
 		return t.slice(Math.min(o.length, a));
 	}).join("\n");
 }
-function us(e, t, n) {
+function ds(e, t, n) {
 	if (e === "?") return e;
 	if (e) {
 		let r = n.other.blockquoteFenceClose.exec(t);
@@ -512,12 +512,12 @@ function us(e, t, n) {
 	for (; r < 3 && t[r] === " ";) r++;
 	return t[r] === "<" || n.other.blockquoteStart.test(t) || n.other.blockquoteListItemStart.test(t) ? "?" : t[r] !== "`" && t[r] !== "~" ? "" : n.other.blockquoteFenceOpen.exec(t)?.[1] ?? "";
 }
-function ds(e, t, n) {
+function ec(e, t, n) {
 	let r = e, i;
 	for (; !t.test(r) && (i = n.other.nestedBlockMarker.exec(r));) r = r.slice(i[0].length);
 	return r;
 }
-function ec(e, t, n, r) {
+function tc(e, t, n, r) {
 	if (!t.includes("<")) return !1;
 	for (let i = 0; i < t.length; i++) {
 		if (t[i] === "\\") {
@@ -540,7 +540,7 @@ function ec(e, t, n, r) {
 	}
 	return !1;
 }
-var U = class {
+var H = class {
 	constructor(e) {
 		n(this, "options", void 0), n(this, "rules", void 0), n(this, "lexer", void 0), this.options = e || m;
 	}
@@ -555,7 +555,7 @@ var U = class {
 		if (!this.options.pedantic && this.lexer?.state.lastToken?.type === "def") return;
 		let t = this.rules.block.code.exec(e);
 		if (t) {
-			let e = this.options.pedantic ? t[0] : uo(t[0]);
+			let e = this.options.pedantic ? t[0] : es(t[0]);
 			return {
 				type: "code",
 				raw: e,
@@ -567,7 +567,7 @@ var U = class {
 	fences(e) {
 		let t = this.rules.block.fences.exec(e);
 		if (t) {
-			let e = t[0], n = ls(e, t[3] || "", this.rules, this.lexer.state.top && !this.lexer.state.inBlockquote);
+			let e = t[0], n = us(e, t[3] || "", this.rules, this.lexer.state.top && !this.lexer.state.inBlockquote);
 			t[3] !== void 0 && (n === "" || n.endsWith("\n")) && (n += "\n");
 			let r = t[2];
 			if (r) {
@@ -589,12 +589,12 @@ var U = class {
 		if (t) {
 			let e = t[2].trim();
 			if (this.rules.other.endingHash.test(e)) {
-				let t = R(e, "#");
+				let t = L(e, "#");
 				(this.options.pedantic || !t || this.rules.other.endingSpaceTabChar.test(t)) && (e = t.trim());
 			}
 			return {
 				type: "heading",
-				raw: R(t[0], "\n"),
+				raw: L(t[0], "\n"),
 				depth: t[1].length,
 				text: e,
 				tokens: this.lexer.inline(e)
@@ -605,20 +605,20 @@ var U = class {
 		let t = this.rules.block.hr.exec(e);
 		if (t) return {
 			type: "hr",
-			raw: R(t[0], "\n")
+			raw: L(t[0], "\n")
 		};
 	}
 	blockquote(e) {
 		let t = this.rules.block.blockquote.exec(e);
 		if (t) {
-			let e = R(t[0], "\n").split("\n"), n = "", r = "", i = [];
+			let e = L(t[0], "\n").split("\n"), n = "", r = "", i = [];
 			for (; e.length > 0;) {
 				let t = !1, a = [], o = 0;
 				for (; o < e.length; o++) if (this.rules.other.blockquoteStart.test(e[o])) a.push(e[o]), t = !0;
 				else if (!t) a.push(e[o]);
 				else break;
 				e = e.slice(o);
-				let s = a.join("\n"), c = (this.lexer.state.top && !this.lexer.state.inBlockquote && s.includes("	") ? is(a) : s).replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + H(n, t.length)).replace(this.rules.other.blockquoteSetextReplace, "\n    $1").replace(this.rules.other.blockquoteSetextReplace2, "");
+				let s = a.join("\n"), c = (this.lexer.state.top && !this.lexer.state.inBlockquote && s.includes("	") ? as(a) : s).replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + V(n, t.length)).replace(this.rules.other.blockquoteSetextReplace, "\n    $1").replace(this.rules.other.blockquoteSetextReplace2, "");
 				n = n ? `${n}
 ${s}` : s, r = r ? `${r}
 ${c}` : c;
@@ -639,7 +639,7 @@ ${g.join("\n")}`), r = r.substring(0, r.length - m.length - t.text.length) + s.t
 					break;
 				}
 				if (p?.type === "list") {
-					let t = p, a = (e) => (e.includes("	") ? e.replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + H(n, t.length)) : e).replace(this.rules.other.blockquoteSetextReplace2, ""), o = t.raw + m + "\n" + a(e.join("\n"));
+					let t = p, a = (e) => (e.includes("	") ? e.replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + V(n, t.length)) : e).replace(this.rules.other.blockquoteSetextReplace2, ""), o = t.raw + m + "\n" + a(e.join("\n"));
 					this.lexer.state.inBlockquote = !0, this.lexer.state.lastToken = i[f - 1];
 					let s = this.list(o);
 					this.lexer.state.top = l, this.lexer.state.inBlockquote = u, this.lexer.state.lastToken = d, i.splice(f, i.length - f, s);
@@ -680,7 +680,7 @@ ${a(t)}`;
 				if (!(t = s.exec(e)) || this.rules.block.hr.test(e)) break;
 				let l = r();
 				e = e.substring(t[0].length);
-				let u = t[2].split("\n", 1)[0], d = t[1].length, f = this.options.pedantic ? H(u, d) : u.replace(this.rules.other.leadingSpaceTab, (e) => H(e, d)), p = e.split("\n", 1)[0], m = this.rules.other.blankLine.test(f), h = 0;
+				let u = t[2].split("\n", 1)[0], d = t[1].length, f = this.options.pedantic ? V(u, d) : u.replace(this.rules.other.leadingSpaceTab, (e) => V(e, d)), p = e.split("\n", 1)[0], m = this.rules.other.blankLine.test(f), h = 0;
 				if (this.options.pedantic ? (h = 2, a = f.replace(this.rules.other.leadingSpaceTab, "")) : m ? h = d + 1 : (h = f.search(this.rules.other.nonSpaceChar), h = h > 4 ? 1 : h, a = f.slice(h), f = a, h += d), m && this.rules.other.blankLine.test(p)) {
 					do
 						e = e.substring(p.length + 1), p = e.split("\n", 1)[0];
@@ -691,12 +691,12 @@ ${a(t)}`;
 					let t = this.rules.other.nextBulletRegex(h), n = this.rules.other.hrRegex(h), r = this.rules.other.fencesBeginRegex(h), i = this.options.pedantic ? this.rules.other.pedanticHeadingBeginRegex(h) : this.rules.other.headingBeginRegex(h), o = this.rules.other.htmlBeginRegex(h), s = this.rules.other.blockquoteBeginRegex(h), c = !1, l = this.options.pedantic ? -2 : -1, u = 0, d = 0, g = "", _ = 0;
 					for (; e;) {
 						let v = e.split("\n", 1)[0], y;
-						if (p = v, this.options.pedantic ? (p = p.replace(this.rules.other.listReplaceNesting, "  "), y = p) : y = p.replace(this.rules.other.leadingSpaceTab, (e) => H(e)), r.test(p) || i.test(p) || o.test(p) || s.test(p) || t.test(p) || n.test(p)) break;
+						if (p = v, this.options.pedantic ? (p = p.replace(this.rules.other.listReplaceNesting, "  "), y = p) : y = p.replace(this.rules.other.leadingSpaceTab, (e) => V(e)), r.test(p) || i.test(p) || o.test(p) || s.test(p) || t.test(p) || n.test(p)) break;
 						if (y.search(this.rules.other.nonSpaceChar) >= h || this.rules.other.blankLine.test(p)) a += "\n" + y.slice(h), c = !1;
 						else {
 							if (m) break;
 							if (!this.options.pedantic && !c && g !== "?") {
-								for (let e of a.slice(_).split("\n")) g = us(g, e, this.rules);
+								for (let e of a.slice(_).split("\n")) g = ds(g, e, this.rules);
 								if (_ = a.length + 1, g && g !== "?") break;
 							}
 							if (l > -2 && d <= a.length) {
@@ -704,7 +704,7 @@ ${a(t)}`;
 									let t = e.search(this.rules.other.nonSpaceChar);
 									if (l >= 0 && t >= 0 && (t >= l + 4 || !this.rules.other.listTextInterrupt.test(e.slice(t)))) continue;
 									l = -1;
-									let r = e.includes("	") ? e : ds(e, n, this.rules), i = r.search(this.rules.other.nonSpaceChar);
+									let r = e.includes("	") ? e : ec(e, n, this.rules), i = r.search(this.rules.other.nonSpaceChar);
 									if (i < 0 || i > 3) continue;
 									let a = r.slice(i);
 									if (!this.rules.other.listTextInterrupt.test(a)) l = e.length - a.length, u = r === e ? l + 4 : 0;
@@ -716,7 +716,7 @@ ${a(t)}`;
 								d = a.length + 1;
 							}
 							let e = f;
-							if (!this.options.pedantic && !a.includes("\n") && !f.includes("	") && (e = ds(f, n, this.rules), this.rules.other.blankLine.test(e))) break;
+							if (!this.options.pedantic && !a.includes("\n") && !f.includes("	") && (e = ec(f, n, this.rules), this.rules.other.blankLine.test(e))) break;
 							let t = !c && e.replace(this.rules.other.tabCharGlobal, "    ").search(this.rules.other.nonSpaceChar) >= 4;
 							if (!c) {
 								if (t && l < 0 || r.test(e) || i.test(e) || o.test(e) || n.test(e)) break;
@@ -728,7 +728,7 @@ ${a(t)}`;
 							let s = !this.options.pedantic && this.rules.other.listSetextUnderline.test(p) && (t || c || !p.includes("	") && this.rules.block.lheading.test(`${f}
 ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !this.options.pedantic && !c && y.startsWith("    ") ? this.rules.block.list.exec(f) : null;
 							if (h?.[2]) {
-								let e = h[1].length, t = h[2].replace(this.rules.other.leadingSpaceTab, (t) => H(t, e)), n = t.search(this.rules.other.nonSpaceChar);
+								let e = h[1].length, t = h[2].replace(this.rules.other.leadingSpaceTab, (t) => V(t, e)), n = t.search(this.rules.other.nonSpaceChar);
 								n > 0 && n <= 4 && !this.rules.other.nestedBlockMarker.test(t.slice(n)) && y.search(this.rules.other.nonSpaceChar) >= e + n && this.rules.other.listInterruptsParagraph.test(y.slice(e + n)) && (s = `    ${y}`);
 							}
 							a += "\n" + s, d = a.length + 1, _ = d, c = !0;
@@ -747,9 +747,9 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 				});
 			}
 			let l = o.items.at(-1);
-			if (l) l.raw = lo(l.raw), l.text = lo(l.text);
+			if (l) l.raw = uo(l.raw), l.text = uo(l.text);
 			else return;
-			o.raw = lo(n.slice(0, r()));
+			o.raw = uo(n.slice(0, r()));
 			let u = [], d = this.lexer.state.top;
 			for (let e of o.items) if (this.lexer.state.top = !1, u.push(this.lexer.inlineQueue.length), e.tokens = this.lexer.blockTokens(e.text, []), !o.loose) {
 				let t = e.tokens.filter((e) => e.type === "space");
@@ -793,7 +793,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		if (t) {
 			let n = this.lexer.state.lastToken?.type;
 			if (!this.options.pedantic && (n === "paragraph" || n === "text") && !this.rules.other.htmlBeginRegex(4).test(e)) return;
-			let r = uo(t[0]);
+			let r = es(t[0]);
 			return {
 				type: "html",
 				block: !0,
@@ -806,12 +806,12 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 	def(e) {
 		let t = this.rules.block.def.exec(e);
 		if (t) {
-			if (!this.rules.other.startAngleBracket.test(t[2]) && es(t[2], "()") !== -1) return;
-			let e = z(t[1], this.options.pedantic), n = t[2] ? t[2].replace(this.rules.other.hrefBrackets, "$1").replace(this.rules.inline.anyPunctuation, "$1") : "", r = t[3] ? t[3].substring(1, t[3].length - 1).replace(this.rules.inline.anyPunctuation, "$1") : t[3];
+			if (!this.rules.other.startAngleBracket.test(t[2]) && ts(t[2], "()") !== -1) return;
+			let e = R(t[1], this.options.pedantic), n = t[2] ? t[2].replace(this.rules.other.hrefBrackets, "$1").replace(this.rules.inline.anyPunctuation, "$1") : "", r = t[3] ? t[3].substring(1, t[3].length - 1).replace(this.rules.inline.anyPunctuation, "$1") : t[3];
 			return {
 				type: "def",
 				tag: e,
-				raw: R(t[0], "\n"),
+				raw: L(t[0], "\n"),
 				href: n,
 				title: r
 			};
@@ -821,14 +821,14 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		let t, n;
 		if (this.options.gfm && !this.options.pedantic) {
 			let r = this.rules.other.tableHeader.exec(e);
-			if (!r || !this.rules.other.tableDelimiter.test(r[2]) || (t = co(r[1]), n = r[2].replace(this.rules.other.tableAlignChars, "").split("|"), t.length !== n.length)) return;
+			if (!r || !this.rules.other.tableDelimiter.test(r[2]) || (t = lo(r[1]), n = r[2].replace(this.rules.other.tableAlignChars, "").split("|"), t.length !== n.length)) return;
 		}
 		let r = this.rules.block.table.exec(e);
 		if (!r || !this.rules.other.tableDelimiter.test(r[2])) return;
-		t ??= co(r[1]), n ??= r[2].replace(this.rules.other.tableAlignChars, "").split("|");
+		t ??= lo(r[1]), n ??= r[2].replace(this.rules.other.tableAlignChars, "").split("|");
 		let i = this.rules.other.tableContent.test(r[3] ?? "") ? r[3].replace(this.rules.other.tableRowBlankLine, "").split("\n") : [], a = {
 			type: "table",
-			raw: R(r[0], "\n"),
+			raw: L(r[0], "\n"),
 			header: [],
 			align: [],
 			rows: []
@@ -841,7 +841,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 				header: !0,
 				align: a.align[e]
 			});
-			for (let e of i) a.rows.push(co(e, a.header.length).map((e, t) => ({
+			for (let e of i) a.rows.push(lo(e, a.header.length).map((e, t) => ({
 				text: e,
 				tokens: this.lexer.inline(e),
 				header: !1,
@@ -856,7 +856,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 			let e = t[1].trim();
 			return !this.options.pedantic && e.includes("\n") && (e = e.replace(this.rules.other.setextContinuationIndent, "\n")), {
 				type: "heading",
-				raw: R(t[0], "\n"),
+				raw: L(t[0], "\n"),
 				depth: t[2].charAt(0) === "=" ? 1 : 2,
 				text: e,
 				tokens: this.lexer.inline(e)
@@ -915,28 +915,28 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		let n = this.rules.inline.link.exec(e);
 		if (n) {
 			let t = n[0].charAt(0) === "!" ? 2 : 1;
-			if (!this.options.pedantic && ec(e, n[1], t, this.rules)) return;
+			if (!this.options.pedantic && tc(e, n[1], t, this.rules)) return;
 			let r = n[2].trim();
 			if (!this.options.pedantic && this.rules.other.startAngleBracket.test(r)) {
 				if (!this.rules.other.endAngleBracket.test(r)) return;
-				let e = R(r.slice(0, -1), "\\");
+				let e = L(r.slice(0, -1), "\\");
 				if ((r.length - e.length) % 2 == 0) return;
 			} else {
-				let e = es(n[2], "()");
+				let e = ts(n[2], "()");
 				if (e === -2) return;
 				if (e > -1) {
 					let t = (n[0].charAt(0) === "!" ? 5 : 4) + n[1].length + e;
 					n[2] = n[2].substring(0, e), n[0] = n[0].substring(0, t).trim(), n[3] = "";
 				}
 			}
-			let i = R(n[0].slice(0, -1), "\\");
+			let i = L(n[0].slice(0, -1), "\\");
 			if ((n[0].length - i.length) % 2 == 0) return;
 			let a = n[2], o = "";
 			if (this.options.pedantic) {
 				let e = this.rules.other.pedanticHrefTitle.exec(a);
 				e && (a = e[1], o = e[3]);
 			} else o = n[3] ? n[3].slice(1, -1) : "";
-			return this.options.pedantic && (a = a.trim()), this.rules.other.startAngleBracket.test(a) && (a = this.options.pedantic && !this.rules.other.endAngleBracket.test(r) ? a.slice(1) : a.slice(1, -1)), cs(n, {
+			return this.options.pedantic && (a = a.trim()), this.rules.other.startAngleBracket.test(a) && (a = this.options.pedantic && !this.rules.other.endAngleBracket.test(r) ? a.slice(1) : a.slice(1, -1)), ls(n, {
 				href: a && a.replace(this.rules.inline.anyPunctuation, "$1"),
 				title: o && o.replace(this.rules.inline.anyPunctuation, "$1")
 			}, n[0], this.lexer, this.rules);
@@ -946,8 +946,8 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		let n = e.charCodeAt(0), r;
 		if ((n === 91 || n === 33) && ((r = this.rules.inline.reflink.exec(e)) || (r = this.rules.inline.nolink.exec(e)))) {
 			let n = r[0].charAt(0) === "!" ? 2 : 1;
-			if (!this.options.pedantic && ec(e, r[1], n, this.rules)) return;
-			let i = t[z(r[2] || r[1], this.options.pedantic)];
+			if (!this.options.pedantic && tc(e, r[1], n, this.rules)) return;
+			let i = t[R(r[2] || r[1], this.options.pedantic)];
 			if (!i) {
 				let e = r[0].charAt(0);
 				return {
@@ -956,7 +956,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 					text: e
 				};
 			}
-			return cs(r, i, r[0], this.lexer, this.rules);
+			return ls(r, i, r[0], this.lexer, this.rules);
 		}
 	}
 	emStrong(e, t, n = "") {
@@ -972,7 +972,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		if (!d || !n || u) {
 			let n = [...r[0]].length - 1, u, f, p = n, m = 0, h = 0, g = 0, _ = 0, v = i === "*" ? "_" : "*", y = o - s + n, b = !this.options.pedantic && !!c.trim() && (!!d || i === "*" && !l);
 			if (i !== "*" && i !== "_") return;
-			let x = i === "*" ? this.rules.inline.emStrongRDelimAst : this.rules.inline.emStrongRDelimUnd, ee = ns(this, t, i), S = t.length - e.length + n;
+			let x = i === "*" ? this.rules.inline.emStrongRDelimAst : this.rules.inline.emStrongRDelimUnd, ee = rs(this, t, i), S = t.length - e.length + n;
 			if (ee < S) return;
 			t = t.slice(-1 * e.length + n);
 			let te = ee - S;
@@ -1041,7 +1041,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		if (e.charCodeAt(0) !== 126) return;
 		let r = this.rules.inline.delLDelim.exec(e);
 		if (r && (!r[1] || !n || this.rules.inline.punctuation.test(n))) {
-			let n = [...r[0]].length - 1, i, a, o = n, s = this.rules.inline.delRDelim, c = rs(this, t), l = t.length - e.length + n;
+			let n = [...r[0]].length - 1, i, a, o = n, s = this.rules.inline.delRDelim, c = is(this, t), l = t.length - e.length + n;
 			if (c < l) return;
 			t = t.slice(-1 * e.length + n);
 			let u = c - l;
@@ -1109,21 +1109,21 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		}
 	}
 	inlineText(e) {
-		return tc(e, this.rules.inline.text, this.lexer.state.inRawBlock);
+		return nc(e, this.rules.inline.text, this.lexer.state.inRawBlock);
 	}
 };
-function tc(e, t, n) {
+function nc(e, t, n) {
 	let r = t.exec(e);
 	if (r) return {
 		type: "text",
 		raw: r[0],
-		text: n ? r[0] : oo(r[0]),
+		text: n ? r[0] : so(r[0]),
 		escaped: n
 	};
 }
-var W = (l = new WeakSet(), class e {
+var U = (l = new WeakSet(), class e {
 	constructor(e) {
-		i(this, l), n(this, "tokens", void 0), n(this, "options", void 0), n(this, "state", void 0), n(this, "inlineQueue", void 0), n(this, "tokenizer", void 0), this.tokens = [], this.tokens.links = Object.create(null), this.options = e || m, this.options.tokenizer = this.options.tokenizer || new U(), this.tokenizer = this.options.tokenizer, this.tokenizer.options = this.options, this.tokenizer.lexer = this, this.inlineQueue = [], this.state = {
+		i(this, l), n(this, "tokens", void 0), n(this, "options", void 0), n(this, "state", void 0), n(this, "inlineQueue", void 0), n(this, "tokenizer", void 0), this.tokens = [], this.tokens.links = Object.create(null), this.options = e || m, this.options.tokenizer = this.options.tokenizer || new H(), this.tokenizer = this.options.tokenizer, this.tokenizer.options = this.options, this.tokenizer.lexer = this, this.inlineQueue = [], this.state = {
 			inLink: !1,
 			inRawBlock: !1,
 			linkEmitted: !1,
@@ -1133,15 +1133,15 @@ var W = (l = new WeakSet(), class e {
 		};
 		let t = {
 			other: x,
-			block: F.normal,
-			inline: I.normal
+			block: P.normal,
+			inline: F.normal
 		};
-		this.options.pedantic ? (t.block = F.pedantic, t.inline = I.pedantic) : this.options.gfm && (t.block = F.gfm, t.inline = this.options.breaks ? I.breaks : I.gfm), this.tokenizer.rules = t;
+		this.options.pedantic ? (t.block = P.pedantic, t.inline = F.pedantic) : this.options.gfm && (t.block = P.gfm, t.inline = this.options.breaks ? F.breaks : F.gfm), this.tokenizer.rules = t;
 	}
 	static get rules() {
 		return {
-			block: F,
-			inline: I
+			block: P,
+			inline: F
 		};
 	}
 	static lex(t, n) {
@@ -1163,11 +1163,11 @@ var W = (l = new WeakSet(), class e {
 		this.tokenizer.lexer = this;
 		let r = this.state.lastToken;
 		this.options.pedantic && (e = e.replace(x.tabCharGlobal, "    ").replace(x.spaceLine, ""));
-		let i = 1 / 0, o, s = this.options.gfm && !this.options.pedantic && this.tokenizer.paragraph === U.prototype.paragraph;
+		let i = 1 / 0, o, s = this.options.gfm && !this.options.pedantic && this.tokenizer.paragraph === H.prototype.paragraph;
 		for (; e;) {
 			if (e.length < i) i = e.length;
 			else {
-				a(l, this, G).call(this, e.charCodeAt(0));
+				a(l, this, W).call(this, e.charCodeAt(0));
 				break;
 			}
 			this.state.lastToken = t.at(-1);
@@ -1217,7 +1217,7 @@ var W = (l = new WeakSet(), class e {
 				let n = t.at(-1);
 				n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + r.raw, n.text += "\n" + r.text, this.inlineQueue.pop(), this.inlineQueue.at(-1).src = n.text) : t.push(r);
 			} else if (e) {
-				a(l, this, G).call(this, e.charCodeAt(0));
+				a(l, this, W).call(this, e.charCodeAt(0));
 				break;
 			}
 		}
@@ -1234,41 +1234,41 @@ var W = (l = new WeakSet(), class e {
 		let n = this.state.linkParenPossible;
 		this.state.linkParenPossible = e.includes(")");
 		try {
-			return a(l, this, rc).call(this, e, t);
+			return a(l, this, ic).call(this, e, t);
 		} finally {
 			this.state.linkParenPossible = n;
 		}
 	}
 });
-function nc(e) {
+function rc(e) {
 	if (!e.includes("[")) return !1;
 	let t = this.tokenizer.rules.inline.link;
 	for (let n of e.matchAll(this.tokenizer.rules.inline.blockSkip)) if (t.test(n[0]) && e.charAt(n.index - 1) !== "!") return !0;
 	for (let t of e.matchAll(this.tokenizer.rules.inline.reflinkSearch)) {
 		let e = t[0], n = e.lastIndexOf("[");
-		if (e.charAt(0) !== "!" && Object.hasOwn(this.tokens.links, z(e.slice(n + 1, -1), this.options.pedantic)) && !(n > 1 && a(l, this, nc).call(this, e.slice(1, n - 1)))) return !0;
+		if (e.charAt(0) !== "!" && Object.hasOwn(this.tokens.links, R(e.slice(n + 1, -1), this.options.pedantic)) && !(n > 1 && a(l, this, rc).call(this, e.slice(1, n - 1)))) return !0;
 	}
 	return !1;
 }
-function rc(e, t) {
-	let n = e.includes("*") || e.includes("_") || e.includes("~"), r = n || this.options.hooks?.emStrongMask || this.tokenizer.emStrong !== U.prototype.emStrong || this.tokenizer.del !== U.prototype.del ? a(l, this, oc).call(this, e) : e;
-	if (!n) return a(l, this, ic).call(this, e, r, t);
+function ic(e, t) {
+	let n = e.includes("*") || e.includes("_") || e.includes("~"), r = n || this.options.hooks?.emStrongMask || this.tokenizer.emStrong !== H.prototype.emStrong || this.tokenizer.del !== H.prototype.del ? a(l, this, sc).call(this, e) : e;
+	if (!n) return a(l, this, ac).call(this, e, r, t);
 	{
-		let e = this.tokenizer, t = V(r), n = B.get(e);
-		n ? n.push(t) : B.set(e, [t]);
+		let e = this.tokenizer, t = B(r), n = z.get(e);
+		n ? n.push(t) : z.set(e, [t]);
 	}
 	try {
-		return a(l, this, ic).call(this, e, r, t);
+		return a(l, this, ac).call(this, e, r, t);
 	} finally {
-		ts(this.tokenizer);
+		ns(this.tokenizer);
 	}
 }
-function ic(e, t, n) {
-	let r = this.tokenizer.url === U.prototype.url && this.tokenizer.inlineText === U.prototype.inlineText && ro(this.tokenizer.rules.inline), i = e.length, o = r && e.includes("@") ? e.matchAll(r.bare) : void 0, s = o?.next().value, c = !1, u = "", d = 1 / 0;
+function ac(e, t, n) {
+	let r = this.tokenizer.url === H.prototype.url && this.tokenizer.inlineText === H.prototype.inlineText && io(this.tokenizer.rules.inline), i = e.length, o = r && e.includes("@") ? e.matchAll(r.bare) : void 0, s = o?.next().value, c = !1, u = "", d = 1 / 0;
 	for (; e;) {
 		if (e.length < d) d = e.length;
 		else {
-			a(l, this, G).call(this, e.charCodeAt(0));
+			a(l, this, W).call(this, e.charCodeAt(0));
 			break;
 		}
 		c || (u = ""), c = !1;
@@ -1287,7 +1287,7 @@ function ic(e, t, n) {
 		let p = e[0];
 		if (p === "*" || p === "_") {
 			let r = t.length - e.length;
-			if (ns(this.tokenizer, t, p) <= r) {
+			if (rs(this.tokenizer, t, p) <= r) {
 				let t = 1;
 				for (; t < e.length && e.charCodeAt(t) === p.charCodeAt(0);) t++;
 				let r = e.substring(0, t), i = n.at(-1);
@@ -1301,7 +1301,7 @@ function ic(e, t, n) {
 			}
 		} else if (p === "~") {
 			let r = t.length - e.length;
-			if (rs(this.tokenizer, t) <= r) {
+			if (is(this.tokenizer, t) <= r) {
 				let t = 1;
 				for (; t < e.length && e.charCodeAt(t) === 126;) t++;
 				let r = e.substring(0, t), i = n.at(-1);
@@ -1335,7 +1335,7 @@ function ic(e, t, n) {
 				typeof (r = e.call({ lexer: this }, n)) == "number" && r >= 0 && (t = Math.min(t, r));
 			}), t < 1 / 0 && t >= 0 && (g = e.substring(0, t + 1));
 		}
-		if (m > 0 && h < g.length && (g = g.slice(0, m)), f = r ? tc(g, r.text, this.state.inRawBlock) : this.tokenizer.inlineText(g)) {
+		if (m > 0 && h < g.length && (g = g.slice(0, m)), f = r ? nc(g, r.text, this.state.inRawBlock) : this.tokenizer.inlineText(g)) {
 			if (e = e.substring(f.raw.length), f.raw.slice(-1) !== "_") {
 				let e = f.raw, t = e.charCodeAt(e.length - 1);
 				u = t >= 56320 && t <= 57343 && e.length >= 2 && e.charCodeAt(e.length - 2) >= 55296 && e.charCodeAt(e.length - 2) <= 56319 ? e.slice(-2) : e.slice(-1);
@@ -1344,13 +1344,13 @@ function ic(e, t, n) {
 			let t = n.at(-1);
 			t?.type === "text" ? (t.raw += f.raw, t.text += f.text) : n.push(f);
 		} else if (e) {
-			a(l, this, G).call(this, e.charCodeAt(0));
+			a(l, this, W).call(this, e.charCodeAt(0));
 			break;
 		}
 	}
 	return n;
 }
-function ac(e, t) {
+function oc(e, t) {
 	let { blockSkip: n, tag: r, autolink: i } = this.tokenizer.rules.inline, a = "", o = 0, s, c = t.lastIndexOf(">"), l;
 	for (n.lastIndex = 0; s = n.exec(e);) {
 		let u = s.index + (s[2] ? s[2].length : 0), d = s.index + s[0].length;
@@ -1374,42 +1374,42 @@ function ac(e, t) {
 	}
 	return a + e.slice(o);
 }
-function oc(e) {
+function sc(e) {
 	let t = e;
 	if (this.tokens.links && e.includes("[")) {
 		let e = this.tokenizer.rules.inline.reflinkSearch, n = (t) => {
 			let r = t.lastIndexOf("[");
-			if (!Object.hasOwn(this.tokens.links, z(t.slice(r + 1, -1), this.options.pedantic))) return t;
+			if (!Object.hasOwn(this.tokens.links, R(t.slice(r + 1, -1), this.options.pedantic))) return t;
 			if (r > 1 && t.charAt(0) !== "!") {
 				let i = t.slice(1, r - 1);
-				if (a(l, this, nc).call(this, i)) return "[" + i.replace(e, n) + "][" + "a".repeat(t.length - r - 2) + "]";
+				if (a(l, this, rc).call(this, i)) return "[" + i.replace(e, n) + "][" + "a".repeat(t.length - r - 2) + "]";
 			}
 			return "[" + "a".repeat(t.length - 2) + "]";
 		};
 		t = t.replace(e, n);
 	}
-	return t = t.replace(this.tokenizer.rules.inline.anyPunctuationOutsideCode, (e, t, n) => n ? "+".repeat(e.length) : t ? t + e.slice(t.length, -t.length).replaceAll("`", "+") + t : e), t = a(l, this, ac).call(this, t, e), t = this.options.hooks?.emStrongMask?.call({ lexer: this }, t) ?? t;
+	return t = t.replace(this.tokenizer.rules.inline.anyPunctuationOutsideCode, (e, t, n) => n ? "+".repeat(e.length) : t ? t + e.slice(t.length, -t.length).replaceAll("`", "+") + t : e), t = a(l, this, oc).call(this, t, e), t = this.options.hooks?.emStrongMask?.call({ lexer: this }, t) ?? t;
 }
-function G(e) {
+function W(e) {
 	let t = "Infinite loop on byte: " + e;
 	if (this.options.silent) console.error(t);
 	else throw Error(t);
 }
-function sc(e, t = !1) {
+function cc(e, t = !1) {
 	let n;
 	for (let r = 0; r < e.length; r++) {
 		let i = e[r], a = i;
 		if (i.type === "codespan" || i.type === "escape" || t && i.type === "text") {
-			let e = L(i.text, !0);
+			let e = I(i.text, !0);
 			e !== i.text && (a = {
 				...i,
 				text: e
 			});
 		} else if (i.type === "link" && i.autolink) {
-			let e = L(i.text, !0), t = i.tokens, n = t && (t.length === 1 && t[0].type === "text" && t[0].text === i.text ? e === i.text ? t : [{
+			let e = I(i.text, !0), t = i.tokens, n = t && (t.length === 1 && t[0].type === "text" && t[0].text === i.text ? e === i.text ? t : [{
 				...t[0],
 				text: e
-			}] : sc(t, !0));
+			}] : cc(t, !0));
 			(e !== i.text || n !== t) && (a = n === t ? {
 				...i,
 				text: e
@@ -1419,7 +1419,7 @@ function sc(e, t = !1) {
 				tokens: n
 			});
 		} else if ("tokens" in i && i.tokens) {
-			let e = sc(i.tokens, t);
+			let e = cc(i.tokens, t);
 			e !== i.tokens && (a = {
 				...i,
 				tokens: e
@@ -1429,7 +1429,7 @@ function sc(e, t = !1) {
 	}
 	return n || e;
 }
-var K = class {
+var G = class {
 	constructor(e) {
 		n(this, "options", void 0), n(this, "parser", void 0), this.options = e || m;
 	}
@@ -1438,7 +1438,7 @@ var K = class {
 	}
 	code({ text: e, lang: t, escaped: n }) {
 		let r = (t || "").trim().match(x.notSpaceStart)?.[0], i = e ? e.replace(x.endingNewline, "") + "\n" : "";
-		return r ? "<pre><code class=\"language-" + L(r) + "\">" + (n ? i : L(i, !0)) + "</code></pre>\n" : "<pre><code>" + (n ? i : L(i, !0)) + "</code></pre>\n";
+		return r ? "<pre><code class=\"language-" + I(r) + "\">" + (n ? i : I(i, !0)) + "</code></pre>\n" : "<pre><code>" + (n ? i : I(i, !0)) + "</code></pre>\n";
 	}
 	blockquote({ tokens: e }) {
 		return `<blockquote>
@@ -1508,7 +1508,7 @@ ${e}</tr>
 		return `<em>${this.parser.parseInline(e)}</em>`;
 	}
 	codespan({ text: e }) {
-		return `<code>${L(e, !0)}</code>`;
+		return `<code>${I(e, !0)}</code>`;
 	}
 	br(e) {
 		return "<br>";
@@ -1517,24 +1517,24 @@ ${e}</tr>
 		return `<del>${this.parser.parseInline(e)}</del>`;
 	}
 	link({ href: e, title: t, text: n, tokens: r, autolink: i }) {
-		let a = i ? L(n, !0) : this.parser.parseInline(r), o = so(e);
+		let a = i ? I(n, !0) : this.parser.parseInline(r), o = co(e);
 		if (o === null) return a;
-		e = L(o, i);
+		e = I(o, i);
 		let s = "<a href=\"" + e + "\"";
-		return t && (s += " title=\"" + L(t) + "\""), s += ">" + a + "</a>";
+		return t && (s += " title=\"" + I(t) + "\""), s += ">" + a + "</a>";
 	}
 	image({ href: e, title: t, text: n, tokens: r }) {
-		r && (n = this.parser.parseInline(sc(r), this.parser.textRenderer));
-		let i = so(e);
-		if (i === null) return L(n);
+		r && (n = this.parser.parseInline(cc(r), this.parser.textRenderer));
+		let i = co(e);
+		if (i === null) return I(n);
 		e = i;
-		let a = `<img src="${L(e)}" alt="${L(n)}"`;
-		return t && (a += ` title="${L(t)}"`), a += ">";
+		let a = `<img src="${I(e)}" alt="${I(n)}"`;
+		return t && (a += ` title="${I(t)}"`), a += ">";
 	}
 	text(e) {
-		return "tokens" in e && e.tokens ? this.parser.parseInline(e.tokens) : "escaped" in e && e.escaped ? e.text : L(e.text);
+		return "tokens" in e && e.tokens ? this.parser.parseInline(e.tokens) : "escaped" in e && e.escaped ? e.text : I(e.text);
 	}
-}, cc = class {
+}, lc = class {
 	constructor() {
 		n(this, "parser", void 0);
 	}
@@ -1568,9 +1568,9 @@ ${e}</tr>
 	checkbox({ raw: e }) {
 		return e;
 	}
-}, q = class e {
+}, K = class e {
 	constructor(e) {
-		n(this, "options", void 0), n(this, "renderer", void 0), n(this, "textRenderer", void 0), this.options = e || m, this.options.renderer = this.options.renderer || new K(), this.renderer = this.options.renderer, this.renderer.options = this.options, this.renderer.parser = this, this.textRenderer = new cc(), this.textRenderer.parser = this;
+		n(this, "options", void 0), n(this, "renderer", void 0), n(this, "textRenderer", void 0), this.options = e || m, this.options.renderer = this.options.renderer || new G(), this.renderer = this.options.renderer, this.renderer.options = this.options, this.renderer.parser = this, this.textRenderer = new lc(), this.textRenderer.parser = this;
 	}
 	static parse(t, n) {
 		return new e(n).parse(t);
@@ -1718,7 +1718,7 @@ ${e}</tr>
 		}
 		return n;
 	}
-}, J = (u = class {
+}, q = (u = class {
 	constructor(e) {
 		n(this, "options", void 0), n(this, "block", void 0), this.options = e || m;
 	}
@@ -1735,10 +1735,10 @@ ${e}</tr>
 		return e;
 	}
 	provideLexer(e = this.block) {
-		return e ? W.lex : W.lexInline;
+		return e ? U.lex : U.lexInline;
 	}
 	provideParser(e = this.block) {
-		return e ? q.parse : q.parseInline;
+		return e ? K.parse : K.parseInline;
 	}
 }, n(u, "passThroughHooks", new Set([
 	"preprocess",
@@ -1749,37 +1749,37 @@ ${e}</tr>
 	"preprocess",
 	"postprocess",
 	"processAllTokens"
-])), u), lc = new Set(["options", "parser"]), uc = new Set([
+])), u), uc = new Set(["options", "parser"]), dc = new Set([
 	"options",
 	"rules",
 	"lexer"
-]), dc = new Set(["options", "block"]);
-function Y(e, t) {
+]), el = new Set(["options", "block"]);
+function J(e, t) {
 	if (Array.isArray(t)) for (let n = 0; n < t.length; n++) e.push(t[n]);
 	else e.push(t);
 }
-function el(e) {
+function tl(e) {
 	return (t, n) => {
 		let r = { ...n }, i = {
 			...this.defaults,
 			...r
-		}, o = a(f, this, tl).call(this, !!i.silent, !!i.async);
+		}, o = a(f, this, nl).call(this, !!i.silent, !!i.async);
 		if (this.defaults.async === !0 && r.async === !1) return o(Error("marked(): The async option was set to true by an extension. Remove async: false from the parse options object to return a Promise."));
 		if (typeof t > "u" || t === null) return o(Error("marked(): input parameter is undefined or null"));
 		if (typeof t != "string") return o(Error("marked(): input parameter is of type " + Object.prototype.toString.call(t) + ", string expected"));
-		if (i.hooks && ((i.async || s(d, this) || i.hooks !== this.defaults.hooks) && Object.getPrototypeOf(i.hooks) === J.prototype && (i.hooks = Object.assign(Object.create(J.prototype), i.hooks)), i.hooks.options = i, i.hooks.block = e), i.async) return (async () => {
-			let n = i.hooks ? await i.hooks.preprocess(t) : t, r = await (i.hooks ? await i.hooks.provideLexer(e) : e ? W.lex : W.lexInline)(n, i), a = i.hooks ? await i.hooks.processAllTokens(r) : r;
+		if (i.hooks && ((i.async || s(d, this) || i.hooks !== this.defaults.hooks) && Object.getPrototypeOf(i.hooks) === q.prototype && (i.hooks = Object.assign(Object.create(q.prototype), i.hooks)), i.hooks.options = i, i.hooks.block = e), i.async) return (async () => {
+			let n = i.hooks ? await i.hooks.preprocess(t) : t, r = await (i.hooks ? await i.hooks.provideLexer(e) : e ? U.lex : U.lexInline)(n, i), a = i.hooks ? await i.hooks.processAllTokens(r) : r;
 			i.walkTokens && await Promise.all(this.walkTokensWithExtensions(a, i.walkTokens, i.extensions));
-			let o = await (i.hooks ? await i.hooks.provideParser(e) : e ? q.parse : q.parseInline)(a, i);
+			let o = await (i.hooks ? await i.hooks.provideParser(e) : e ? K.parse : K.parseInline)(a, i);
 			return i.hooks ? await i.hooks.postprocess(o) : o;
 		})().catch(o);
 		let l = i.hooks;
 		try {
 			var u;
 			l && (c(d, this, (u = s(d, this), ++u)), t = l.preprocess(t));
-			let n = (i.hooks ? i.hooks.provideLexer(e) : e ? W.lex : W.lexInline)(t, i);
+			let n = (i.hooks ? i.hooks.provideLexer(e) : e ? U.lex : U.lexInline)(t, i);
 			i.hooks && (n = i.hooks.processAllTokens(n)), i.walkTokens && this.walkTokensWithExtensions(n, i.walkTokens, i.extensions);
-			let r = (i.hooks ? i.hooks.provideParser(e) : e ? q.parse : q.parseInline)(n, i);
+			let r = (i.hooks ? i.hooks.provideParser(e) : e ? K.parse : K.parseInline)(n, i);
 			return i.hooks && (r = i.hooks.postprocess(r)), r;
 		} catch (e) {
 			return o(e);
@@ -1789,11 +1789,11 @@ function el(e) {
 		}
 	};
 }
-function tl(e, t) {
+function nl(e, t) {
 	return (n) => {
 		let r = n instanceof Error ? n : Error(String(n)), i = r.message + "\nPlease report this to https://github.com/markedjs/marked.";
 		if (e) {
-			let e = "<p>An error occurred:</p><pre>" + L(i, !0) + "</pre>";
+			let e = "<p>An error occurred:</p><pre>" + I(i, !0) + "</pre>";
 			return t ? Promise.resolve(e) : e;
 		}
 		try {
@@ -1803,25 +1803,25 @@ function tl(e, t) {
 		throw r;
 	};
 }
-var X = new (d = new WeakMap(), f = new WeakSet(), class {
+var Y = new (d = new WeakMap(), f = new WeakSet(), class {
 	constructor(...e) {
-		i(this, f), o(this, d, 0), n(this, "defaults", p()), n(this, "options", this.setOptions), n(this, "parse", a(f, this, el).call(this, !0)), n(this, "parseInline", a(f, this, el).call(this, !1)), n(this, "Parser", q), n(this, "Renderer", K), n(this, "TextRenderer", cc), n(this, "Lexer", W), n(this, "Tokenizer", U), n(this, "Hooks", J), this.use(...e);
+		i(this, f), o(this, d, 0), n(this, "defaults", p()), n(this, "options", this.setOptions), n(this, "parse", a(f, this, tl).call(this, !0)), n(this, "parseInline", a(f, this, tl).call(this, !1)), n(this, "Parser", K), n(this, "Renderer", G), n(this, "TextRenderer", lc), n(this, "Lexer", U), n(this, "Tokenizer", H), n(this, "Hooks", q), this.use(...e);
 	}
 	walkTokens(e, t) {
 		return this.walkTokensWithExtensions(e, t, this.defaults.extensions);
 	}
 	walkTokensWithExtensions(e, t, n) {
 		let r = [];
-		for (let i of e) switch (Y(r, t.call(this, i)), i.type) {
+		for (let i of e) switch (J(r, t.call(this, i)), i.type) {
 			case "table": {
 				let e = i;
-				for (let i of e.header) Y(r, this.walkTokensWithExtensions(i.tokens, t, n));
-				for (let i of e.rows) for (let e of i) Y(r, this.walkTokensWithExtensions(e.tokens, t, n));
+				for (let i of e.header) J(r, this.walkTokensWithExtensions(i.tokens, t, n));
+				for (let i of e.rows) for (let e of i) J(r, this.walkTokensWithExtensions(e.tokens, t, n));
 				break;
 			}
 			case "list": {
 				let e = i;
-				Y(r, this.walkTokensWithExtensions(e.items, t, n));
+				J(r, this.walkTokensWithExtensions(e.items, t, n));
 				break;
 			}
 			default: {
@@ -1829,9 +1829,9 @@ var X = new (d = new WeakMap(), f = new WeakSet(), class {
 				a ? a.forEach((i) => {
 					if (e[i]) {
 						let a = e[i].flat(1 / 0);
-						Y(r, this.walkTokensWithExtensions(a, t, n));
+						J(r, this.walkTokensWithExtensions(a, t, n));
 					}
-				}) : e.tokens && Y(r, this.walkTokensWithExtensions(e.tokens, t, n));
+				}) : e.tokens && J(r, this.walkTokensWithExtensions(e.tokens, t, n));
 			}
 		}
 		return r;
@@ -1859,10 +1859,10 @@ var X = new (d = new WeakMap(), f = new WeakSet(), class {
 				}
 				"childTokens" in e && e.childTokens && (t.childTokens[e.name] = e.childTokens);
 			}), n.extensions = t), e.renderer) {
-				let t = this.defaults.renderer || new K(this.defaults);
+				let t = this.defaults.renderer || new G(this.defaults);
 				for (let n in e.renderer) {
 					if (!(n in t) || n in Object.prototype) throw Error(`renderer '${n}' does not exist`);
-					if (lc.has(n)) continue;
+					if (uc.has(n)) continue;
 					let r = n, i = e.renderer[r];
 					if (i === void 0) continue;
 					let a = t[r];
@@ -1874,10 +1874,10 @@ var X = new (d = new WeakMap(), f = new WeakSet(), class {
 				n.renderer = t;
 			}
 			if (e.tokenizer) {
-				let t = this.defaults.tokenizer || new U(this.defaults);
+				let t = this.defaults.tokenizer || new H(this.defaults);
 				for (let n in e.tokenizer) {
 					if (!(n in t) || n in Object.prototype) throw Error(`tokenizer '${n}' does not exist`);
-					if (uc.has(n)) continue;
+					if (dc.has(n)) continue;
 					let r = n, i = e.tokenizer[r];
 					if (i === void 0) continue;
 					let a = t[r];
@@ -1889,15 +1889,15 @@ var X = new (d = new WeakMap(), f = new WeakSet(), class {
 				n.tokenizer = t;
 			}
 			if (e.hooks) {
-				let t = this.defaults.hooks || new J();
+				let t = this.defaults.hooks || new q();
 				for (let n in e.hooks) {
 					if (!(n in t) || n in Object.prototype) throw Error(`hook '${n}' does not exist`);
-					if (dc.has(n)) continue;
+					if (el.has(n)) continue;
 					let r = n, i = e.hooks[r];
 					if (i === void 0) continue;
 					let a = t[r];
-					if (J.passThroughHooks.has(n)) {
-						let e = J.passThroughHooksRespectAsync.has(n);
+					if (q.passThroughHooks.has(n)) {
+						let e = q.passThroughHooksRespectAsync.has(n);
 						t[r] = function(n) {
 							let r = (this && typeof this == "object" ? "options" in this && this.options ? this : "lexer" in this ? this.lexer?.options?.hooks : void 0 : void 0) ?? t;
 							if (e && r.options.async) return (async () => {
@@ -1923,7 +1923,7 @@ var X = new (d = new WeakMap(), f = new WeakSet(), class {
 				let t = this.defaults.walkTokens, r = e.walkTokens;
 				n.walkTokens = function(e) {
 					let n = [];
-					return Y(n, r.call(this, e)), t && Y(n, t.call(this, e)), n;
+					return J(n, r.call(this, e)), t && J(n, t.call(this, e)), n;
 				};
 			}
 			this.defaults = {
@@ -1939,42 +1939,42 @@ var X = new (d = new WeakMap(), f = new WeakSet(), class {
 		}, this;
 	}
 	lexer(e, t) {
-		return W.lex(e, t ?? this.defaults);
+		return U.lex(e, t ?? this.defaults);
 	}
 	parser(e, t) {
-		return q.parse(e, t ?? this.defaults);
+		return K.parse(e, t ?? this.defaults);
 	}
 })();
-function Z(e, t) {
-	return X.parse(e, t);
+function X(e, t) {
+	return Y.parse(e, t);
 }
-Z.options = Z.setOptions = function(e) {
-	return X.setOptions(e), Z.defaults = X.defaults, h(Z.defaults), Z;
-}, Z.getDefaults = p, Z.defaults = m, Z.use = function(...e) {
-	return X.use(...e), Z.defaults = X.defaults, h(Z.defaults), Z;
-}, Z.walkTokens = function(e, t) {
-	return X.walkTokens(e, t);
-}, Z.parseInline = function(e, t) {
-	return X.parseInline(e, t);
-}, Z.Parser = q, Z.parser = q.parse, Z.Renderer = K, Z.TextRenderer = cc, Z.Lexer = W, Z.lexer = W.lex, Z.Tokenizer = U, Z.Hooks = J, Z.parse = Z, Z.options, Z.setOptions, Z.walkTokens, Z.parseInline, q.parse, W.lex;
-var nl = "ꚠ", rl = "ꚡ", il = /\*+(?:(?:[\p{Zs}\p{Pd}\t./_+@,()]{1,2}|%20)\*+)*/gu, al = 4, ol = /^(?:[.,;:!?)\]"'”»]*(?:\s|$)|[。、，）])/, sl = /(?:^|\s)["'“«([+]?$/, cl = /^\*{6}(?: \*{4}){2,} \*{3,6}$/, ll = (e) => e.replaceAll("*", "ꙮ");
-function ul(e, t, n) {
+X.options = X.setOptions = function(e) {
+	return Y.setOptions(e), X.defaults = Y.defaults, h(X.defaults), X;
+}, X.getDefaults = p, X.defaults = m, X.use = function(...e) {
+	return Y.use(...e), X.defaults = Y.defaults, h(X.defaults), X;
+}, X.walkTokens = function(e, t) {
+	return Y.walkTokens(e, t);
+}, X.parseInline = function(e, t) {
+	return Y.parseInline(e, t);
+}, X.Parser = K, X.parser = K.parse, X.Renderer = G, X.TextRenderer = lc, X.Lexer = U, X.lexer = U.lex, X.Tokenizer = H, X.Hooks = q, X.parse = X, X.options, X.setOptions, X.walkTokens, X.parseInline, K.parse, U.lex;
+var rl = "ꚠ", il = "ꚡ", al = /\*+(?:(?:[\p{Zs}\p{Pd}\t./_+@,()]{1,2}|%20)\*+)*/gu, ol = 4, sl = /^(?:[.,;:!?)\]"'”»]*(?:\s|$)|[。、，）])/, cl = /(?:^|\s)["'“«([+]?$/, ll = /^\*{6}(?: \*{4}){2,} \*{3,6}$/, ul = (e) => e.replaceAll("*", "ꙮ");
+function dl(e, t, n) {
 	if (e === "*" && !t.trim()) return e;
-	if (cl.test(e)) return `**${ll(e.slice(2, -2))}**`;
-	let r = e.includes("*".repeat(al)), i = (t.replace(/^\s*\* /, "").match(/\*+/g)?.length ?? 0) % 2 == 1, a = !sl.test(t.slice(-2)) && (!r || i), o = !ol.test(n) && !(r && /^\p{Nd}/u.test(n)), s = a && /^\*{1,3}(?!\*)/.exec(e)?.[0] || "", c = o && /(?:^|[^*])(\*{1,3})$/.exec(e.slice(s.length))?.[1] || "", l = e.slice(s.length, e.length - c.length);
+	if (ll.test(e)) return `**${ul(e.slice(2, -2))}**`;
+	let r = e.includes("*".repeat(ol)), i = (t.replace(/^\s*\* /, "").match(/\*+/g)?.length ?? 0) % 2 == 1, a = !cl.test(t.slice(-2)) && (!r || i), o = !sl.test(n) && !(r && /^\p{Nd}/u.test(n)), s = a && /^\*{1,3}(?!\*)/.exec(e)?.[0] || "", c = o && /(?:^|[^*])(\*{1,3})$/.exec(e.slice(s.length))?.[1] || "", l = e.slice(s.length, e.length - c.length);
 	if (!r && (s || c) && (l.match(/\*+/g)?.length ?? 0) < 2) return e;
-	let u = !i && !s && /^[ .-]?\p{Nd}[\p{Nd} ]{2,3}\p{Nd}(\*{1,3})(?![*\p{L}\p{N}])/u.exec(n)?.[1] || "", d = l.startsWith(u + "*".repeat(al)) ? u : "";
-	return s + d + ll(l.slice(d.length)) + c;
-}
-function dl(e) {
-	let t = "";
-	for (let { 0: n, index: r } of e.matchAll(il)) t += e.slice(t.length, r), t += t.endsWith("\\") ? n : ul(n, t, e.slice(r + n.length));
-	return t + e.slice(t.length);
+	let u = !i && !s && /^[ .-]?\p{Nd}[\p{Nd} ]{2,3}\p{Nd}(\*{1,3})(?![*\p{L}\p{N}])/u.exec(n)?.[1] || "", d = l.startsWith(u + "*".repeat(ol)) ? u : "";
+	return s + d + ul(l.slice(d.length)) + c;
 }
 function eu(e) {
-	return tu(e) === e ? e.replace(/\b[A-Za-z]:\\\S*|¯\\_/g, (e) => e.replaceAll("\\", nl)).replace(/__[a-z]+__(?=\.[a-z]|\()/g, (e) => e.replaceAll("_", rl)).split("\n").map(dl).join("\n") : null;
+	let t = "";
+	for (let { 0: n, index: r } of e.matchAll(al)) t += e.slice(t.length, r), t += t.endsWith("\\") ? n : dl(n, t, e.slice(r + n.length));
+	return t + e.slice(t.length);
 }
-var tu = (e) => e.replaceAll("ꙮ", "*").replaceAll(nl, "\\").replaceAll(rl, "_"), nu = 1e3, ru = 16, iu = RegExp("^(?:https?://|www\\.)[!#-;=?-_a-~ꙮ]+", "i"), Q = () => void 0, au = class extends U {
+function tu(e) {
+	return Z(e) === e ? e.replace(/\b[A-Za-z]:\\\S*|¯\\_/g, (e) => e.replaceAll("\\", rl)).replace(/__[a-z]+__(?=\.[a-z]|\()/g, (e) => e.replaceAll("_", il)).split("\n").map(eu).join("\n") : null;
+}
+var Z = (e) => e.replaceAll("ꙮ", "*").replaceAll(rl, "\\").replaceAll(il, "_"), nu = 1e3, ru = 16, iu = RegExp("^(?:https?://|www\\.)[!#-;=?-_a-~ꙮ]+", "i"), au = /^\s*# +\d+(?:\s|$)/, ou = "*_`[]()#+-.!", Q = () => void 0, su = class extends H {
 	constructor(...e) {
 		super(...e), this.code = Q, this.blockquote = Q, this.html = Q, this.def = Q, this.table = Q, this.lheading = Q, this.tag = Q, this.reflink = Q, this.del = Q;
 	}
@@ -2001,18 +2001,21 @@ var tu = (e) => e.replaceAll("ꙮ", "*").replaceAll(nl, "\\").replaceAll(rl, "_"
 		} : super.emStrong(e, t, n);
 		return a?.raw.includes("****") ? void 0 : a;
 	}
-};
+}, cu = (e) => new U({
+	gfm: !0,
+	tokenizer: new su()
+}).lex(e);
 function $(e, t) {
 	if (t > ru) throw RangeError("Markdown is nested too deeply");
 	let n = [];
-	for (let r of e.flatMap((e) => su(e, t + 1))) {
+	for (let r of e.flatMap((e) => uu(e, t + 1))) {
 		let e = n.at(-1);
 		typeof r == "string" && typeof e == "string" ? n[n.length - 1] = e + r : n.push(r);
 	}
 	return n;
 }
-var ou = ({ title: e }) => e ? [` (${e})`] : [];
-function su(e, t) {
+var lu = ({ title: e }) => e ? [` (${e})`] : [];
+function uu(e, t) {
 	switch (e.type) {
 		case "space": return [];
 		case "paragraph": return [{
@@ -2023,7 +2026,7 @@ function su(e, t) {
 			tag: "hr",
 			children: []
 		}];
-		case "heading": return /^\s*# +\d+(?:\s|$)/.test(e.raw) ? [{
+		case "heading": return au.test(e.raw) ? [{
 			tag: "p",
 			children: [e.raw.trim()]
 		}] : [{
@@ -2047,26 +2050,26 @@ function su(e, t) {
 			children: [e.lang?.includes(" ") ? `${e.lang}
 ${e.text}` : e.text]
 		}];
-		case "list": return [lu(e, t)];
+		case "list": return [ed(e, t)];
 		case "link": return e.href && e.text ? [{
 			tag: "a",
 			href: e.href,
 			children: $(e.tokens, t)
-		}, ...ou(e)] : [e.raw];
+		}, ...lu(e)] : [e.raw];
 		case "image": return [{
 			tag: "a",
 			href: e.href,
 			children: [e.text || e.href]
-		}, ...ou(e)];
+		}, ...lu(e)];
 		case "text": return e.tokens ? $(e.tokens, t) : [e.raw];
-		case "escape": return ["*_`[]()#+-.!".includes(e.text) ? e.text : e.raw];
+		case "escape": return [ou.includes(e.text) ? e.text : e.raw];
 		case "br": return ["\n"];
 		default: return [e.raw];
 	}
 }
-var cu = new RegExp(String.raw`^\s*(?:[-+] +[\p{Nd}\p{Sc}]|\+ +[(${"ꙮ"}])`, "u");
-function lu({ ordered: e, items: t, raw: n }, r) {
-	if (t.length === 1 && !t[0]?.text || t.every((e) => cu.test(e.raw) && (t.length === 1 || e.raw.trimStart().startsWith("+")))) return {
+var du = new RegExp(String.raw`^\s*(?:[-+] +[\p{Nd}\p{Sc}]|\+ +[(${"ꙮ"}])`, "u");
+function ed({ ordered: e, items: t, raw: n }, r) {
+	if (t.length === 1 && !t[0]?.text || t.every((e) => du.test(e.raw) && (t.length === 1 || e.raw.trimStart().startsWith("+")))) return {
 		tag: "p",
 		children: [n]
 	};
@@ -2081,26 +2084,62 @@ function lu({ ordered: e, items: t, raw: n }, r) {
 		children: i
 	};
 }
-var uu = (e) => typeof e == "string" || e.tag === "p" && e.children.every((e) => typeof e == "string");
-function du(e) {
-	return typeof e == "string" ? tu(e) : {
+var td = (e) => typeof e == "string" || e.tag === "p" && e.children.every((e) => typeof e == "string");
+function nd(e) {
+	return typeof e == "string" ? Z(e) : {
 		...e,
-		children: e.children.map(du),
-		...e.href ? { href: tu(e.href) } : {}
+		children: e.children.map(nd),
+		...e.href ? { href: Z(e.href) } : {}
 	};
 }
-function ed(e) {
+function rd(e) {
 	if ((e.match(/[*_`[]|(?:[-+]|\d[.)])\s/g)?.length ?? 0) > nu) return null;
-	let t = eu(e);
+	let t = tu(e);
 	if (t === null || /^[\s-]*$/.test(e)) return null;
 	try {
-		let e = $(new W({
-			gfm: !0,
-			tokenizer: new au()
-		}).lex(t), 0);
-		return e.every(uu) && !/\\[*_`[]/.test(t) ? null : e.map(du);
+		let e = $(cu(t), 0);
+		return e.every(td) && !/\\[*_`[]/.test(t) ? null : e.map(nd);
 	} catch {
 		return null;
 	}
 }
-export { ed as parse };
+function id(e, t, n, r) {
+	let [i, a, o] = [
+		"",
+		0,
+		0
+	], s = (t) => {
+		let c = ad(t, n, r), l = t.type === "list" ? t.items : "tokens" in t ? t.tokens : void 0;
+		if (c === null && l?.length) {
+			for (let e of l) s(e);
+			return;
+		}
+		let u = c === null ? t.raw : t.raw.trim(), d = e.indexOf(u, o);
+		d < 0 || (o = d + u.length, c !== null && ([i, a] = [i + e.slice(a, d) + c, o]));
+	};
+	for (let e of t) s(e);
+	return i + e.slice(a);
+}
+function ad(e, t, n) {
+	let r = (e, n) => t === "whatsapp" ? e + n + e : n, i = (e, r = n) => id(e.text, e.tokens, t, r);
+	switch (e.type) {
+		case "heading":
+		case "strong": return !e.text || au.test(e.raw) ? null : r(n ? "" : "*", i(e, !0));
+		case "em": return r("_", i(e));
+		case "codespan": return t === "whatsapp" ? null : e.text;
+		case "code": return e.lang?.includes(" ") ? null : r("```", e.text);
+		case "link":
+		case "image": {
+			if (!/^!?\[/.test(e.raw) || !e.href || e.type === "link" && !e.text) return null;
+			let t = e.href.replace(/^mailto:/, "");
+			return (e.text && e.text !== t ? `${i(e)} (${t})` : t) + lu(e).join("");
+		}
+		case "escape": return ou.includes(e.text) ? e.text : null;
+		default: return null;
+	}
+}
+function od(e, t) {
+	let n = rd(e) && tu(e);
+	return n ? Z(id(n, cu(n), t, !1)) : e;
+}
+export { rd as parse, od as toMarkup };

@@ -857,51 +857,12 @@ var ur = {
 	"file.again": "Retry",
 	"file.open": "Open {file}",
 	"file.save": "Download",
-	"file.remove": "Delete {file}",
+	"file.options": "Options for {file}",
 	"file.sure": "Delete for everyone?",
 	"file.gone": "{file} was deleted",
 	"file.trouble": "This file cannot be opened right now.",
-	"form.hello": "How can we help?",
-	"form.question": "Your question",
-	"form.name": "Your name",
 	"form.optional": "optional",
 	"form.choose": "Select an option",
-	"form.missing": "This field is required",
-	"form.email": "Enter a valid email address",
-	"form.start": "Start chat",
-	"form.closed": "We are currently closed",
-	"form.opens": "We open again on {day} at {time}",
-	"form.opensToday": "We open again today at {time}",
-	"line.connecting": "Connecting…",
-	"line.connected": "Connected",
-	"line.reconnecting": "Connection lost. Your messages will be sent when it is restored.",
-	"line.ended": "Ended",
-	"line.here": "online",
-	"wait.place": "You are number {count} in the queue",
-	"wait.estimate": "Estimated wait: about {count} min",
-	"wait.moment": "One moment, please",
-	"wait.more": "You keep your position if you close this page. You can add details while you wait.",
-	"idle.left": {
-		one: "Are you still there? This chat will close in {count} second unless you reply.",
-		other: "Are you still there? This chat will close in {count} seconds unless you reply."
-	},
-	"idle.over": "This chat is closing.",
-	"menu.open": "Menu",
-	"menu.close": "Close",
-	"menu.save": "Download transcript",
-	"menu.sound": "Sound",
-	"menu.end": "End chat",
-	"menu.new": "Start a new chat",
-	"peek.open": "Open chat",
-	"copy.title": "Chat transcript, {day}",
-	"notify.button": "Notify me",
-	"notify.ask": "Get a notification when we reply while you are away.",
-	"notify.done": "Notifications are on.",
-	"notify.failed": "Notifications could not be turned on. Check your browser settings.",
-	"emails.button": "Unsubscribe",
-	"emails.ask": "Stop emails about new messages in this chat?",
-	"emails.done": "You will get no more emails about this chat.",
-	"emails.failed": "This link is no longer valid.",
 	"refused.tooLong": "This message is too long. Shorten it and try again.",
 	"refused.text": "This text contains characters that cannot be sent. Edit it and try again.",
 	"refused.ended": "Not sent because the chat has ended.",
@@ -923,7 +884,31 @@ var ur = {
 	"fa",
 	"he",
 	"ur"
-], fr = [], pr = (e) => `⁨${e}⁩`;
+], fr = [], U = (e) => `⁨${e}⁩`;
+function pr(e, t = {}) {
+	let n = z({
+		code: "en",
+		texts: e
+	});
+	return fr.push(async (r) => {
+		let i = t[r];
+		n.value = i ? {
+			code: r,
+			texts: (await i()).default
+		} : {
+			code: "en",
+			texts: e
+		};
+	}), (t, r = {}) => {
+		let { code: i, texts: a } = n.value, o = a[t] ?? e[t];
+		return function(e, t, n) {
+			return e.replace(/\{(\w+)\}/g, (e, r) => {
+				let i = t[r];
+				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
+			});
+		}(typeof o == "object" ? mr(o, i, r) : String(o), r, i);
+	};
+}
 function mr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
@@ -955,7 +940,7 @@ var gr = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, U = function(e, t, n) {
+}, W = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1004,41 +989,18 @@ var gr = (function() {
 		return e().catch(i);
 	});
 }, ii = {
-	ar: () => U(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => U(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => U(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => U(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => U(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => U(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => U(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => U(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => U(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => U(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => U(() => import("./customer-zh.js"), [], import.meta.url)
-}, ai = ["en", ...Object.keys(ii)], W = function(e, t = {}) {
-	let n = z({
-		code: "en",
-		texts: e
-	});
-	return fr.push(async (r) => {
-		let i = t[r];
-		n.value = i ? {
-			code: r,
-			texts: (await i()).default
-		} : {
-			code: "en",
-			texts: e
-		};
-	}), (t, r = {}) => {
-		let { code: i, texts: a } = n.value, o = a[t] ?? e[t];
-		return function(e, t, n) {
-			return e.replace(/\{(\w+)\}/g, (e, r) => {
-				let i = t[r];
-				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
-			});
-		}(typeof o == "object" ? mr(o, i, r) : String(o), r, i);
-	};
-}(ur, ii), oi = [
+	ar: () => W(() => import("./ar.js"), [], import.meta.url),
+	de: () => W(() => import("./de.js"), [], import.meta.url),
+	es: () => W(() => import("./es.js"), [], import.meta.url),
+	fr: () => W(() => import("./fr.js"), [], import.meta.url),
+	it: () => W(() => import("./it.js"), [], import.meta.url),
+	ja: () => W(() => import("./ja.js"), [], import.meta.url),
+	nl: () => W(() => import("./nl.js"), [], import.meta.url),
+	pl: () => W(() => import("./pl.js"), [], import.meta.url),
+	pt: () => W(() => import("./pt.js"), [], import.meta.url),
+	tr: () => W(() => import("./tr.js"), [], import.meta.url),
+	zh: () => W(() => import("./zh.js"), [], import.meta.url)
+}, ai = ["en", ...Object.keys(ii)], G = pr(ur, ii), oi = [
 	"byte",
 	"kilobyte",
 	"megabyte",
@@ -1079,14 +1041,14 @@ var ci = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, li = ({ code: e, limit: t = 0 }) => W(e && ci[e] || "refused.other", { size: si(t) }), ui = new Map();
+}, li = ({ code: e, limit: t = 0 }) => G(e && ci[e] || "refused.other", { size: si(t) }), ui = new Map();
 function di(e, t) {
 	let n = `${H.value} ${e}`, r = ui.get(n);
 	if (r) return r;
 	let i = new Intl.DateTimeFormat(H.value, t);
 	return ui.set(n, i), i;
 }
-var G = (e) => di("time", {
+var K = (e) => di("time", {
 	hour: "numeric",
 	minute: "2-digit"
 }).format(new Date(e)), fi = (e) => di("full", {
@@ -1113,40 +1075,54 @@ function mi(e, t = Date.now()) {
 		year: "numeric"
 	}).format(new Date(e));
 }
+var hi = {
+	day: 86400,
+	hour: 3600,
+	minute: 60,
+	second: 1
+};
+function gi(e) {
+	let [t, n] = Object.entries(hi).find(([, t]) => e % t === 0) ?? ["second", 1];
+	return new Intl.NumberFormat(H.value, {
+		style: "unit",
+		unit: t,
+		unitDisplay: "long"
+	}).format(e / n);
+}
 // src/transport/base.ts
-var hi = import.meta.url, gi = new URL("..", hi);
-function _i() {
+var _i = import.meta.url, ea = new URL("..", _i);
+function ta() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var ea = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ta = (e) => new Promise((t) => setTimeout(t, e)), na = {
+var na = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ra = (e) => new Promise((t) => setTimeout(t, e)), ia = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (na.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (ia.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + na.skew;
+		return Date.now() + ia.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - na.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - ia.now()) / 1e3));
 	}
-}, ra = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
+}, aa = (e) => e === 0 || e === 429 || e >= 500, q = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return ra(this.status);
+		return aa(this.status);
 	}
 };
-function ia(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, gi);
+function oa(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, ea);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function aa(e, t = {}) {
+async function sa(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(ia(s, t), {
+		c = await fetch(oa(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1157,9 +1133,9 @@ async function aa(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new K(0);
+		throw new q(0);
 	}
-	na.sync(c.headers.get("Date"));
+	ia.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1168,24 +1144,24 @@ async function aa(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new K(c.status, u, c.headers.get("Retry-After"));
+	throw new q(c.status, u, c.headers.get("Retry-After"));
 }
-var q = aa;
-async function oa(e, t = () => {}) {
+var J = sa;
+async function ca(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof K) || !e.retryable) throw e;
-		t(e), await ta(Math.max(e.retryAfterMs, ea(n)));
+		if (!(e instanceof q) || !e.retryable) throw e;
+		t(e), await ra(Math.max(e.retryAfterMs, na(n)));
 	}
 }
 // src/transport/watchdog.ts
-var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
+var la = 200, ua = 4e3, da = 4, fa = 4, pa = 5e3, ma = class {
 	constructor(e) {
 		this.responseTime = 0, this.backoff = 1, this.refilledAt = 0, this.silentSince = 0, this.unanswered = 0, this.timedWrite = null, this.probe = null, this.jitter = 1 + e / 4;
 	}
 	get delay() {
-		return Math.min(ca, Math.max(sa, la * this.responseTime) * this.backoff) * this.jitter;
+		return Math.min(ua, Math.max(la, da * this.responseTime) * this.backoff) * this.jitter;
 	}
 	connected(e, t) {
 		this.measure(e, t), this.silentSince = t, this.unanswered = 0, this.timedWrite = this.probe = null;
@@ -1202,7 +1178,7 @@ var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
 	}
 	poll(e, t) {
 		let { probe: n, delay: r } = this;
-		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > ua ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
+		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > fa ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
 			sentAt: t,
 			nextAt: t + r,
 			tries: 0
@@ -1210,20 +1186,20 @@ var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
 	}
 	spend(e) {
 		let t = Math.max(this.refilledAt, e);
-		return t - e > 3 * da ? !1 : (this.refilledAt = t + da, !0);
+		return t - e > 3 * pa ? !1 : (this.refilledAt = t + pa, !0);
 	}
 	measure(e, t) {
-		e !== null && (this.responseTime += (Math.min(ca, t - e) - this.responseTime) / 4);
+		e !== null && (this.responseTime += (Math.min(ua, t - e) - this.responseTime) / 4);
 	}
-}, pa = {
+}, ha = {
 	visible: 1500,
 	hidden: 25e3
-}, ma = {
+}, ga = {
 	after: 15e3,
 	longest: 3e3
-}, ha = class {
+}, _a = class {
 	constructor(e) {
-		this.lastReceivedAt = 0, this.watchdog = new fa(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
+		this.lastReceivedAt = 0, this.watchdog = new ma(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
 			document.visibilityState === "visible" && this.probe();
 		}, this.options = e;
 	}
@@ -1246,7 +1222,7 @@ var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
 		this.socket && this.drop();
 	}
 	get pingAfter() {
-		return document.hidden ? pa.hidden : this.options.pingAfterMs ?? pa.visible;
+		return document.hidden ? ha.hidden : this.options.pingAfterMs ?? ha.visible;
 	}
 	schedule() {
 		clearTimeout(this.timer), this.opened && (this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now()));
@@ -1256,7 +1232,7 @@ var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
 		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.second = this.createSocket()), this.schedule();
 	}
 	createSocket() {
-		let e = performance.now(), t = new URL(this.options.path(), gi);
+		let e = performance.now(), t = new URL(this.options.path(), ea);
 		t.protocol = t.protocol.replace("http", "ws");
 		let { token: n } = this.options, r = new WebSocket(t, ["holdfast.v1", `bearer.${typeof n == "string" ? n : n()}`]);
 		return r.onopen = () => this.onOpen(r, e), r;
@@ -1284,18 +1260,18 @@ var sa = 200, ca = 4e3, la = 4, ua = 4, da = 5e3, fa = class {
 		this.socket = null, this.opened = !1, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
 	}
 	idleDelay() {
-		return this.attempt === 1 && Date.now() - this.lastActiveAt > ma.after ? Math.random() * ma.longest : 0;
+		return this.attempt === 1 && Date.now() - this.lastActiveAt > ga.after ? Math.random() * ga.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened, n = t && this.options.busy() && this.watchdog.spend(performance.now());
 		if (this.closeSocket(), t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), ea(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), na(this.attempt) + this.idleDelay()));
 	}
-}, ga = 3e3, _a = (e) => `${e.seq} ${e.at} ${e.type}`, eo = 0;
-function to() {
-	return eo = Math.max(eo + 1, Date.now() * 1e3);
+}, eo = 3e3, to = (e) => `${e.seq} ${e.at} ${e.type}`, no = 0;
+function ro() {
+	return no = Math.max(no + 1, Date.now() * 1e3);
 }
-var no = class {
+var io = class {
 	constructor(e) {
 		this.seq = 0, this.live = !1, this.inFlight = null, this.fingerprints = new Map(), this.unverified = !1, this.verifyFailed = !1, this.options = e;
 		let { name: t, store: n } = e;
@@ -1311,22 +1287,22 @@ var no = class {
 		return this.unverified = this.seq > 0 && !this.verifyFailed, this.verifyFailed = !1, e;
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === _a(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === to(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, _a(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, to(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? _i()
+			id: e.id ?? ta()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: to(),
+			n: ro(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1336,7 +1312,7 @@ var no = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, ga), this.sendNext();
+		}, eo), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1355,7 +1331,7 @@ var no = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		ra(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		aa(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1395,7 +1371,7 @@ var no = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function ro(e, t) {
+function ao(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1404,18 +1380,18 @@ function ro(e, t) {
 	return !0;
 }
 // src/transport/customer.ts
-var io = {
+var oo = {
 	send: "POST /v1/sessions/{session}/messages",
 	notice: "POST /v1/sessions/{session}/notices",
 	typing: "POST /v1/sessions/{session}/typing",
 	data: "POST /v1/sessions/{session}/data",
 	leave: "POST /v1/sessions/{session}/leave",
 	close: "POST /v1/sessions/{session}/close"
-}, ao = class {
+}, so = class {
 	constructor(e) {
 		this.polling = !1, this.pollLoop = 0, this.stopped = !1;
 		let { thread: t, onState: n, onEnd: r } = e;
-		this.options = e, this.socket = new ha({
+		this.options = e, this.socket = new _a({
 			path: () => `v1/sessions/${e.session}/ws?from=${t.from}`,
 			token: e.token,
 			onFrame: (e) => this.receive(e),
@@ -1446,10 +1422,10 @@ var io = {
 		this.polling ? this.post(e) : this.socket.send(e);
 	}
 	receive(e) {
-		e.typing ? this.options.onTyping(e.typing) : ro(this.options.thread, e);
+		e.typing ? this.options.onTyping(e.typing) : ao(this.options.thread, e);
 	}
 	async onLost(e) {
-		if (this.polling) return ta(3e4).then(() => !0);
+		if (this.polling) return ra(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1459,7 +1435,7 @@ var io = {
 		return this.poll(), !0;
 	}
 	stopIfFatal(e) {
-		return !(e instanceof K) || ![
+		return !(e instanceof q) || ![
 			401,
 			403,
 			404,
@@ -1471,7 +1447,7 @@ var io = {
 			from: n.seq,
 			wait: e,
 			limit: 500
-		}, a = await q("GET /v1/sessions/{session}/events", {
+		}, a = await J("GET /v1/sessions/{session}/events", {
 			token: r,
 			path: { session: t },
 			query: i,
@@ -1489,7 +1465,7 @@ var io = {
 				await this.fetch(20), e = 0;
 			} catch (r) {
 				if (this.stopIfFatal(r) || n !== this.pollLoop) return;
-				e += 1, t("reconnecting"), await ta(ea(e));
+				e += 1, t("reconnecting"), await ra(na(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
@@ -1497,7 +1473,7 @@ var io = {
 	async post(e, t = !1) {
 		let { session: n, thread: r, token: i } = this.options, { op: a, ...o } = e, { id: s } = o, { watchdog: c } = this.socket, l = performance.now(), u = () => this.polling && r.outbox.some((e) => e.frame.id === s && e.state === "sending"), d = setTimeout(() => !t && u() && c.spend(performance.now()) && this.post(e, !0), 2 * c.delay);
 		try {
-			let e = await aa(io[a] ?? "", {
+			let e = await sa(oo[a] ?? "", {
 				token: i,
 				path: { session: n },
 				body: o
@@ -1507,7 +1483,7 @@ var io = {
 				id: s
 			});
 		} catch (e) {
-			if (!s || t || !(e instanceof K)) return;
+			if (!s || t || !(e instanceof q)) return;
 			let { status: n, code: i, message: a, retryAfterMs: o } = e;
 			r.reject({
 				...e.details,
@@ -1521,22 +1497,22 @@ var io = {
 			clearTimeout(d);
 		}
 	}
-}, oo = [
+}, co = [
 	1e3,
 	2e3,
 	2e3
 ];
-function so(e) {
+function lo(e) {
 	let t = 0;
 	return () => {
 		let n;
 		return new Promise((r, i) => {
 			let a = () => {
-				let e = oo[t];
+				let e = co[t];
 				e && (n = setTimeout(o, e * (1 + Math.random() / 4)));
 			}, o = () => {
 				t += 1, e().then(r, (e) => {
-					e instanceof K && e.retryable || i(e);
+					e instanceof q && e.retryable || i(e);
 				}), a();
 			};
 			e().then(r, i), a();
@@ -1544,7 +1520,7 @@ function so(e) {
 	};
 }
 // src/transport/store.ts
-function co() {
+function uo() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1556,14 +1532,14 @@ function co() {
 		}
 	};
 }
-var lo = class {
+var fo = class {
 	constructor(e, t) {
 		this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = co();
+			n = uo();
 		}
 		this.area = n;
 	}
@@ -1585,36 +1561,36 @@ var lo = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, uo = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function fo(e) {
+}, po = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function mo(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-function po(e, t) {
-	let [n, r] = [fo(e), fo(t)].sort((e, t) => t - e);
+function ho(e, t) {
+	let [n, r] = [mo(e), mo(t)].sort((e, t) => t - e);
 	return (n + .05) / (r + .05);
 }
-var mo = [
+var go = [
 	255,
 	255,
 	255
-], ho = [
+], _o = [
 	0,
 	0,
 	0
-], go = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function _o(e, t) {
-	let n = fo(t) > .4 ? ho : mo;
+], es = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function ts(e, t) {
+	let n = mo(t) > .4 ? _o : go;
 	for (let r = 0; r < 1; r += .04) {
-		let i = go(e, n, r);
-		if (po(i, t) >= 4.6) return i;
+		let i = es(e, n, r);
+		if (ho(i, t) >= 4.6) return i;
 	}
 	return n;
 }
-function es(e, t) {
+function ns(e, t) {
 	let n = function(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
@@ -1624,39 +1600,39 @@ function es(e, t) {
 		31,
 		41,
 		44
-	] : mo, i = _o(n, r), a = _o(n, mo), o = po(i, mo) >= 4.5 ? mo : ho;
+	] : go, i = ts(n, r), a = ts(n, go), o = ho(i, go) >= 4.5 ? go : _o;
 	return {
-		"--accent": uo(i),
-		"--on-accent": uo(o),
-		"--call": uo(a),
-		"--on-call": uo(mo),
-		"--mine": uo(go(n, r, .84))
+		"--accent": po(i),
+		"--on-accent": po(o),
+		"--call": po(a),
+		"--on-call": po(go),
+		"--mine": po(es(n, r, .84))
 	};
 }
 // src/chat/asked.ts
-var ts = new URLSearchParams(location.search), ns = new URLSearchParams(location.hash.slice(1)), rs = ns.get("invitation"), is = ns.get("session");
-function as(e) {
-	let t = ns.get(e);
-	return is && t ? {
-		session: is,
+var rs = new URLSearchParams(location.search), is = new URLSearchParams(location.hash.slice(1)), as = is.get("invitation"), os = is.get("session");
+function ss(e) {
+	let t = is.get(e);
+	return os && t ? {
+		session: os,
 		token: t
 	} : null;
 }
-var J = {
-	service: ts.get("service") || "support",
-	title: ts.get("title") ?? "",
-	language: ts.get("language") ?? "",
-	accent: ts.get("accent") ?? "",
-	theme: ts.get("theme") ?? "",
-	invited: rs && is ? {
-		invitation: rs,
-		session: is
+var Y = {
+	service: rs.get("service") || "support",
+	title: rs.get("title") ?? "",
+	language: rs.get("language") ?? "",
+	accent: rs.get("accent") ?? "",
+	theme: rs.get("theme") ?? "",
+	invited: as && os ? {
+		invitation: as,
+		session: os
 	} : null,
-	resume: as("resume"),
-	unsubscribe: as("unsubscribe"),
-	notify: ns.has("notify")
-}, os = window.parent !== window, ss = Symbol.for("pv"), cs = 0;
-function Y(t, n, r, i, a, o) {
+	resume: ss("resume"),
+	unsubscribe: ss("unsubscribe"),
+	notify: is.has("notify")
+}, cs = [Y.language.replace("_", "-"), ...navigator.languages].filter(Boolean), ls = window.parent !== window, us = Symbol.for("pv"), ds = 0;
+function X(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
 	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
@@ -1670,39 +1646,39 @@ function Y(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ss,
-		__v: --cs,
+		constructor: us,
+		__v: --ds,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/icons.tsx
-var X = (e) => ({ size: t, mirror: n, class: r }) => Y("svg", {
+var Z = (e) => ({ size: t, mirror: n, class: r }) => X("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), ls = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), us = X(() => Y("path", {
+}), fs = Z(() => X("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ps = Z(() => X("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), ds = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), fs = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ps = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ms = X(() => Y(x, { children: [Y("circle", {
+})), ms = Z(() => X("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hs = Z(() => X("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gs = Z(() => X("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), _s = Z(() => X(x, { children: [X("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), hs = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), gs = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), _s = X(() => Y(x, { children: [Y("circle", {
+}), X("path", { d: "M8 4.8V8l2.2 1.4" })] })), ec = Z(() => X("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), tc = Z(() => X("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), nc = Z(() => X(x, { children: [X("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ec = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), tc = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), nc = X(() => Y("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), rc = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ic = X(() => Y(x, { children: [Y("rect", {
+}), X("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), rc = Z(() => X("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ic = Z(() => X("path", { d: "M4 4l8 8M12 4l-8 8" })), ac = Z(() => X("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), oc = Z(() => X("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), sc = Z(() => X(x, { children: [X("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), ac = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), oc = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), X("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), cc = Z(() => X("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), lc = Z(() => X("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), uc = Z(() => X("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/ui/index.tsx
-function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
+function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1713,57 +1689,57 @@ function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		"aria-label": i,
 		title: i
 	} : {};
-	return Y("button", {
+	return X("button", {
 		type: "button",
 		class: `button ${c}`,
 		...l,
 		...s,
-		children: [r && Y(r, {}), a]
+		children: [r && X(r, {}), a]
 	});
 }
-function sc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function dc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = it(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
 		"aria-invalid": n ? !0 : void 0
 	};
-	return Y("div", {
+	return X("div", {
 		class: "labelled",
 		children: [
-			Y("label", {
+			X("label", {
 				class: "label",
 				for: u,
 				children: [
 					e,
 					" ",
-					t && Y("span", {
+					t && X("span", {
 						class: "soft",
 						children: t
 					})
 				]
 			}),
-			i ? Y("select", {
+			i ? X("select", {
 				...f,
 				...c,
-				children: [a !== void 0 && Y("option", {
+				children: [a !== void 0 && X("option", {
 					value: "",
 					children: a
-				}), i.map((e) => Y("option", {
+				}), i.map((e) => X("option", {
 					value: e.value,
 					children: e.label
 				}, e.value))]
-			}) : r ? Y("textarea", {
+			}) : r ? X("textarea", {
 				rows: r,
 				dir: "auto",
 				...f,
 				...c
-			}) : Y("input", {
+			}) : X("input", {
 				dir: "auto",
 				...f,
 				...c
 			}),
-			n && Y("p", {
+			n && X("p", {
 				class: "trouble",
 				id: d,
 				children: n
@@ -1771,22 +1747,22 @@ function sc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function cc({ name: e, highlighted: t, icon: n, class: r }) {
+function fc({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
-	return Y("span", {
+	return X("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
 		"aria-hidden": "true",
-		children: n ? Y(n, {}) : i
+		children: n ? X(n, {}) : i
 	});
 }
 // src/conversation/composer/typing.ts
-var lc = 1e3, uc = 5e3, dc = class {
+var pc = 1e3, mc = 5e3, hc = class {
 	constructor(e) {
 		this.sentAt = -1e3, this.isOn = !1, this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), uc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + lc - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), mc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + pc - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -1794,20 +1770,20 @@ var lc = 1e3, uc = 5e3, dc = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, fc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function pc(e) {
+}, gc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function _c(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = F(() => new dc((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = F(() => new hc((e, t) => l.current?.(e, t)), []), d = t.value;
 	rt(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), fc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), gc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
 	};
-	return Y("form", {
+	return X("form", {
 		id: e.formId,
 		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
@@ -1815,15 +1791,15 @@ function pc(e) {
 		},
 		children: [
 			a,
-			Y("textarea", {
+			X("textarea", {
 				ref: c,
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? W("write.label"),
-				placeholder: e.hint ?? W("write.hint"),
+				"aria-label": e.label ?? G("write.label"),
+				placeholder: e.hint ?? G("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1837,45 +1813,45 @@ function pc(e) {
 					i?.(e) || e.key !== "Enter" || e.shiftKey || e.isComposing || e.keyCode === 229 || (e.preventDefault(), f());
 				}
 			}),
-			o ?? Y(Z, {
+			o ?? X(Q, {
 				type: "submit",
 				primary: !0,
-				iconLabel: W("write.send"),
-				icon: rc,
+				iconLabel: G("write.send"),
+				icon: oc,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var mc = new Map(), hc = new lo("sessionStorage", "holdfast.tab.");
-function gc(e, t) {
-	let n = e.prefix + t, r = mc.get(n);
+var el = new Map(), tl = new fo("sessionStorage", "holdfast.tab.");
+function nl(e, t) {
+	let n = e.prefix + t, r = el.get(n);
 	if (r) return r;
-	let i = z(hc.get(n) ?? e.get(t) ?? "");
+	let i = z(tl.get(n) ?? e.get(t) ?? "");
 	return B(() => {
-		hc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), mc.set(n, i), i;
+		tl.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), el.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function _c({ type: e, items: t }) {
+function rl({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function el(e, { picked: t = [], values: n = {} }) {
-	let r = _c(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function il(e, { picked: t = [], values: n = {} }) {
+	let r = rl(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function tl(e, { items: t }) {
+function al(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function nl(e, t) {
+function ol(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1884,13 +1860,13 @@ function nl(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var rl = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, il = String.raw`\p{sc=Latin}\d`, al = `[${il}-]{1,63}`, ol = String.raw`[${il}][${il}._%+'-]{0,63}@(?:${al}\.){1,8}\p{sc=Latin}{2,24}`, sl = RegExp(`(${rl})|${ol}`, "giu"), cl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ll = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${cl}`, "iu"), ul = 200, dl = {
+var sl = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, cl = String.raw`\p{sc=Latin}\d`, ll = `[${cl}-]{1,63}`, ul = String.raw`[${cl}][${cl}._%+'-]{0,63}@(?:${ll}\.){1,8}\p{sc=Latin}{2,24}`, dl = RegExp(`(${sl})|${ul}`, "giu"), fl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, pl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${fl}`, "iu"), ml = 200, hl = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function fl(e) {
-	let t = ll.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function gl(e) {
+	let t = pl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1898,12 +1874,12 @@ function fl(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : dl[r] && i.pop()?.bracket !== dl[r] && (n = t);
+		}) : hl[r] && i.pop()?.bracket !== hl[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function pl(e) {
+function _l(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1915,42 +1891,42 @@ function pl(e) {
 		return null;
 	}
 }
-var ml = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, hl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, gl = (e) => new URL(pl(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function _l(e, t) {
+var eu = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, tu = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, nu = (e) => new URL(_l(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function ru(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(ol, "gu"))?.some((e) => e !== o)) return !0;
-	let s = gl(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && eu(a).some((e) => typeof e != "string" && gl(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(ml) ?? []).some((e) => !hl.test(e) && !`.${s}`.endsWith(`.${gl(`https://${e}`)}`));
+	if (i && a.match(new RegExp(ul, "gu"))?.some((e) => e !== o)) return !0;
+	let s = nu(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && iu(a).some((e) => typeof e != "string" && nu(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(eu) ?? []).some((e) => !tu.test(e) && !`.${s}`.endsWith(`.${nu(`https://${e}`)}`));
 }
-function eu(e) {
+function iu(e) {
 	let t = [], n = 0;
-	sl.lastIndex = 0;
-	for (let r = 0; r < ul; r += 1) {
-		let r = sl.exec(e);
+	dl.lastIndex = 0;
+	for (let r = 0; r < ml; r += 1) {
+		let r = dl.exec(e);
 		if (!r) break;
-		let i = r[1] ? fl(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : pl(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? gl(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : _l(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, sl.lastIndex = n);
+		}), n = r.index + i.length, dl.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var tu = z(null), nu = 8, ru;
-async function iu() {
-	for (let e = 0; e < nu && !tu.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, gi).href;
+var au = z(null), ou = 8, su;
+async function cu() {
+	for (let e = 0; e < ou && !au.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ea).href;
 		try {
-			tu.value = await import(t);
+			au.value = await import(t);
 		} catch {
-			await ta(ea(e));
+			await ra(na(e));
 		}
 	}
-	ru = void 0;
+	su = void 0;
 }
-function au({ href: e, dir: t, children: n }) {
-	return Y("a", {
+function lu({ href: e, dir: t, children: n }) {
+	return X("a", {
 		href: e,
 		title: e,
 		dir: t,
@@ -1959,172 +1935,172 @@ function au({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function ou({ text: e }) {
-	return Y(x, { children: F(() => eu(e), [e]).map((e, t) => typeof e == "string" ? e : Y(au, {
+function uu({ text: e }) {
+	return X(x, { children: F(() => iu(e), [e]).map((e, t) => typeof e == "string" ? e : X(lu, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function su(e, t = !1) {
-	if (typeof e == "string") return t ? e : Y(ou, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? pl(e.href ?? "") : null;
-	if (n === "hr") return Y("hr", {});
-	if (a && _l(lu(e), a)) {
-		let t = Y(au, {
+function du(e, t = !1) {
+	if (typeof e == "string") return t ? e : X(uu, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? _l(e.href ?? "") : null;
+	if (n === "hr") return X("hr", {});
+	if (a && ru(pu(e), a)) {
+		let t = X(lu, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			lu(e),
+			pu(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => su(e, t || a !== null));
-	return a ? Y(au, {
+	let o = r.map((e) => du(e, t || a !== null));
+	return a ? X(lu, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === lu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === pu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function cu({ text: e, markdown: t }) {
-	let n = t ? tu.value?.parse : void 0;
-	return Y("div", {
+function fu({ text: e, markdown: t }) {
+	let n = t ? au.value?.parse : void 0;
+	return X("div", {
 		class: "text",
 		dir: "auto",
-		children: F(() => n?.(e)?.map((e) => su(e)) ?? Y(ou, { text: e }), [e, n])
+		children: F(() => n?.(e)?.map((e) => du(e)) ?? X(uu, { text: e }), [e, n])
 	});
 }
-var lu = (e) => typeof e == "string" ? e : e.children.map(lu).join("") + ([
+var pu = (e) => typeof e == "string" ? e : e.children.map(pu).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), uu = (e) => tu.value?.parse(e)?.map(lu).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), mu = (e) => au.value?.parse(e)?.map(pu).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function du({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = nl(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
+function hu({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = ol(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => X("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && Y("b", {
+		children: [t && X("b", {
 			class: "section",
 			children: t
 		}), n.map(e)]
 	}, t));
-	return n ? a ? Y("form", {
+	return n ? a ? X("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && mu(() => n({ picked: t }))(e);
+			t.length && ed(() => n({ picked: t }))(e);
 		},
-		children: [c((e) => Y("label", {
+		children: [c((e) => X("label", {
 			class: "reply",
-			children: [Y("input", {
+			children: [X("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Y(fu, { item: e })]
-		}, e.id)), Y(Z, {
+			}), X(gu, { item: e })]
+		}, e.id)), X(Q, {
 			type: "submit",
 			primary: !0,
-			children: o || W("write.send")
+			children: o || G("write.send")
 		})]
-	}) : Y("div", {
+	}) : X("div", {
 		class: "rich",
-		children: c((e) => Y("button", {
+		children: c((e) => X("button", {
 			type: "button",
 			class: "reply",
-			onClick: mu(() => n({ picked: [e.id ?? ""] })),
-			children: [Y(fu, { item: e }), Y(hs, { mirror: !0 })]
+			onClick: ed(() => n({ picked: [e.id ?? ""] })),
+			children: [X(gu, { item: e }), X(ec, { mirror: !0 })]
 		}, e.id))
-	}) : Y(x, { children: c((e) => Y(pu, {
+	}) : X(x, { children: c((e) => X(_u, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var fu = ({ item: { title: e, text: t } }) => Y("span", {
+var gu = ({ item: { title: e, text: t } }) => X("span", {
 	class: "grow",
 	dir: "auto",
-	children: [Y("b", { children: e }), t && Y("span", {
+	children: [X("b", { children: e }), t && X("span", {
 		class: "soft",
 		children: t
 	})]
 });
-function pu({ item: e, isPicked: t }) {
-	return Y("span", {
+function _u({ item: e, isPicked: t }) {
+	return X("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && Y(ds, { size: "small" }), e.title]
+		children: [t && X(ms, { size: "small" }), e.title]
 	});
 }
-var mu = (e) => ({ currentTarget: t }) => {
+var ed = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function hu({ content: e, pictures: t }) {
-	return Y("div", {
+function td({ content: e, pictures: t }) {
+	return X("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Y("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => X("div", {
 			class: "slide",
 			children: [
-				t && Y(td, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Y(ed, {
+				t && X(ad, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? X(id, {
 					url: a,
-					title: n || _u(a)
-				}) : Y(gu, {
+					title: n || rd(a)
+				}) : X(nd, {
 					title: n,
 					file: o
 				}),
-				r && Y("span", {
+				r && X("span", {
 					class: "soft",
 					dir: "auto",
-					children: Y(ou, { text: r })
+					children: X(uu, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var gu = ({ title: e, file: t }) => Y("span", {
+var nd = ({ title: e, file: t }) => X("span", {
 	class: "row",
 	"data-file": t,
-	children: [Y(ac, {}), Y("b", {
+	children: [X(cc, {}), X("b", {
 		dir: "auto",
 		children: e
 	})]
-}), _u = (e) => {
-	let t = pl(e);
+}), rd = (e) => {
+	let t = _l(e);
 	return t ? new URL(t).host : e;
 };
-function ed({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? Y("a", {
+function id({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? X("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			Y(_s, { size: "small" }),
-			Y("span", {
+			X(nc, { size: "small" }),
+			X("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			Y(hs, { mirror: !0 })
+			X(ec, { mirror: !0 })
 		]
-	}) : Y("span", {
+	}) : X("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function td({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : Y("img", {
+function ad({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : X("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -2135,34 +2111,34 @@ function td({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var nd = {
+var od = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, rd = {
+}, sd = {
 	email: "email",
 	phone: "tel"
-}, id = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), ad = {
-	quick_replies: du,
-	list: du,
+}, cd = ({ at: e = "", minutes: t }) => t ? `${K(e)} – ${K(Date.parse(e) + t * 6e4)}` : K(e), ld = {
+	quick_replies: hu,
+	list: hu,
 	time: function({ content: e, given: t, pick: n }) {
-		return Y("div", {
+		return X("div", {
 			class: "rich",
-			children: nl(e.items, ({ at: e = "" }) => mi(e)).map(([e, r]) => Y("div", {
+			children: ol(e.items, ({ at: e = "" }) => mi(e)).map(([e, r]) => X("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [Y("b", {
+				children: [X("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? Y("button", {
+				}), r.map((e) => n ? X("button", {
 					type: "button",
 					class: "reply",
 					title: fi(e.at ?? ""),
-					onClick: mu(() => n({ picked: [e.id ?? ""] })),
-					children: id(e)
-				}, e.id) : Y(pu, {
-					item: { title: id(e) },
+					onClick: ed(() => n({ picked: [e.id ?? ""] })),
+					children: cd(e)
+				}, e.id) : X(_u, {
+					item: { title: cd(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2171,30 +2147,30 @@ var nd = {
 	cards: 
 	// src/conversation/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
-		return Y("ul", {
+		return X("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Y("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => X("li", {
 				class: "slide",
 				children: [
-					r && Y(td, { url: a }),
-					Y("b", {
+					r && X(ad, { url: a }),
+					X("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && Y("span", {
+					i && X("span", {
 						class: "soft",
 						dir: "auto",
-						children: Y(ou, { text: i })
+						children: X(uu, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(ed, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? X(id, {
 						url: i,
 						title: r
-					}, r) : n ? Y("button", {
+					}, r) : n ? X("button", {
 						type: "button",
 						class: "reply",
-						onClick: mu(() => n({ picked: [e] })),
+						onClick: ed(() => n({ picked: [e] })),
 						children: r
-					}, e) : Y(pu, {
+					}, e) : X(_u, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2204,59 +2180,59 @@ var nd = {
 	},
 	form: function({ content: e, given: t, pick: n }) {
 		let { items: r, button: i } = e;
-		return n ? Y("form", {
+		return n ? X("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && mu(() => n({ values: r }))(e);
+				Object.keys(r).length && ed(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(sc, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => X(dc, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : W("form.optional")),
+				hint: n ?? (i ? void 0 : G("form.optional")),
 				required: i,
-				type: nd[r] ?? "text",
+				type: od[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: rd[r] ?? "on",
+				autocomplete: sd[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: W("form.choose")
-			}, e)), Y(Z, {
+				emptyLabel: G("form.choose")
+			}, e)), X(Q, {
 				type: "submit",
 				primary: !0,
-				children: i || W("write.send")
+				children: i || G("write.send")
 			})]
-		}) : Y("dl", {
+		}) : X("dl", {
 			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => Y("div", { children: [Y("dt", {
+			children: r.map(({ id: e = "", title: n }) => X("div", { children: [X("dt", {
 				dir: "auto",
 				children: n
-			}), Y("dd", {
+			}), X("dd", {
 				dir: "auto",
 				children: t?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
-	link: hu,
-	media: hu
+	link: td,
+	media: td
 };
-function od({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = ad[e.type];
-	return i ? Y(i, {
+function ud({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = ld[e.type];
+	return i ? X(i, {
 		content: e,
 		given: t,
 		pick: n,
 		pictures: r
 	}) : null;
 }
-function sd({ event: e, model: t, customer: n }) {
+function dd({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Y(od, {
+	if (!n) return X(ud, {
 		content: r,
 		given: o
 	});
@@ -2265,10 +2241,10 @@ function sd({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Y(od, {
+	].includes(r.type) ? null : X(ud, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(el(r, e), {
+		pick: s ? void 0 : (e) => n(il(r, e), {
 			to: i,
 			...e
 		}),
@@ -2276,10 +2252,10 @@ function sd({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function cd(e) {
+function fd(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function ld(e) {
+function pd(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2288,20 +2264,20 @@ function ld(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var ud = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), dd = {
+var md = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), hd = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, fd = ({ kind: e }) => dd[e] ?? !0;
+}, gd = ({ kind: e }) => hd[e] ?? !0;
 // src/conversation/files/Attach.tsx
-function pd({ model: e, audience: t = "all", low: n = !1 }) {
+function _d({ model: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return hd(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
+		if (r && e && a) return tf(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : X(x, { children: [X("input", {
 		ref: i,
 		type: "file",
 		hidden: !0,
@@ -2310,20 +2286,20 @@ function pd({ model: e, audience: t = "all", low: n = !1 }) {
 		onChange: ({ currentTarget: e }) => {
 			r.add(e.files ?? [], t), e.value = "";
 		}
-	}), Y(Z, {
+	}), X(Q, {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: W("file.send"),
-		icon: gs,
+		iconLabel: G("file.send"),
+		icon: tc,
 		onClick: () => i.current?.click()
 	})] });
 }
-var md = (e) => [...e?.files ?? []];
-function hd(e, t) {
+var ef = (e) => [...e?.files ?? []];
+function tf(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = md(e.clipboardData);
+		let n = ef(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2331,76 +2307,76 @@ function hd(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = md(e.dataTransfer);
+		let n = ef(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var gd = [
+var nf = [
 	410,
 	413,
 	415,
 	422
 ];
-function _d({ model: e }) {
+function rf({ model: e }) {
 	let { files: t } = e;
-	return t?.uploads.value.length ? Y("div", {
+	return t?.uploads.value.length ? X("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": W("file.pending"),
-		children: t.uploads.value.map((t) => Y(ef, {
+		"aria-label": G("file.pending"),
+		children: t.uploads.value.map((t) => X(af, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function ef({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = pr(t.name), s = () => a.files?.cancel(e);
-	return Y("div", {
+function af({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = U(t.name), s = () => a.files?.cancel(e);
+	return X("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
-		children: [Y("div", {
+		children: [X("div", {
 			class: "what file",
 			children: [
-				Y(ac, { size: "large" }),
-				Y("span", {
+				X(cc, { size: "large" }),
+				X("span", {
 					class: "cut grow",
 					dir: "auto",
 					children: t.name
 				}),
-				!i && Y(Z, {
+				!i && X(Q, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: W("file.cancel", { file: o }),
-					icon: tc,
+					iconLabel: G("file.cancel", { file: o }),
+					icon: ic,
 					onClick: s
 				}),
-				!i && Y("progress", {
+				!i && X("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": W("file.progress", { file: o })
+					"aria-label": G("file.progress", { file: o })
 				})
 			]
-		}), i ? Y("div", {
+		}), i ? X("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				Y("p", { children: li(i) }),
-				!gd.includes(i.status ?? 0) && Y(Z, {
+				X("p", { children: li(i) }),
+				!nf.includes(i.status ?? 0) && X(Q, {
 					onClick: () => a.files?.retry(e),
-					children: W("file.again")
+					children: G("file.again")
 				}),
-				Y(Z, {
+				X(Q, {
 					bare: !0,
 					onClick: s,
-					children: W("talk.throwAway")
+					children: G("talk.throwAway")
 				})
 			]
-		}) : Y("span", {
+		}) : X("span", {
 			class: "at",
-			children: t.size > 0 && W("file.sent", {
+			children: t.size > 0 && G("file.sent", {
 				sent: si(n),
 				all: si(t.size)
 			})
@@ -2408,7 +2384,7 @@ function ef({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 	});
 }
 // src/conversation/files/files.ts
-var tf = 4, nf = 24e4, rf = aa, af = class {
+var of = 4, sf = 24e4, cf = sa, lf = class {
 	constructor(e, t, n = "") {
 		this.uploads = z([]), this.limits = z(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
@@ -2418,11 +2394,11 @@ var tf = 4, nf = 24e4, rf = aa, af = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await rf("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await cf("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: _i(),
+			id: ta(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2436,7 +2412,7 @@ var tf = 4, nf = 24e4, rf = aa, af = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: _i(),
+			id: ta(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2449,14 +2425,14 @@ var tf = 4, nf = 24e4, rf = aa, af = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: _i(),
+			id: ta(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = rf("GET /v1/sessions/{session}/files/{seq}", {
+		let r = cf("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2465,15 +2441,15 @@ var tf = 4, nf = 24e4, rf = aa, af = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), gi).href
+			url: new URL(e.url.slice(1), ea).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + nf
+			until: Date.now() + sf
 		}), r;
 	}
 	remove(e) {
-		return rf("DELETE /v1/sessions/{session}/files/{seq}", {
+		return cf("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2490,11 +2466,11 @@ var tf = 4, nf = 24e4, rf = aa, af = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= tf && !!n?.status;
-				n && ra(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= of && !!n?.status;
+				n && aa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ta(Math.max(n.retry_ms ?? 0, ea(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await ra(Math.max(n.retry_ms ?? 0, na(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2505,14 +2481,14 @@ var tf = 4, nf = 24e4, rf = aa, af = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, gi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, ea)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...of(t),
+					...uf(t),
 					status: e
 				});
 			}, this.current = {
@@ -2522,7 +2498,7 @@ var tf = 4, nf = 24e4, rf = aa, af = class {
 		});
 	}
 };
-function of(e) {
+function uf(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2530,11 +2506,11 @@ function of(e) {
 	}
 }
 // src/conversation/model.ts
-var sf = 30, cf = 8e3, lf = class {
+var df = 30, ff = 8e3, pf = class {
 	constructor(e) {
 		this.events = z([]), this.parties = z(new Map()), this.outbox = z([]), this.typists = z(new Map()), this.answers = z(new Map()), this.originals = z(new Map()), this.read = z(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new af(t, e.token, e.through) : null, this.thread = new no({
+		this.options = e, this.session = t, this.files = e.token ? new lf(t, e.token, e.through) : null, this.thread = new io({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2548,7 +2524,7 @@ var sf = 30, cf = 8e3, lf = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : ro(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : ao(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2572,10 +2548,10 @@ var sf = 30, cf = 8e3, lf = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), cf))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), ff))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => cd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => fd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2600,12 +2576,12 @@ var sf = 30, cf = 8e3, lf = class {
 			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				[c]: s[c] && ud(s[c], t)
+				[c]: s[c] && md(s[c], t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), cd(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), fd(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2626,7 +2602,7 @@ var sf = 30, cf = 8e3, lf = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= sf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), sf - e);
+		e >= df ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), df - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
@@ -2635,36 +2611,36 @@ var sf = 30, cf = 8e3, lf = class {
 	}
 };
 // src/conversation/Pending.tsx
-function uf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "", actions: i, id: a }) {
+function mf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return Y("div", {
+	return X("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": W("talk.pending"),
+		"aria-label": G("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return Y("div", {
+			return X("div", {
 				class: `message mine last ${a.state}`,
 				"data-id": a.frame.id,
 				children: [
-					Y("div", {
+					X("div", {
 						class: "what",
 						...s ? { tabIndex: 0 } : {},
-						children: Y("p", {
+						children: X("p", {
 							class: "text",
 							dir: "auto",
-							children: Y(ou, { text: a.frame.content ? tl(o, a.frame.content) : o })
+							children: X(uu, { text: a.frame.content ? al(o, a.frame.content) : o })
 						})
 					}),
-					s ? Y(df, {
+					s ? X(hf, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
-					}) : Y("span", {
+					}) : X("span", {
 						class: "at state",
-						children: [Y(ms, { size: "small" }), W("talk.sending")]
+						children: [X(_s, { size: "small" }), G("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2672,81 +2648,81 @@ function uf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "",
 		})
 	});
 }
-function df({ entry: e, reason: t, model: n, onEdit: r }) {
-	return Y("div", {
+function hf({ entry: e, reason: t, model: n, onEdit: r }) {
+	return X("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			Y("p", { children: t }),
-			e.frame.text !== void 0 && Y(Z, {
+			X("p", { children: t }),
+			e.frame.text !== void 0 && X(Q, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: W("talk.takeBack")
+				children: G("talk.takeBack")
 			}),
-			Y(Z, {
+			X(Q, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: W("talk.throwAway")
+				children: G("talk.throwAway")
 			})
 		]
 	});
 }
 // src/conversation/timeline/describe.ts
-var ff = {
+var gf = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function pf(e) {
-	return pr(e?.nick || W("talk.someone"));
+function _f(e) {
+	return U(e?.nick || G("talk.someone"));
 }
-var mf = (e, t) => {
+var ep = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: pf(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : G(e, { name: _f(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return W("talk.retracted");
-		case "closed": return W(ff[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: pr(e.nick) }) : e.kind === "file" ? W("talk.file", {
-			name: pf(t.party(e.by)),
-			file: pr(e.name)
+		case "message_deleted": return G("talk.retracted");
+		case "closed": return G(gf[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? G("talk.renamed", { name: U(e.nick) }) : e.kind === "file" ? G("talk.file", {
+			name: _f(t.party(e.by)),
+			file: U(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function hf({ model: e }) {
-	return Y("div", {
+function tp({ model: e }) {
+	return X("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
-			return Y("div", {
+			return X("div", {
 				class: "message theirs last",
-				children: [Y(cc, {
+				children: [X(fc, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
-				}), Y("div", {
+				}), X("div", {
 					class: "what",
-					children: [Y("span", {
+					children: [X("span", {
 						class: "unseen",
-						children: W("talk.typing", { name: pf(r) })
-					}), n ? Y("span", {
+						children: G("talk.typing", { name: _f(r) })
+					}), n ? X("span", {
 						class: "preview",
 						dir: "auto",
 						children: n
-					}) : Y("span", {
+					}) : X("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							Y("i", {}),
-							Y("i", {}),
-							Y("i", {})
+							X("i", {}),
+							X("i", {}),
+							X("i", {})
 						]
 					})]
 				})]
@@ -2755,98 +2731,221 @@ function hf({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function gf({ label: e, by: t, model: n }) {
-	return e ? Y("p", {
+function np({ label: e, by: t, model: n }) {
+	return e ? X("p", {
 		class: "author",
 		children: e
-	}) : Y("span", {
+	}) : X("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? W("talk.you") : pf(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? G("talk.you") : _f(n.parties.value.get(t ?? 0)), ": "]
+	});
+}
+// src/conversation/timeline/Message.tsx
+function rp({ event: e, model: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
+	return X(x, { children: [X(fu, {
+		text: i ? i.text : r,
+		markdown: o
+	}), i && X("p", {
+		class: "original",
+		children: n(i.until)
+	})] });
+}
+var ip = ({ at: e }) => X("time", {
+	dateTime: e,
+	title: fi(e),
+	children: K(e)
+});
+function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+	let { event: o, mine: s, last: c } = e;
+	if (r !== null) return X(sp, {
+		event: o,
+		to: r,
+		model: t,
+		original: a
+	});
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && X(dd, {
+		event: o,
+		model: t,
+		customer: n
+	}), f = !l || l.role === "bot" || l.role === "flow";
+	return X("div", {
+		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
+		"data-seq": o.seq,
+		"data-id": o.id,
+		children: [
+			!s && (c ? X(fc, {
+				name: l?.nick ?? "",
+				highlighted: !f,
+				...f ? { icon: sc } : {}
+			}) : X("span", { class: "face none" })),
+			X("div", {
+				class: "what",
+				children: [
+					X(np, {
+						label: i,
+						by: o.by,
+						model: t
+					}),
+					X(rp, {
+						event: o,
+						model: t,
+						original: a,
+						shown: u ? al(o.text, u) : o.text
+					}),
+					!n && d
+				]
+			}),
+			n && d,
+			X("span", {
+				class: "at",
+				children: [s && X(op, {
+					seq: o.seq,
+					model: t
+				}), X(ip, { at: o.at })]
+			})
+		]
+	});
+}
+function op({ seq: e, model: t }) {
+	let n = t.read.value >= e;
+	return X(x, { children: [X(n ? gs : ms, { size: "small" }), X("span", {
+		class: "mark",
+		children: G(n ? "talk.read" : "talk.sent")
+	})] });
+}
+function sp({ event: e, to: t, ...n }) {
+	return X("div", {
+		class: `message whisper ${e.type}`,
+		"data-seq": e.seq,
+		"data-id": e.id,
+		children: [
+			X(hs, {}),
+			X("div", {
+				class: "what",
+				children: [X("b", { children: t }), X(rp, {
+					event: e,
+					...n
+				})]
+			}),
+			X("span", {
+				class: "at",
+				children: X(ip, { at: e.at })
+			})
+		]
+	});
+}
+function cp({ event: e, model: t }) {
+	let { url: n } = e;
+	return X("p", {
+		class: "event",
+		"data-seq": e.seq,
+		children: [
+			G("talk.shared", { name: t.isMine(e.by) ? G("talk.you") : _f(t.parties.value.get(e.by ?? 0)) }),
+			" ",
+			/^https?:\/\//i.test(n) ? X("a", {
+				href: n,
+				target: "_blank",
+				rel: "noopener noreferrer nofollow",
+				dir: "auto",
+				children: n
+			}) : X("span", {
+				dir: "auto",
+				children: n
+			})
+		]
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var _f = [
+var lp = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function ep({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
+function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
 	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = V(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
 		m.value = !1, location.assign(`${e}?download=1`);
-	}, () => m.value = !0), g = _f.includes(l) && !!t.files && !m.value;
-	return Y("div", {
+	}, () => m.value = !0), g = lp.includes(l) && !!t.files && !m.value;
+	return X("div", {
 		class: `message shared last ${r ? "whisper" : p ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
 		"data-seq": u,
 		"data-id": e.id,
 		children: [
-			r && Y(fs, {}),
-			!r && !p && Y(cc, {
+			r && X(hs, {}),
+			!r && !p && X(fc, {
 				name: t.party(d)?.nick ?? "",
 				highlighted: !0
 			}),
-			Y("div", {
+			X("div", {
 				class: `what ${g && !n ? "picture" : "file"}`,
 				children: [
-					r ? Y("b", { children: r }) : Y(gf, {
+					r ? X("b", { children: r }) : X(np, {
 						label: i,
 						by: d,
 						model: t
 					}),
-					n ? Y("p", {
+					n ? X("p", {
 						class: "soft",
-						children: W("file.gone", { file: pr(s) })
-					}) : g ? Y(tp, {
+						children: G("file.gone", { file: U(s) })
+					}) : g ? X(dp, {
 						seq: u,
 						name: s,
 						model: t,
 						onError: () => m.value = !0
-					}) : Y("button", {
+					}) : X("button", {
 						type: "button",
 						class: "open",
 						onClick: h,
 						disabled: !t.files,
 						children: [
-							Y(ac, { size: "large" }),
-							Y("span", {
+							X(cc, { size: "large" }),
+							X("span", {
 								class: "cut",
 								dir: "auto",
 								children: s
 							}),
-							Y("span", {
+							X("span", {
 								class: "soft",
 								children: si(c)
 							}),
-							t.files && Y(ec, {}),
-							t.files && Y("span", {
+							t.files && X(rc, {}),
+							t.files && X("span", {
 								class: "unseen",
-								children: W("file.save")
+								children: G("file.save")
 							})
 						]
 					}),
 					o,
-					m.value && !n && Y("p", {
+					m.value && !n && X("p", {
 						class: "trouble",
-						children: W("file.trouble")
+						children: G("file.trouble")
 					})
 				]
 			}),
-			Y("span", {
+			X("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (p || a) && Y(np, {
-					seq: u,
-					name: s,
-					model: t
-				}), Y("time", {
-					dateTime: f,
-					title: fi(f),
-					children: G(f)
-				})]
+				children: [
+					p && !r && !n && X(op, {
+						seq: u,
+						model: t
+					}),
+					X("time", {
+						dateTime: f,
+						title: fi(f),
+						children: K(f)
+					}),
+					!n && t.files?.through === "" && (p || a) && X(fp, {
+						seq: u,
+						name: s,
+						model: t
+					})
+				]
 			})
 		]
 	});
 }
-function tp({ seq: e, name: t, model: n, onError: r }) {
+function dp({ seq: e, name: t, model: n, onError: r }) {
 	let i = V(""), a = V(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	N(() => void o(!1), [e]);
 	let s = (t) => {
@@ -2857,7 +2956,7 @@ function tp({ seq: e, name: t, model: n, onError: r }) {
 			i?.close(), r();
 		});
 	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return Y("a", {
+	return X("a", {
 		href: i.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
@@ -2865,8 +2964,8 @@ function tp({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": W("file.open", { file: pr(t) }),
-		children: Y("img", {
+		"aria-label": G("file.open", { file: U(t) }),
+		children: X("img", {
 			src: i.value || void 0,
 			alt: t,
 			onLoad: () => a.value = 0,
@@ -2876,158 +2975,39 @@ function tp({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function np({ seq: e, name: t, model: n }) {
-	let r = V(!1), i = () => {
-		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
-	};
-	return r.value ? Y(Z, {
-		small: !0,
-		class: "remove",
-		onClick: i,
-		onBlur: () => r.value = !1,
-		children: W("file.sure")
-	}) : Y(Z, {
+function fp({ seq: e, name: t, model: n }) {
+	let r = V(!1), i = () => r.value = !1;
+	return X(x, { children: [X(Q, {
 		bare: !0,
 		small: !0,
-		class: "remove",
-		iconLabel: W("file.remove", { file: pr(t) }),
-		icon: tc,
-		onClick: i
-	});
+		iconLabel: G("file.options", { file: U(t) }),
+		icon: ps,
+		"aria-expanded": r.value,
+		onClick: () => r.value = !r.value
+	}), r.value && X(Q, {
+		small: !0,
+		class: "delete",
+		onClick: () => n.files?.remove(e).catch(i),
+		children: G("file.sure")
+	})] });
 }
 // src/conversation/timeline/Day.tsx
-var rp = z(Date.now());
+var pp = z(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(rp.value).getDate() && (rp.value = Date.now());
+	new Date().getDate() !== new Date(pp.value).getDate() && (pp.value = Date.now());
 }, 3e4);
-function ip({ at: e }) {
-	return Y("p", {
+function mp({ at: e }) {
+	return X("p", {
 		class: "day",
-		children: mi(e, rp.value)
-	});
-}
-// src/conversation/timeline/Message.tsx
-function ap({ event: e, model: t, original: n, shown: r = e.text }) {
-	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Y(x, { children: [Y(cu, {
-		text: i ? i.text : r,
-		markdown: o
-	}), i && Y("p", {
-		class: "original",
-		children: n(i.until)
-	})] });
-}
-var op = ({ at: e }) => Y("time", {
-	dateTime: e,
-	title: fi(e),
-	children: G(e)
-});
-function sp({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
-	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Y(lp, {
-		event: o,
-		to: r,
-		model: t,
-		original: a
-	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(sd, {
-		event: o,
-		model: t,
-		customer: n
-	}), f = !l || l.role === "bot" || l.role === "flow";
-	return Y("div", {
-		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
-		"data-seq": o.seq,
-		"data-id": o.id,
-		children: [
-			!s && (c ? Y(cc, {
-				name: l?.nick ?? "",
-				highlighted: !f,
-				...f ? { icon: ic } : {}
-			}) : Y("span", { class: "face none" })),
-			Y("div", {
-				class: "what",
-				children: [
-					Y(gf, {
-						label: i,
-						by: o.by,
-						model: t
-					}),
-					Y(ap, {
-						event: o,
-						model: t,
-						original: a,
-						shown: u ? tl(o.text, u) : o.text
-					}),
-					!n && d
-				]
-			}),
-			n && d,
-			Y("span", {
-				class: "at",
-				children: [s && Y(cp, {
-					seq: o.seq,
-					model: t
-				}), Y(op, { at: o.at })]
-			})
-		]
-	});
-}
-function cp({ seq: e, model: t }) {
-	let n = t.read.value >= e;
-	return Y(x, { children: [Y(n ? ps : ds, { size: "small" }), Y("span", {
-		class: "mark",
-		children: W(n ? "talk.read" : "talk.sent")
-	})] });
-}
-function lp({ event: e, to: t, ...n }) {
-	return Y("div", {
-		class: `message whisper ${e.type}`,
-		"data-seq": e.seq,
-		"data-id": e.id,
-		children: [
-			Y(fs, {}),
-			Y("div", {
-				class: "what",
-				children: [Y("b", { children: t }), Y(ap, {
-					event: e,
-					...n
-				})]
-			}),
-			Y("span", {
-				class: "at",
-				children: Y(op, { at: e.at })
-			})
-		]
-	});
-}
-function up({ event: e, model: t }) {
-	let { url: n } = e;
-	return Y("p", {
-		class: "event",
-		"data-seq": e.seq,
-		children: [
-			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : pf(t.parties.value.get(e.by ?? 0)) }),
-			" ",
-			/^https?:\/\//i.test(n) ? Y("a", {
-				href: n,
-				target: "_blank",
-				rel: "noopener noreferrer nofollow",
-				dir: "auto",
-				children: n
-			}) : Y("span", {
-				dir: "auto",
-				children: n
-			})
-		]
+		children: mi(e, pp.value)
 	});
 }
 // src/conversation/timeline/rows.ts
-var dp = (e) => `e${e.seq}`;
-function fp(e, { model: t, describe: n, unread: r }) {
+var hp = (e) => `e${e.seq}`;
+function gp(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = pp(s, t, n, a);
+		let e = _p(s, t, n, a);
 		e && (o && pi(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
@@ -3035,46 +3015,46 @@ function fp(e, { model: t, describe: n, unread: r }) {
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), mp(i.at(-1), e), i.push(e), o = s);
+		}), em(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function pp(e, t, n, r) {
+function _p(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: dp(e),
+		key: hp(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: dp(e),
+		key: hp(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: dp(e),
+		key: hp(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: dp(e),
+		key: hp(e),
 		event: e,
 		text: i
 	};
 }
-function mp(e, t) {
+function em(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var hp = 120, gp = 80;
-function _p({ model: e, events: t = e.events, Row: n = em, describe: r = mf, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
-	let f = P(null), p = P(!0), m = P(0), h = P(0), g = V(hp), _ = !!s, v = F(() => fn(() => (e.parties.value, fp(_ ? ld(t.value) : t.value, {
+var tm = 120, nm = 80;
+function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
+	let f = P(null), p = P(!0), m = P(0), h = P(0), g = V(tm), _ = !!s, v = F(() => fn(() => (e.parties.value, gp(_ ? pd(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3089,20 +3069,20 @@ function _p({ model: e, events: t = e.events, Row: n = em, describe: r = mf, whi
 		e && p.current && !l && (e.scrollTop = e.scrollHeight);
 	}, C = () => {
 		let { current: e } = f;
-		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += hp);
+		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += tm);
 	};
 	return rt(() => {
 		f.current && h.current && (f.current.scrollTop = f.current.scrollHeight - h.current), h.current = 0;
 	}, [g.value]), rt(() => {
 		y && (p.current = !0);
-	}, [y]), rt(S), rt(() => void (tu.peek() ? Promise.resolve() : ru ??= iu()), []), N(() => {
+	}, [y]), rt(S), rt(() => void (au.peek() ? Promise.resolve() : su ??= cu()), []), N(() => {
 		let { current: e } = f;
 		if (!e) return;
 		let t = new ResizeObserver(S);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, [l]), Y("section", {
+	}, [l]), X("section", {
 		class: "roll",
 		ref: f,
 		onScroll: () => {
@@ -3110,28 +3090,28 @@ function _p({ model: e, events: t = e.events, Row: n = em, describe: r = mf, whi
 			if (!e) return;
 			let t = e.scrollTop < m.current;
 			m.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < gp;
-			p.current = n || p.current && !t, e.scrollTop < gp ? C() : p.current && g.value > hp && (g.value = hp);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < nm;
+			p.current = n || p.current && !t, e.scrollTop < nm ? C() : p.current && g.value > tm && (g.value = tm);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": W("talk.messages"),
-		children: Y("div", {
+		"aria-label": G("talk.messages"),
+		children: X("div", {
 			class: a ? "flow authored" : "flow",
 			children: [
-				x && Y("button", {
+				x && X("button", {
 					type: "button",
 					class: "button bare earlier",
 					onClick: C,
-					children: W("talk.earlier")
+					children: G("talk.earlier")
 				}),
-				Y("div", {
+				X("div", {
 					class: "log",
 					id: u,
 					role: "log",
-					"aria-label": W("talk.messages"),
+					"aria-label": G("talk.messages"),
 					"aria-relevant": "additions",
-					children: b.map((t) => Y(n, {
+					children: b.map((t) => X(n, {
 						row: t,
 						model: e,
 						whisper: i,
@@ -3145,23 +3125,23 @@ function _p({ model: e, events: t = e.events, Row: n = em, describe: r = mf, whi
 		})
 	});
 }
-function em({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function im({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Y(ip, { at: e.at });
-		case "new": return Y("p", {
+		case "day": return X(mp, { at: e.at });
+		case "new": return X("p", {
 			class: "fresh",
-			children: W("talk.new")
+			children: G("talk.new")
 		});
-		case "line": return Y("p", {
+		case "line": return X("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Y(up, {
+		case "link": return X(cp, {
 			event: e.event,
 			model: t
 		});
-		case "file": return Y(ep, {
+		case "file": return X(up, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3169,7 +3149,7 @@ function em({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Y(sp, {
+		case "message": return X(ap, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3179,14 +3159,213 @@ function em({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 		});
 	}
 }
-// src/chat/notify/push.ts
-var tm = `push.${J.service}`, nm = z(null);
-async function rm(e) {
-	e?.vapid_key && "PushManager" in window && (nm.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
+// src/chat/site/host.ts
+var am = 512, om = z(!ls), sm = z({}), cm = z({}), lm = z("");
+function um(e, t = {}) {
+	ls && window.parent.postMessage({
+		holdfast: e,
+		service: Y.service,
+		...t
+	}, "*");
 }
-var im = class {
+window.addEventListener("message", ({ source: e, data: t }) => {
+	e === window.parent && ls && (t?.holdfast === "shown" && (om.value = t.on), t?.holdfast === "identify" && (sm.value = {
+		...sm.value,
+		...dm(t.known)
+	}), t?.holdfast === "page" && (lm.value = String(t.page).slice(0, am)), t?.holdfast === "set" && (cm.value = {
+		...cm.value,
+		...dm(t.data)
+	}));
+});
+var dm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), fm = {
+	"form.hello": "How can we help?",
+	"form.question": "Your question",
+	"form.name": "Your name",
+	"form.missing": "This field is required",
+	"form.email": "Enter a valid email address",
+	"form.start": "Start chat",
+	"form.address": "Your email address",
+	"form.leave": "Leave us a message",
+	"form.send": "Send message",
+	"form.closed": "We are currently closed",
+	"form.opens": "We open again on {day} at {time}",
+	"form.opensToday": "We open again today at {time}",
+	"line.connecting": "Connecting…",
+	"line.connected": "Connected",
+	"line.reconnecting": "Connection lost. Your messages will be sent when it is restored.",
+	"line.ended": "Ended",
+	"line.here": "online",
+	"wait.place": "You are number {count} in the queue",
+	"wait.estimate": "Estimated wait: about {count} min",
+	"wait.moment": "One moment, please",
+	"wait.more": "You keep your position if you close this page. You can add details while you wait.",
+	"wait.limit": "If you close this page, return within {time} to keep your position.",
+	"wait.details": "You can add details while you wait.",
+	"reply.soon": "We will reply as soon as we can",
+	"reply.today": "We will reply today from {time}",
+	"reply.tomorrow": "We will reply tomorrow from {time}",
+	"reply.day": "We will reply on {day} from {time}",
+	"reply.here": "You can close this page. Our reply will be here when you return.",
+	"reply.email": "You can close this page. If you are away, we will email our reply to {email}.",
+	"reply.ask": "Get our reply by email",
+	"reply.save": "Save",
+	"reply.within": "We aim to reply within {time}",
+	"reply.change": "Change email address",
+	"survey.rating": "Your rating",
+	"survey.comment": "Your comment",
+	"survey.skip": "Skip",
+	"survey.stars": "{count} of {all} stars",
+	"idle.left": {
+		one: "Are you still there? This chat will close in {count} second unless you reply.",
+		other: "Are you still there? This chat will close in {count} seconds unless you reply."
+	},
+	"idle.over": "This chat is closing.",
+	"menu.open": "Menu",
+	"menu.close": "Close",
+	"menu.save": "Download transcript",
+	"menu.sound": "Sound",
+	"menu.end": "End chat",
+	"menu.new": "Start a new chat",
+	"peek.open": "Open chat",
+	"copy.title": "Chat transcript, {day}",
+	"notify.button": "Notify me",
+	"notify.ask": "Get a notification when we reply while you are away.",
+	"notify.done": "Notifications are on.",
+	"notify.failed": "Notifications could not be turned on. Check your browser settings.",
+	"emails.button": "Unsubscribe",
+	"emails.ask": "Stop emails about new messages in this chat?",
+	"emails.done": "You will get no more emails about this chat.",
+	"emails.failed": "This link is no longer valid."
+}, $ = pr({
+	...ur,
+	...fm
+}, ii), pm = (e) => !!e?.session, mm = (e) => pm(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
+function hm(e, t) {
+	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
+	if (o) return J("POST /v1/sessions/{session}/resume", {
+		path: { session: s },
+		body: { token: o }
+	});
+	let [c, l, u] = [
+		e.nick,
+		e.text,
+		e.identity
+	].map((e) => e || void 0), d = { "Idempotency-Key": n };
+	return a ? J("POST /v1/sessions/{session}/join", {
+		path: { session: s },
+		header: d,
+		body: {
+			invitation: a,
+			nick: c
+		}
+	}) : J("POST /v1/sessions", {
+		header: d,
+		body: {
+			service: t,
+			nick: c,
+			text: l,
+			contact: r,
+			data: i,
+			identity: u
+		}
+	});
+}
+function gm(e, t) {
+	return t instanceof q ? e.resume ? $("refused.link") : e.invitation && [
+		401,
+		403,
+		404,
+		410
+	].includes(t.status) ? $("refused.invitation") : li(t.details) : li({});
+}
+var _m = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), eh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+async function th(e, t) {
+	let { session: n, token: r } = e, i = await ca(() => J("POST /v1/sessions/{session}/reopen", {
+		token: r,
+		path: { session: n }
+	}), t);
+	return {
+		...e,
+		...i
+	};
+}
+var nh = {
+	live: 3,
+	asynchronous: 29
+};
+async function rh(e, t, n) {
+	let r = nh[n ? "asynchronous" : "live"];
+	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
+	let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/token", {
+		token: a,
+		path: { session: i },
+		body: {}
+	}).catch(() => null);
+	o && t.get()?.session === i && t.keep(Object.assign(e, o));
+}
+var ih = class {
 	constructor(e, t) {
-		this.choice = z(null), this.hasFailed = z(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(tm), B(() => {
+		this.store = e, this.name = `visit.${t}`;
+	}
+	get() {
+		return this.store.get(this.name);
+	}
+	begin(e) {
+		let t = {
+			key: ta(),
+			...e
+		};
+		return this.store.set(this.name, t), t;
+	}
+	keep(e) {
+		let t = this.get();
+		t && t.key !== e.key || this.store.set(this.name, e);
+	}
+	forget(e) {
+		this.get()?.key === e.key && this.store.remove(this.name);
+	}
+	watch(e) {
+		window.addEventListener("storage", ({ key: t }) => {
+			(t === null || t === this.store.prefix + this.name) && e(this.get());
+		});
+	}
+}, ah = () => H.value.startsWith("en") && cs[0] || H.value;
+function oh(e, t) {
+	let { token: n, name: r, email: i, phone: a } = sm.value, o = {
+		..._m({
+			name: r,
+			email: i,
+			phone: a
+		}),
+		...e.contact
+	}, s = {
+		"customer.language": ah(),
+		..._m({ "customer.page": lm.value }),
+		...eh(cm.value),
+		...e.data
+	};
+	return {
+		..._m({
+			nick: e.nick || r,
+			text: e.text,
+			identity: n
+		}),
+		...Object.keys(o).length && !t ? { contact: o } : {},
+		...Object.keys(s).length && !t ? { data: s } : {},
+		...t && Y.invited ? {
+			invitation: Y.invited.invitation,
+			invited: Y.invited.session
+		} : {}
+	};
+}
+// src/chat/notify/push.ts
+var sh = `push.${Y.service}`, ch = z(null);
+async function lh(e) {
+	e?.vapid_key && "PushManager" in window && (ch.value = await W(() => import("./subscription.js"), [], import.meta.url));
+}
+var uh = class {
+	constructor(e, t) {
+		this.choice = z(null), this.hasFailed = z(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(sh), B(() => {
 			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
 		});
 	}
@@ -3198,14 +3377,14 @@ var im = class {
 	async toggle() {
 		let [e, t, { key: n }] = [
 			this.choice.value,
-			nm.value,
+			ch.value,
 			this
 		];
 		if (this.hasFailed.value = !1, e) return this.choose(null), this.send(e, !1);
 		try {
-			let e = await (os ? t?.subscribeInWindow() : t?.subscribe(n));
+			let e = await (ls ? t?.subscribeInWindow() : t?.subscribe(n));
 			e && this.choose({
-				device: _i(),
+				device: ta(),
 				key: n,
 				subscription: e
 			}), this.visit && this.follow(this.visit);
@@ -3214,7 +3393,7 @@ var im = class {
 		}
 	}
 	choose(e) {
-		this.choice.value = e, e ? this.store.set(tm, e) : this.store.remove(tm);
+		this.choice.value = e, e ? this.store.set(sh, e) : this.store.remove(sh);
 	}
 	send({ device: e, subscription: t }, n) {
 		if (!this.visit) return;
@@ -3224,34 +3403,64 @@ var im = class {
 				session: this.visit.session,
 				device: e
 			}
-		}, i = () => n ? q("PUT /v1/sessions/{session}/push/{device}", {
+		}, i = () => n ? J("PUT /v1/sessions/{session}/push/{device}", {
 			...r,
 			body: {
 				kind: "web",
 				...t
 			}
-		}) : q("DELETE /v1/sessions/{session}/push/{device}", r);
-		this.requests = this.requests.then(() => oa(i)).catch(({ status: e }) => {
+		}) : J("DELETE /v1/sessions/{session}/push/{device}", r);
+		this.requests = this.requests.then(() => ca(i)).catch(({ status: e }) => {
 			e === 422 && (this.choose(null), this.hasFailed.value = !0);
 		});
 	}
-}, am = new lo("localStorage", "holdfast."), om = z(am.get("sound") ?? !0);
-B(() => am.set("sound", om.value));
-var sm = null;
-function cm() {
-	if (om.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		sm ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) lm(sm, sm.currentTime + e, t);
+}, dh = new fo("localStorage", "holdfast."), fh = z(dh.get("sound") ?? !0);
+B(() => dh.set("sound", fh.value));
+var ph = null;
+function mh() {
+	if (fh.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		ph ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) hh(ph, ph.currentTime + e, t);
 	} catch {}
 }
-function lm(e, t, n) {
+function hh(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
+// src/chat/partner.ts
+function gh(e) {
+	let t = new Map();
+	for (let n of e.events.value) n.type === "joined" && ["agent", "supervisor"].includes(n.party.role) && t.set(n.party.party, !1), (n.type === "away" || n.type === "back") && t.has(n.party) && t.set(n.party, n.type === "away"), n.type === "left" && n.reason !== "closed" && t.delete(n.party);
+	let n = [...t].at(-1);
+	return n ? {
+		nick: e.party(n[0])?.nick ?? "",
+		isAway: n[1]
+	} : null;
+}
+// src/chat/reply.ts
+var _h = 6e4;
+function eg(e, t, n) {
+	let r = !1, i = async () => {
+		if (document.hidden) return;
+		let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/follow-up", {
+			token: a,
+			path: { session: i }
+		}).catch(() => null);
+		if (r || !o?.session) return;
+		let s = {
+			...e,
+			...o
+		};
+		t.keep(s), n(s);
+	}, a = setInterval(() => om.peek() && void i(), _h);
+	return document.addEventListener("visibilitychange", i), i(), () => {
+		r = !0, clearInterval(a), document.removeEventListener("visibilitychange", i);
+	};
+}
 // src/chat/site/currentPage.ts
-var um = 5e3, dm = 100, fm = class {
+var tg = 5e3, ng = 100, rg = class {
 	constructor(e) {
-		this.key = `page.${J.service}`, this.store = e;
+		this.key = `page.${Y.service}`, this.store = e;
 	}
 	created(e, t) {
 		this.store.set(this.key, {
@@ -3269,8 +3478,8 @@ var um = 5e3, dm = 100, fm = class {
 			count: 0,
 			at: 0
 		};
-		if (a.page === t || a.count >= dm) return;
-		let o = Math.min(a.at + um - Date.now(), um);
+		if (a.page === t || a.count >= ng) return;
+		let o = Math.min(a.at + tg - Date.now(), tg);
 		this.timer = setTimeout(() => {
 			let e = {
 				...a,
@@ -3279,10 +3488,10 @@ var um = 5e3, dm = 100, fm = class {
 			};
 			this.store.set(this.key, e);
 			let i = {
-				id: _i(),
+				id: ta(),
 				set: { "customer.page": t }
 			};
-			q("POST /v1/sessions/{session}/data", {
+			J("POST /v1/sessions/{session}/data", {
 				token: r,
 				path: { session: n },
 				body: i
@@ -3295,205 +3504,95 @@ var um = 5e3, dm = 100, fm = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, pm = 512, mm = z(!os), hm = z({}), gm = z({}), _m = z("");
-function Q(e, t = {}) {
-	os && window.parent.postMessage({
-		holdfast: e,
-		service: J.service,
-		...t
-	}, "*");
-}
-window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && os && (t?.holdfast === "shown" && (mm.value = t.on), t?.holdfast === "identify" && (hm.value = {
-		...hm.value,
-		...eh(t.known)
-	}), t?.holdfast === "page" && (_m.value = String(t.page).slice(0, pm)), t?.holdfast === "set" && (gm.value = {
-		...gm.value,
-		...eh(t.data)
-	}));
-});
-var eh = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), th = (e) => !!e?.session, nh = (e) => th(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
-function rh(e, t) {
-	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
-	if (o) return q("POST /v1/sessions/{session}/resume", {
-		path: { session: s },
-		body: { token: o }
-	});
-	let [c, l, u] = [
-		e.nick,
-		e.text,
-		e.identity
-	].map((e) => e || void 0), d = { "Idempotency-Key": n };
-	return a ? q("POST /v1/sessions/{session}/join", {
-		path: { session: s },
-		header: d,
-		body: {
-			invitation: a,
-			nick: c
-		}
-	}) : q("POST /v1/sessions", {
-		header: d,
-		body: {
-			service: t,
-			nick: c,
-			text: l,
-			contact: r,
-			data: i,
-			identity: u
-		}
+}, ig = 3e3, ag = 6e4, og = 50, sg = ({ reply: e, async: t }) => !!(e?.deferred || e?.parked || t && e?.opens_at);
+function cg(e, t) {
+	if (!e) return t ? $("reply.within", { time: gi(t) }) : $("reply.soon");
+	let n = pi(Date.now(), e);
+	return $(n < 1 ? "reply.today" : n === 1 ? "reply.tomorrow" : "reply.day", {
+		day: mi(e),
+		time: K(e)
 	});
 }
-function ih(e, t) {
-	return t instanceof K ? e.resume ? W("refused.link") : e.invitation && [
-		401,
-		403,
-		404,
-		410
-	].includes(t.status) ? W("refused.invitation") : li(t.details) : li({});
-}
-var ah = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), oh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
-async function sh(e, t) {
-	let { session: n, token: r } = e, i = await oa(() => q("POST /v1/sessions/{session}/reopen", {
-		token: r,
-		path: { session: n }
-	}), t);
-	return {
-		...e,
-		...i
-	};
-}
-var ch = {
-	live: 3,
-	asynchronous: 29
-};
-async function lh(e, t, n) {
-	let r = ch[n ? "asynchronous" : "live"];
-	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
-	let { session: i, token: a } = e, o = await q("POST /v1/sessions/{session}/token", {
-		token: a,
-		path: { session: i },
-		body: {}
-	}).catch(() => null);
-	o && t.get()?.session === i && t.keep(Object.assign(e, o));
-}
-var uh = class {
-	constructor(e, t) {
-		this.store = e, this.name = `visit.${t}`;
-	}
-	get() {
-		return this.store.get(this.name);
-	}
-	begin(e) {
-		let t = {
-			key: _i(),
-			...e
-		};
-		return this.store.set(this.name, t), t;
-	}
-	keep(e) {
-		let t = this.get();
-		t && t.key !== e.key || this.store.set(this.name, e);
-	}
-	forget(e) {
-		this.get()?.key === e.key && this.store.remove(this.name);
-	}
-	watch(e) {
-		window.addEventListener("storage", ({ key: t }) => {
-			(t === null || t === this.store.prefix + this.name) && e(this.get());
-		});
-	}
-}, dh = class {
+var lg = class {
 	constructor() {
-		this.number = z(null), this.minutes = z(null), this.turn = 0;
+		this.isQueued = z(!1), this.status = z(null), this.turn = 0;
 	}
-	async wait(e) {
-		this.turn += 1;
-		let { turn: t } = this;
-		clearTimeout(this.timer), this.number.value ??= 0;
-		let { session: n, token: r } = e, i = await q("GET /v1/sessions/{session}", {
+	follow(e, t) {
+		if (e.type === "joined" && e.party.role === "agent") return this.over();
+		e.type === "queued" && (this.isQueued.value = !0);
+		let n = e.type === "data" ? Object.keys(e.set ?? {}) : [], r = e.type === "message" && this.status.value?.reply?.needs_message;
+		(n.includes("system.deferred") || n.includes("customer.email") || r || e.type === "queued" || e.type === "left") && this.schedule(t, og);
+	}
+	over() {
+		this.cancel(), this.isQueued.value = !1, this.status.value = null;
+	}
+	cancel() {
+		this.turn += 1, clearTimeout(this.timer);
+	}
+	schedule(e, t) {
+		this.cancel(), this.timer = setTimeout(() => void this.read(e), t);
+	}
+	async read(e) {
+		let { turn: t } = this, { session: n, token: r } = e, i = await J("GET /v1/sessions/{session}", {
 			token: r,
 			path: { session: n }
 		}).catch(() => null);
-		if (t === this.turn) {
-			if (i && (this.number.value = i.queue?.state !== "none" && i.queue?.position || 0), i && (this.minutes.value = i.queue?.wait_s === void 0 ? null : Math.max(1, Math.round(i.queue.wait_s / 60))), i && i.state !== "online") return this.over();
-			this.timer = setTimeout(() => void this.wait(e), 3e3 + Math.random() * 1e3);
-		}
+		if (t !== this.turn) return;
+		if (i && i.state !== "online") return this.over();
+		i && (this.status.value = i);
+		let a = i && sg(i);
+		(!i || a || this.isQueued.value) && this.schedule(e, (a ? ag : ig) + Math.random() * 1e3);
 	}
-	over() {
-		this.turn += 1, clearTimeout(this.timer), this.number.value = null, this.minutes.value = null;
-	}
-}, fh = class {
+}, ug = class {
 	constructor() {
 		this.left = z(null);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = na.secondsUntil(e);
+			this.left.value = ia.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, ph = [
+}, dg = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
 ];
-function mh(e, t) {
-	return e.type === "message" ? ph.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? fd(e) : e.type === "closed";
+function fg(e, t) {
+	return e.type === "message" ? dg.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? gd(e) : e.type === "closed";
 }
 // src/chat/chat.ts
-var $ = new lo("localStorage", "holdfast."), hh = class {
+var pg = new fo("localStorage", "holdfast."), mg = new Map([["survey.stars", "stars"], ["survey.comment", "comment"]]), hg = class {
 	constructor(e) {
-		this.view = z("form"), this.model = z(null), this.line = z(""), this.ended = z(""), this.asks = z(!1), this.trouble = z(""), this.unread = z(0), this.peek = z(null), this.place = new dh(), this.idle = new fh(), this.question = gc($, `question.${J.service}`), this.text = gc($, `draft.${J.service}`), this.partner = fn(() => {
-			let { value: e } = this.model;
-			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		}), this.canReopen = fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new fm($), this.isReopening = !1, this.connection = null, this.service = e, this.push = new im($, e);
-		let t = new uh($, J.service), n = t.get(), r = nh(n) && n.session === J.resume?.session ? null : J.resume, i = J.invited ?? r;
-		this.isInvited = !!i, this.visits = i ? new uh($, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !nh(this.visit) && (this.visit = this.visits.begin({
+		this.view = z("form"), this.model = z(null), this.line = z(""), this.ended = z(""), this.step = z(""), this.survey = fn(() => this.ended.value ? mg.get(this.step.value) : void 0), this.asks = fn(() => this.step.value !== "" && !this.survey.value), this.trouble = z(""), this.unread = z(0), this.peek = z(null), this.place = new lg(), this.idle = new ug(), this.question = nl(pg, `question.${Y.service}`), this.text = nl(pg, `draft.${Y.service}`), this.partner = fn(() => this.model.value ? gh(this.model.value) : null), this.canReopen = fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new rg(pg), this.isReopening = !1, this.connection = null, this.service = e, this.push = new uh(pg, e);
+		let t = new ih(pg, Y.service), n = t.get(), r = mm(n) && n.session === Y.resume?.session ? null : Y.resume, i = Y.invited ?? r;
+		this.isInvited = !!i, this.visits = i ? new ih(pg, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !mm(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
 			invited: r.session
-		})), this.visits.watch((e) => this.elsewhere(e)), th(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
-			let [e, t] = [_m.value, this.line.value === "connected"];
-			e && t && th(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
+		})), this.visits.watch((e) => this.elsewhere(e)), pm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
+			let [e, t] = [lm.value, this.line.value === "connected"];
+			e && t && pm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
 		}), B(() => {
-			let t = !!e.value?.async;
-			this.model.value && th(this.visit) && lh(this.visit, this.visits, t);
-		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
+			let t = !!(e.value?.async || e.value?.leave_message);
+			this.model.value && pm(this.visit) && rh(this.visit, this.visits, t);
+		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked()), B(() => {
+			let e = this.ended.value === "over" ? this.visit : null;
+			return pm(e) ? eg(e, this.visits, (e) => this.open(e)) : void 0;
+		});
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = hm.value, a = {
-			...ah({
-				name: n,
-				email: r,
-				phone: i
-			}),
-			...e.contact
-		}, o = {
-			"customer.language": H.value,
-			...ah({ "customer.page": _m.value }),
-			...oh(gm.value),
-			...e.data
-		}, s = {
-			...ah({
-				nick: e.nick || n,
-				text: e.text,
-				identity: t
-			}),
-			...Object.keys(a).length && !this.isInvited ? { contact: a } : {},
-			...Object.keys(o).length && !this.isInvited ? { data: o } : {},
-			...this.isInvited && J.invited ? {
-				invitation: J.invited.invitation,
-				invited: J.invited.session
-			} : {}
-		};
-		this.create(this.visits.begin(s));
+		this.create(this.visits.begin(oh(e, this.isInvited)));
+	}
+	get email() {
+		return this.visit?.email ?? "";
 	}
 	say(e) {
-		this.canReopen.value && !this.asks.value && th(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
+		this.canReopen.value && !this.asks.value && pm(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
 	}
 	typing(e, t) {
 		this.model.value?.thread.live && this.connection?.transmit({
@@ -3511,15 +3610,15 @@ var $ = new lo("localStorage", "holdfast."), hh = class {
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), th(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), pm(this.visit) && this.open(this.visit);
 	}
 	leaveLink() {
-		this.isInvited = !1, this.visits = new uh($, J.service);
+		this.isInvited = !1, this.visits = new ih(pg, Y.service);
 	}
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = await sh(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = await th(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
 			if (!n) return this.again();
 			this.visits.keep(n), this.open(n), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), this.say(t));
@@ -3528,12 +3627,15 @@ var $ = new lo("localStorage", "holdfast."), hh = class {
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
 		try {
-			let t = await oa(so(() => rh(e, J.service)), () => this.line.value = "reconnecting");
+			let t = await ca(lo(() => hm(e, Y.service)), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
 			let { key: n, nick: r } = e, i = {
 				...t,
 				key: n,
-				...ah({ nick: r })
+				..._m({
+					nick: r,
+					email: e.contact?.email
+				})
 			};
 			this.visits.keep(i), this.question.value = "", this.pages.created(t.session, e.data?.["customer.page"] ?? ""), this.open(i), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
@@ -3542,14 +3644,14 @@ var $ = new lo("localStorage", "holdfast."), hh = class {
 	}
 	notCreated(e, t) {
 		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), ht(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = ih(e, t), this.view.value = "form", this.line.value = "";
+			this.question.value ||= e.text ?? "", this.trouble.value = gm(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new lf({
+		let { session: t, party: n } = e, r = new pf({
 			session: t,
-			store: $,
+			store: pg,
 			isMe: (e) => e.party === n,
 			transmit: (e) => this.connection?.transmit(e),
 			reconnect: () => this.connection?.reconnect(),
@@ -3562,7 +3664,7 @@ var $ = new lo("localStorage", "holdfast."), hh = class {
 		});
 	}
 	connect(e, t) {
-		this.connection = new ao({
+		this.connection = new so({
 			session: e.session,
 			token: e.token,
 			thread: t.thread,
@@ -3571,207 +3673,190 @@ var $ = new lo("localStorage", "holdfast."), hh = class {
 				this.ended.value || (this.line.value = e);
 			},
 			onEnd: (e) => {
-				this.asks.value = !1, e === "over" && t.thread.end(), this.over(e);
+				this.step.value = "", e === "over" && t.thread.end(), this.over(e);
 			}
 		}), this.connection.start();
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && mh(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
-		let r = cd(e);
-		r === null || e.by === t.party || na.now() - Date.parse(e.at) > 6e4 || (gh() || (this.unread.value += 1, mm.value || (this.peek.value = {
+		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && fg(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		let r = fd(e);
+		r === null || e.by === t.party || ia.now() - Date.parse(e.at) > 6e4 || (gg() || (this.unread.value += 1, om.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), cm()), queueMicrotask(() => this.looked()));
+		}), mh()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
 		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, ht(() => {
-			this.model.value = null, this.asks.value = !1, this.ended.value = "", this.line.value = "", this.view.value = "form";
+			this.model.value = null, this.step.value = "", this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
 	elsewhere(e) {
-		th(e) && this.view.value === "form" && this.open(e);
+		pm(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		mm.value && gh() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		om.value && gg() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
-}, gh = () => mm.peek() && document.visibilityState === "visible" && (document.hasFocus() || !mm.peek());
+}, gg = () => om.peek() && document.visibilityState === "visible" && (document.hasFocus() || !om.peek());
 // src/i18n/names.ts
-function _h(e, t = e) {
+function _g(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var eg = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function tg(e) {
-	let t = (t) => e.isMine(t) ? W("talk.you") : e.party(t)?.nick || W("talk.someone");
-	return ld(e.events.value).flatMap((n) => {
-		if (n.type === "message") return [`${G(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${G(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = mf(n, e);
-		return r ? [`${G(n.at)} ${eg(r)}`] : [];
+var e_ = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function t_(e) {
+	let t = (t) => e.isMine(t) ? $("talk.you") : e.party(t)?.nick || $("talk.someone");
+	return pd(e.events.value).flatMap((n) => {
+		if (n.type === "message") return [`${K(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${K(n.at)} ${t(n.by)}: ${n.url}`];
+		let r = ep(n, e);
+		return r ? [`${K(n.at)} ${e_(r)}`] : [];
 	});
 }
-function ng(e, t) {
+function n_(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
 		fi(n),
 		"",
-		...tg(e),
+		...t_(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${W("copy.title", { day: eg(mi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${$("copy.title", { day: e_(mi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
-// src/chat/Conversation.tsx
-function rg({ chat: e, title: t }) {
-	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value, o = e.place.minutes.value;
-	return Y("section", {
-		id: "chat",
-		hidden: !n,
-		"aria-label": t,
-		children: [
-			n && Y(_p, {
-				model: n,
-				id: "log",
-				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
-				children: [
-					Y(hf, { model: n }),
-					Y(uf, {
-						model: n,
-						id: "pending",
-						onEdit: (t) => e.text.value = ag(e.text.value, t)
-					}),
-					Y(_d, { model: n }),
-					e.ended.value === "token" && Y("p", {
-						class: "event",
-						children: W("refused.gone")
-					})
-				]
-			}, n.session),
-			Y("div", {
-				id: "queue",
-				class: "place",
-				role: "status",
-				hidden: a === null,
-				children: [
-					a !== null && Y("b", { children: a ? W("wait.place", { count: a }) : W("wait.moment") }),
-					!!a && o !== null && Y("p", { children: W("wait.estimate", { count: o }) }),
-					!!a && Y("p", {
-						class: "soft",
-						children: W("wait.more")
-					})
-				]
+// src/chat/focus.ts
+var r_ = () => document.querySelector("#chat .roll")?.focus({ preventScroll: !0 });
+// src/chat/Survey.tsx
+function i_({ model: e }) {
+	let t = e.events.value.findLast((e) => e.type === "message" && e.content?.type === "quick_replies"), n = e.outbox.value.some(({ frame: e, state: t }) => e.answer && t !== "refused");
+	if (!t?.content || n || e.answers.value.has(t.seq)) return null;
+	let { items: r } = t.content, i = (n, r) => {
+		e.send(r, { answer: {
+			to: t.seq,
+			picked: [n]
+		} }), r_();
+	};
+	return X("div", {
+		class: "stars",
+		role: "group",
+		"aria-label": $("survey.rating"),
+		children: r.map(({ id: e = "", title: t = "" }, n) => X(Q, {
+			bare: !0,
+			icon: lc,
+			iconLabel: $("survey.stars", {
+				count: n + 1,
+				all: r.length
 			}),
-			Y(ig, { chat: e }),
-			n && (!i || e.canReopen.value) && Y(pc, {
-				id: "text",
-				formId: "composer",
-				draft: e.text,
-				focus: document.hasFocus(),
-				before: !i && Y(pd, { model: n }),
-				onSend: (t) => e.say(t),
-				onTyping: (t, n) => e.typing(t, n)
-			}),
-			Y("div", {
-				id: "after",
-				hidden: !r || e.canReopen.value,
-				children: [Y(Z, {
-					primary: !0,
-					id: "again",
-					icon: nc,
-					onClick: () => e.again(),
-					children: W("menu.new")
-				}), Y(Z, {
-					icon: ec,
-					onClick: () => n && ng(n, t),
-					children: W("menu.save")
-				})]
-			})
-		]
+			onClick: () => i(e, t)
+		}, e))
 	});
 }
-function ig({ chat: e }) {
-	let t = e.idle.left.value;
-	return Y(x, { children: [
-		Y("p", {
-			id: "idle",
-			class: "notice",
-			role: "alert",
-			hidden: t === null,
-			children: t ? W("idle.left", { count: t }) : W("idle.over")
-		}),
-		Y("p", {
-			class: "notice",
-			role: "status",
-			hidden: e.line.value !== "reconnecting",
-			children: W("line.reconnecting")
-		}),
-		e.push.hasFailed.value && Y("p", {
-			id: "notify-failed",
-			class: "notice",
-			role: "alert",
-			children: W("notify.failed")
-		})
-	] });
+function a_({ chat: e, model: t }) {
+	let n = () => {
+		e.step.value = "", r_();
+	};
+	return X("form", {
+		class: "comment",
+		onSubmit: (e) => {
+			e.preventDefault();
+			let r = String(new FormData(e.currentTarget).get("comment")).trim();
+			r && t.send(r), n();
+		},
+		children: [X(dc, {
+			label: $("survey.comment"),
+			hint: $("form.optional"),
+			name: "comment",
+			lines: 2,
+			maxLength: 1e3
+		}), X("div", {
+			class: "row",
+			children: [X(Q, {
+				type: "submit",
+				primary: !0,
+				class: "grow",
+				children: $("write.send")
+			}), X(Q, {
+				bare: !0,
+				onClick: n,
+				children: $("survey.skip")
+			})]
+		})]
+	});
 }
-var ag = (e, t) => e.trim() ? `${t}
-${e}` : t, og = new lo("localStorage", "holdfast."), sg = [
+// src/chat/service.ts
+var o_ = (e) => e?.open === !1 && !!(e.leave_message || e.async), s_ = new fo("localStorage", "holdfast."), c_ = [
 	"name",
 	"email",
 	"phone"
-], cg = {
+], l_ = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, lg = {
+}, u_ = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, ug = () => [{
-	name: "name",
-	label: W("form.name"),
-	kind: "text",
-	required: !0,
-	choices: []
-}];
-function dg(e, t) {
+};
+function d_(e) {
+	let t = e?.fields ?? [], n = (e) => t.some(({ name: t }) => t === e.name) ? [] : [{
+		...e,
+		choices: []
+	}], r = n({
+		name: "name",
+		label: $("form.name"),
+		kind: "text",
+		required: t.length === 0
+	}), i = n({
+		name: "email",
+		label: $("form.address"),
+		kind: "email",
+		required: !1
+	});
+	return [
+		...r,
+		...o_(e) && e?.reply_by_email ? i : [],
+		...t
+	];
+}
+var f_ = (e) => /^\S+@\S+\.\S+$/.test(e);
+function p_(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = W("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = W("form.email"));
+		a && !e ? n[r] = $("form.missing") : i === "email" && e && !f_(e) && (n[r] = $("form.email"));
 	}
 	return n;
 }
-function fg({ chat: e, service: t, hidden: n }) {
-	let r = V({}), i = t?.fields.length ? t.fields : ug(), a = e.view.value === "starting";
-	return Y("form", {
+function m_({ chat: e, service: t, hidden: n }) {
+	let r = V({}), i = d_(t), a = e.view.value === "starting";
+	return X("form", {
 		id: "welcome",
 		class: "form",
 		hidden: n,
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = dg(i, c);
+			e.question.value = l, r.value = p_(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => sg.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !sg.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => c_.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !c_.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			Y(sc, {
-				label: W("form.question"),
+			X(dc, {
+				label: $("form.question"),
 				id: "first",
 				name: "first",
 				lines: 3,
@@ -3780,34 +3865,34 @@ function fg({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Y(pg, {
+			i.map((e) => X(h_, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
-			Y("p", {
+			X("p", {
 				id: "trouble",
 				class: e.trouble.value ? "trouble" : "unseen",
 				role: "alert",
 				children: e.trouble.value || Object.values(r.value)[0]
 			}),
-			Y(Z, {
+			X(Q, {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: W(a ? "line.connecting" : "form.start")
+				children: $(a ? "line.connecting" : o_(t) ? "form.send" : "form.start")
 			})
 		]
 	});
 }
-function pg({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = gc(og, `field.${n}`), c = hm.value[n];
-	return Y(sc, {
+function h_({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = nl(s_, `field.${n}`), c = sm.value[n];
+	return X(dc, {
 		label: r,
-		hint: a ? "" : W("form.optional"),
+		hint: a ? "" : $("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: cg[i],
-		autocomplete: lg[n] ?? "off",
+		type: l_[i],
+		autocomplete: u_[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3818,49 +3903,215 @@ function pg({ field: e, trouble: t }) {
 				value: e,
 				label: e
 			})),
-			emptyLabel: W("form.choose")
+			emptyLabel: $("form.choose")
 		} : {},
 		onInput: ({ currentTarget: e }) => {
 			s.value = e.value;
 		}
 	});
 }
+// src/chat/Waiting.tsx
+function g_({ chat: e }) {
+	let t = e.model.value, n = e.partner.value || e.ended.value ? null : e.place.status.value, r = !!n && sg(n), i = !e.partner.value && e.place.isQueued.value;
+	return X("div", {
+		id: "queue",
+		class: "place",
+		hidden: !r && !i,
+		children: [X("div", {
+			role: "status",
+			children: r ? X(e1, {
+				status: n,
+				email: t1(e)
+			}) : i && X(__, { status: n })
+		}), r && t && X(n1, {
+			status: n,
+			model: t,
+			known: t1(e)
+		}, t.session)]
+	});
+}
+function __({ status: e }) {
+	let { position: t, wait_s: n } = e?.queue ?? {};
+	if (!t) return X("b", { children: $("wait.moment") });
+	let r = e?.reply?.leave_after_s, i = !r && (e?.reply || e?.async);
+	return X(x, { children: [
+		X("b", { children: $("wait.place", { count: t }) }),
+		n !== void 0 && X("p", { children: $("wait.estimate", { count: Math.max(1, Math.round(n / 60)) }) }),
+		X("p", {
+			class: "soft",
+			children: [r && `${$("wait.limit", { time: gi(r) })} `, $(i ? "wait.more" : "wait.details")]
+		})
+	] });
+}
+function e1({ status: { reply: e = {}, queue: t }, email: n }) {
+	let r = cg(e.opens_at, e.within_s);
+	return e.needs_message ? X(x, { children: [X("b", { children: $("form.leave") }), X("p", { children: r })] }) : X(x, { children: [
+		X("b", { children: r }),
+		e.deferred === "slow" && !e.opens_at && t.position && X("p", { children: $("wait.place", { count: t.position }) }),
+		X("p", {
+			class: "soft",
+			children: e.by_email && n ? $("reply.email", { email: U(n) }) : $("reply.here")
+		})
+	] });
+}
+function t1({ model: e, email: t }) {
+	return (e.value?.events.value.map((e) => e.type === "created" ? e.data?.["customer.email"] : e.type === "data" ? e.set?.["customer.email"] : void 0))?.findLast(Boolean) ?? t;
+}
+function n1({ status: { reply: e = {} }, model: t, known: n }) {
+	let r = V(!1), i = V("");
+	return !e.asks_email && !r.value ? e.by_email && n && !e.needs_message ? X(Q, {
+		bare: !0,
+		class: "change",
+		onClick: () => r.value = !0,
+		children: $("reply.change")
+	}) : null : X("form", {
+		class: "address",
+		onSubmit: (a) => {
+			a.preventDefault();
+			let o = String(new FormData(a.currentTarget).get("email")).trim(), s = f_(o) && !(e.asks_email && o === n);
+			i.value = s ? "" : $("form.email"), s && (t.thread.post({
+				op: "data",
+				set: { "customer.email": o }
+			}), r.value = !1, r_());
+		},
+		noValidate: !0,
+		children: [X(dc, {
+			label: $("reply.ask"),
+			name: "email",
+			type: "email",
+			dir: "ltr",
+			autocomplete: "email",
+			maxLength: 254,
+			defaultValue: n,
+			error: i.value
+		}), X(Q, {
+			type: "submit",
+			children: $("reply.save")
+		})]
+	});
+}
+// src/chat/Conversation.tsx
+function r1({ chat: e, title: t }) {
+	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.survey.value, o = !i || e.canReopen.value && a !== "comment";
+	return X("section", {
+		id: "chat",
+		hidden: !n,
+		"aria-label": t,
+		children: [
+			n && X(rm, {
+				model: n,
+				id: "log",
+				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
+				children: [
+					a === "stars" && X(i_, { model: n }),
+					X(tp, { model: n }),
+					X(mf, {
+						model: n,
+						id: "pending",
+						onEdit: (t) => e.text.value = a1(e.text.value, t)
+					}),
+					X(rf, { model: n }),
+					e.ended.value === "token" && X("p", {
+						class: "event",
+						children: $("refused.gone")
+					})
+				]
+			}, n.session),
+			X(g_, { chat: e }),
+			X(i1, { chat: e }),
+			n && a === "comment" && X(a_, {
+				chat: e,
+				model: n
+			}),
+			n && o && X(_c, {
+				id: "text",
+				formId: "composer",
+				draft: e.text,
+				focus: document.hasFocus(),
+				before: !i && X(_d, { model: n }),
+				onSend: (t) => e.say(t),
+				onTyping: (t, n) => e.typing(t, n)
+			}),
+			X("div", {
+				id: "after",
+				hidden: !r || e.canReopen.value || a === "comment",
+				children: [X(Q, {
+					primary: !a,
+					id: "again",
+					icon: ac,
+					onClick: () => e.again(),
+					children: $("menu.new")
+				}), X(Q, {
+					icon: rc,
+					onClick: () => n && n_(n, t),
+					children: $("menu.save")
+				})]
+			})
+		]
+	});
+}
+function i1({ chat: e }) {
+	let t = e.idle.left.value;
+	return X(x, { children: [
+		X("p", {
+			id: "idle",
+			class: "notice",
+			role: "alert",
+			hidden: t === null,
+			children: t ? $("idle.left", { count: t }) : $("idle.over")
+		}),
+		X("p", {
+			class: "notice",
+			role: "status",
+			hidden: e.line.value !== "reconnecting",
+			children: $("line.reconnecting")
+		}),
+		e.push.hasFailed.value && X("p", {
+			id: "notify-failed",
+			class: "notice",
+			role: "alert",
+			children: $("notify.failed")
+		})
+	] });
+}
+var a1 = (e, t) => e.trim() ? `${t}
+${e}` : t;
 // src/chat/Header.tsx
-function mg({ chat: e, title: t }) {
+function o1({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
-	return Y("header", { children: [
-		n && Y(cc, {
+	return X("header", { children: [
+		n && X(fc, {
 			name: n.nick ?? "",
 			highlighted: !0
 		}),
-		Y("div", {
+		X("div", {
 			class: "grow",
-			children: [Y("h1", {
+			children: [X("h1", {
 				id: "title",
 				class: "cut",
 				dir: "auto",
 				children: n?.nick || t
-			}), Y("p", {
+			}), X("p", {
 				id: "line",
 				class: "cut",
 				role: "status",
 				"data-state": r,
-				children: r === "connected" && n ? `${t}, ${W("line.here")}` : r && r !== "reconnecting" ? W(`line.${r}`) : ""
+				children: r === "connected" && n && !n.isAway ? `${t}, ${$("line.here")}` : r && r !== "reconnecting" ? $(`line.${r}`) : ""
 			})]
 		}),
-		e.model.value && Y(hg, {
+		e.model.value && X(s1, {
 			chat: e,
 			title: t
 		}),
-		os && Y(Z, {
+		ls && X(Q, {
 			bare: !0,
-			iconLabel: W("menu.close"),
-			icon: ls,
-			onClick: () => Q("close")
+			iconLabel: $("menu.close"),
+			icon: fs,
+			onClick: () => um("close")
 		})
 	] });
 }
-function hg({ chat: e, title: t }) {
+function s1({ chat: e, title: t }) {
 	let n = V(!1), r = P(null), i = e.model.value, a = !!e.push.choice.value;
 	N(() => {
 		let e = (e) => {
@@ -3873,127 +4124,128 @@ function hg({ chat: e, title: t }) {
 	let o = (e) => () => {
 		n.value = !1, e();
 	};
-	return Y("div", {
+	return X("div", {
 		class: "menu",
 		ref: r,
 		onKeyDown: (e) => {
 			e.key === "Escape" && n.value && (e.stopPropagation(), n.value = !1, r.current?.querySelector("button")?.focus());
 		},
-		children: [Y(Z, {
+		children: [X(Q, {
 			bare: !0,
-			iconLabel: W("menu.open"),
-			icon: us,
+			iconLabel: $("menu.open"),
+			icon: ps,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
 			}
-		}), Y("div", {
+		}), X("div", {
 			class: "items",
 			hidden: !n.value,
 			children: [
-				Y(Z, {
+				X(Q, {
 					bare: !0,
-					icon: ec,
-					onClick: o(() => i && ng(i, t)),
-					children: W("menu.save")
+					icon: rc,
+					onClick: o(() => i && n_(i, t)),
+					children: $("menu.save")
 				}),
-				Y(Z, {
+				X(Q, {
 					bare: !0,
-					icon: oc,
-					"aria-pressed": om.value,
+					icon: uc,
+					"aria-pressed": fh.value,
 					onClick: () => {
-						om.value = !om.value;
+						fh.value = !fh.value;
 					},
-					children: [W("menu.sound"), om.value ? Y(ds, {}) : null]
+					children: [$("menu.sound"), fh.value ? X(ms, {}) : null]
 				}),
-				nm.value && !e.ended.value && Y(Z, {
+				ch.value && !e.ended.value && X(Q, {
 					bare: !0,
 					id: "notify",
-					icon: nc,
+					icon: ac,
 					"aria-pressed": a,
 					onClick: () => e.push.toggle(),
-					children: [W("notify.button"), a ? Y(ds, {}) : null]
+					children: [$("notify.button"), a ? X(ms, {}) : null]
 				}),
-				e.ended.value ? Y(Z, {
+				e.ended.value ? X(Q, {
 					bare: !0,
-					icon: nc,
+					icon: ac,
 					onClick: o(() => e.again()),
-					children: W("menu.new")
-				}) : Y(Z, {
+					children: $("menu.new")
+				}) : X(Q, {
 					bare: !0,
 					id: "end",
-					icon: tc,
+					icon: ic,
 					onClick: o(() => e.end()),
-					children: W("menu.end")
+					children: $("menu.end")
 				})
 			]
 		})]
 	});
 }
-function gg({ name: e, text: t, onClose: n }) {
-	return Y("div", {
+function c1({ name: e, text: t, onClose: n }) {
+	return X("div", {
 		class: "peek",
 		children: [
-			Y(cc, {
+			X(fc, {
 				name: e,
 				highlighted: !0
 			}),
-			Y("button", {
+			X("button", {
 				type: "button",
 				class: "said",
-				"aria-label": W("peek.open"),
-				onClick: () => Q("open"),
-				children: [Y("b", {
+				"aria-label": $("peek.open"),
+				onClick: () => um("open"),
+				children: [X("b", {
 					dir: "auto",
 					children: e
-				}), Y("span", {
+				}), X("span", {
 					dir: "auto",
-					children: uu(t)
+					children: mu(t)
 				})]
 			}),
-			Y(Z, {
+			X(Q, {
 				bare: !0,
-				iconLabel: W("menu.close"),
-				icon: tc,
+				iconLabel: $("menu.close"),
+				icon: ic,
 				onClick: n
 			})
 		]
 	});
 }
-function _g({ service: e }) {
+function l1({ service: e }) {
 	var t;
-	let n = e?.open === !1;
-	return Y("div", {
+	let n = e?.open === !1, r = o_(e);
+	return X("div", {
 		class: "hello",
 		children: [
-			Y("h2", { children: n ? (t = e.opens_at) ? pi(Date.now(), t) === 0 ? W("form.opensToday", { time: G(t) }) : W("form.opens", {
+			X("h2", { children: r ? $("form.leave") : n ? (t = e.opens_at) ? pi(Date.now(), t) === 0 ? $("form.opensToday", { time: K(t) }) : $("form.opens", {
 				day: mi(t),
-				time: G(t)
-			}) : W("form.closed") : W("form.hello") }),
-			e?.greeting && !n && Y("p", {
+				time: K(t)
+			}) : $("form.closed") : $("form.hello") }),
+			r && X("p", { children: cg(e?.opens_at) }),
+			e?.greeting && !n && X("p", {
 				dir: "auto",
 				children: e.greeting
 			}),
-			Y("svg", {
+			X("svg", {
 				class: "wave",
 				viewBox: "0 0 400 26",
 				preserveAspectRatio: "none",
 				"aria-hidden": "true",
-				children: Y("path", { d: "M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z" })
+				children: X("path", { d: "M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z" })
 			})
 		]
 	});
 }
 // src/chat/main.tsx
-var e_ = document.documentElement;
-e_.classList.toggle("framed", os), ["light", "dark"].includes(J.theme) && e_.classList.add(J.theme);
-function t_() {
-	let e = J.theme ? J.theme === "dark" : n_.matches;
-	for (let [t, n] of Object.entries(es(J.accent, e) ?? {})) e_.style.setProperty(t, n);
+var u1 = document.documentElement;
+u1.classList.toggle("framed", ls), ["light", "dark"].includes(Y.theme) && u1.classList.add(Y.theme);
+function d1() {
+	let e = Y.theme ? Y.theme === "dark" : f1.matches;
+	for (let [t, n] of Object.entries(ns(Y.accent, e) ?? {})) u1.style.setProperty(t, n);
 }
-var n_ = matchMedia("(prefers-color-scheme: dark)");
-n_.addEventListener("change", t_), t_();
-var r_ = document.getElementById("page"), i_ = z(null), a_ = J.notify || J.unsubscribe ? null : new hh(i_), o_ = async function(e, t) {
+var f1 = matchMedia("(prefers-color-scheme: dark)");
+f1.addEventListener("change", d1), d1();
+var p1 = document.getElementById("page"), m1 = z(null), h1 = Y.notify || Y.unsubscribe ? null : new hg(m1), g1 = async function(e, t) {
 	let n = hr(e, t);
 	try {
 		await Promise.all(fr.map((e) => e(n)));
@@ -4001,51 +4253,51 @@ var r_ = document.getElementById("page"), i_ = z(null), a_ = J.notify || J.unsub
 		await Promise.all(fr.map((e) => e("en")));
 	}
 	H.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = H.value, document.documentElement.dir = dr.includes(n) ? "rtl" : "ltr";
-}([J.language, ...navigator.languages].filter(Boolean), ai), s_ = async function(e) {
-	let t = { language: J.language || navigator.language };
+}(cs, ai), _1 = async function(e) {
+	let t = { language: Y.language || navigator.language };
 	try {
-		return await oa(() => q("GET /v1/services/{service}", {
+		return await ca(() => J("GET /v1/services/{service}", {
 			path: { service: e },
 			query: t
 		}));
 	} catch (e) {
-		if (e instanceof K) return null;
+		if (e instanceof q) return null;
 		throw e;
 	}
-}(J.service).then((e) => {
-	i_.value = e, e?.track_page && Q("track"), rm(e);
+}(Y.service).then((e) => {
+	m1.value = e, e?.track_page && um("track"), lh(e);
 });
-e_.classList.add("early"), Promise.race([Promise.all([o_, s_]), ta(500)]).then(() => e_.classList.remove("early")), r_ && function(t, n) {
+u1.classList.add("early"), Promise.race([Promise.all([g1, _1]), ra(500)]).then(() => u1.classList.remove("early")), p1 && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
-}(a_ ? Y(
+}(h1 ? X(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = J.title || _h(J.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = Y.title || _g(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = mm.value ? null : e.peek.value;
-		return N(() => Q("unread", { count: i }), [i]), N(() => {
-			document.documentElement.classList.toggle("peeks", !!a), Q("peek", { on: !!a });
-		}, [!!a]), a ? Y(gg, {
+		let a = om.value ? null : e.peek.value;
+		return N(() => um("unread", { count: i }), [i]), N(() => {
+			document.documentElement.classList.toggle("peeks", !!a), um("peek", { on: !!a });
+		}, [!!a]), a ? X(c1, {
 			...a,
 			onClose: () => e.peek.value = null
-		}) : Y("main", {
+		}) : X("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && Q("close");
+				e.key === "Escape" && um("close");
 			},
 			children: [
-				Y(mg, {
+				X(o1, {
 					chat: e,
 					title: n
 				}),
-				r && Y(_g, { service: t }),
-				Y(fg, {
+				r && X(l1, { service: t }),
+				X(m_, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Y(rg, {
+				X(r1, {
 					chat: e,
 					title: n
 				})
@@ -4053,44 +4305,44 @@ e_.classList.add("early"), Promise.race([Promise.all([o_, s_]), ta(500)]).then((
 		});
 	},
 	{
-		chat: a_,
-		service: i_
+		chat: h1,
+		service: m1
 	}
-) : Y(
+) : X(
 	// src/chat/notify/Prompt.tsx
 	function({ service: { value: e } }) {
-		let t = V("ask"), { unsubscribe: n } = J, r = n ? "emails" : "notify", i = J.title || _h(J.service, e?.title), a = async () => {
-			if (!n) return nm.value?.subscribeForOpener(e?.vapid_key ?? "");
+		let t = V("ask"), { unsubscribe: n } = Y, r = n ? "emails" : "notify", i = Y.title || _g(Y.service, e?.title), a = async () => {
+			if (!n) return ch.value?.subscribeForOpener(e?.vapid_key ?? "");
 			let { session: t, token: r } = n;
-			await oa(() => q("POST /v1/sessions/{session}/unsubscribe", {
+			await ca(() => J("POST /v1/sessions/{session}/unsubscribe", {
 				path: { session: t },
 				query: { token: r }
 			}));
 		};
-		return document.title = i, Y("main", {
+		return document.title = i, X("main", {
 			class: "chat prompt",
 			children: [
-				Y("h1", {
+				X("h1", {
 					dir: "auto",
 					children: i
 				}),
-				Y("p", {
+				X("p", {
 					role: "status",
-					children: W(`${r}.${t.value}`)
+					children: $(`${r}.${t.value}`)
 				}),
-				Y(Z, {
+				X(Q, {
 					primary: !0,
 					hidden: t.value === "done",
-					disabled: !n && !nm.value,
+					disabled: !n && !ch.value,
 					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
-					children: W(`${r}.button`)
+					children: $(`${r}.button`)
 				})
 			]
 		});
 	},
-	{ service: i_ }
-), r_), Q("ready"), window.addEventListener("hashchange", () => location.reload());
-var c_ = () => {
+	{ service: m1 }
+), p1), um("ready"), window.addEventListener("hashchange", () => location.reload());
+var e0 = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", c_), c_(), B(() => Q("talking", { on: !!a_?.model.value && !a_.ended.value }));
+window.addEventListener("focus", e0), e0(), B(() => um("talking", { on: !!h1?.model.value && !h1.ended.value }));

@@ -1,18 +1,18 @@
-import { i as e, jt as t, r as n } from "./shared.js";
+import { It as e, i as t, r as n } from "./shared.js";
 // src/admin/parts/Link.tsx
-function r(t) {
-	let r = Object.fromEntries(Object.keys(e.peek()).map((e) => [e, ""]));
+function r(e) {
+	let r = Object.fromEntries(Object.keys(t.peek()).map((e) => [e, ""]));
 	n({
 		...r,
-		...t
+		...e
 	}, { step: !0 });
 }
-function i({ to: e, children: n, ...i }) {
-	return t("a", {
+function i({ to: t, children: n, ...i }) {
+	return e("a", {
 		...i,
-		href: `?${new URLSearchParams(e)}`,
-		onClick: (t) => {
-			t.ctrlKey || t.metaKey || t.shiftKey || (t.preventDefault(), r(e));
+		href: `?${new URLSearchParams(t)}`,
+		onClick: (e) => {
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), r(t));
 		},
 		children: n
 	});

@@ -1,4 +1,4 @@
-import { An as e, Dn as t, Hn as n, Kn as r, Ln as i, On as a, Ot as o, Rn as s, _t as c, jt as l } from "./shared.js";
+import { In as e, It as t, Jn as n, Nn as r, Nt as i, Pn as a, Qn as o, St as s, Un as c, Wn as l } from "./shared.js";
 // src/admin/i18n/en.ts
 var u = {
 	"change.title": "What will change",
@@ -280,6 +280,7 @@ var u = {
 	"[queue.]": "Queue",
 	"[service]": "Services",
 	"[service.]": "Service",
+	"[service_defaults]": "Service defaults",
 	"[agent]": "Agents",
 	"[agent.]": "Agent",
 	"[key]": "API keys",
@@ -391,6 +392,8 @@ var u = {
 	apns: "Apple",
 	app_id: "App ID",
 	app_secret: "App secret",
+	ask_email: "Request for an email address",
+	ask_rating: "Survey: stars and a comment",
 	async: "Asynchronous",
 	at_closing: "At closing time",
 	audience: "Audience",
@@ -407,11 +410,13 @@ var u = {
 	client_email: "Service account email",
 	closed: "Closed",
 	"hours.closed": "Holidays",
+	closed_reply: "Closed, reply follows",
 	closing: "Closing time",
 	connections: "Connections",
 	consult_weight: "Weight of a consult",
 	consumer_key: "Consumer key",
 	consumer_secret: "Consumer secret",
+	separate_units: "Separate contacts for each unit",
 	contacts_keep: "Keep contacts for",
 	content: "Supported content",
 	context: "Context entries",
@@ -420,6 +425,7 @@ var u = {
 	count: "Number of files",
 	custom: "Custom server",
 	dispositions: "Dispositions",
+	email_saved: "Email address saved",
 	email_verified: "Email verification",
 	ends: "Final intents",
 	events: "Events",
@@ -427,6 +433,8 @@ var u = {
 	fcm: "Firebase",
 	fields: "Pre-chat form",
 	file_rejected: "File rejected",
+	file_too_large: "File too large",
+	file_too_many: "Too many files",
 	files: "Files",
 	first_reply: "First reply within",
 	flow: "Flow",
@@ -462,6 +470,9 @@ var u = {
 	languages: "Languages",
 	largest: "Largest file",
 	leave_after: "Leave the chat after",
+	leave_message: "Leave a message",
+	"texts.leave_message": "Request for a message",
+	leave_message_after: "Offer to leave a message after",
 	level: "Storage level",
 	limit: "Longest queue",
 	limits: "Rate limit",
@@ -480,6 +491,7 @@ var u = {
 	name: "Name",
 	"sign_in.name": "Name claim",
 	next_reply: "Later replies within",
+	next_opening: "Next opening time",
 	nick: "Display name",
 	nobody: "No agent signed in",
 	oauth_client_id: "OAuth client ID",
@@ -508,6 +520,7 @@ var u = {
 	previous_secret: "Previous secret",
 	priority: "Priority",
 	priority_aging: "Priority aging",
+	balance_load: "Balance load",
 	private_key: "Private key",
 	private_key_id: "Private key ID",
 	prompt: "System prompt",
@@ -558,7 +571,10 @@ var u = {
 	skills: "Skills",
 	smtp: "SMTP server",
 	subject: "Contact address",
-	survey: "Survey",
+	survey: "Survey scoring in reports",
+	"texts.survey": "Survey: rating",
+	survey_comment: "Survey: comment",
+	survey_thanks: "Survey: thanks",
 	system_id: "System ID",
 	system_type: "System type",
 	team_id: "Team ID",
@@ -576,6 +592,7 @@ var u = {
 	track_page: "Report the current page",
 	turns: "Most answers",
 	types: "File types",
+	unavailable: "No agent available",
 	unit: "Unit",
 	units: "Units",
 	upstream: "Upstream URL",
@@ -583,6 +600,9 @@ var u = {
 	user_id: "User ID",
 	username: "User name",
 	values: "Default values",
+	parameters: "Names of the values",
+	header: "File in the header",
+	header_url: "URL of the header's file",
 	waited: "Waited too long",
 	wake_prefer_for: "On wake, wait for the agent",
 	wake_step: "On wake, continue at step",
@@ -590,51 +610,52 @@ var u = {
 	weight: "Weight of a chat",
 	window: "Window",
 	with_agent: "Only with an agent",
+	with_flow: "Apply these settings with a flow",
 	words: "Handover words",
 	wrap_up_max: "Longest wrap-up",
 	zone: "Time zone"
-}, f = a(u, { de: () => t(() => import("./admin-de.js"), [], import.meta.url) }), p = a(d, { de: () => t(() => import("./admin-labels-de.js"), [], import.meta.url) }), m = s({});
-i(() => {
-	e.value.toLowerCase().startsWith("de") && t(() => import("./admin-help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
+}, f = a(u, { de: () => r(() => import("./de2.js"), [], import.meta.url) }), p = a(d, { de: () => r(() => import("./labels-de.js"), [], import.meta.url) }), m = l({});
+c(() => {
+	e.value.toLowerCase().startsWith("de") && r(() => import("./help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
 });
 // src/admin/parts/Notice.tsx
-function h({ kind: e = "info", children: t }) {
-	return l("div", {
+function h({ kind: e = "info", children: n }) {
+	return t("div", {
 		class: `admin-notice ${e}`,
 		role: e === "error" ? "alert" : void 0,
-		children: [e !== "info" && l(o, {}), l("div", {
+		children: [e !== "info" && t(i, {}), t("div", {
 			class: "grow",
-			children: t
+			children: n
 		})]
 	});
 }
 // src/admin/parts/Sheet.tsx
-function g({ title: e, parent: t, actions: i, class: a, children: o }) {
-	let s = n(null);
-	return r(() => {
-		document.title = `${e} · ${f("title")}`, document.activeElement === document.body && s.current?.focus();
-	}, [e]), l("section", {
+function g({ title: e, parent: r, actions: i, class: a, children: c }) {
+	let l = n(null);
+	return o(() => {
+		document.title = `${e} · ${f("title")}`, document.activeElement === document.body && l.current?.focus();
+	}, [e]), t("section", {
 		class: `admin-sheet ${a ?? ""}`,
 		"aria-labelledby": "sheet-title",
-		children: [l("header", { children: [
-			t,
-			t && l(c, {
+		children: [t("header", { children: [
+			r,
+			r && t(s, {
 				size: "small",
 				class: "soft",
 				mirror: !0
 			}),
-			l("h1", {
+			t("h1", {
 				id: "sheet-title",
-				ref: s,
+				ref: l,
 				tabIndex: -1,
 				class: "grow cut",
 				dir: "auto",
 				children: e
 			}),
 			i
-		] }), l("div", {
+		] }), t("div", {
 			class: "admin-body",
-			children: o
+			children: c
 		})]
 	});
 }

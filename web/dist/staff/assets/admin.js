@@ -1,5 +1,5 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
-import { $ as e, An as t, C as n, Dn as r, Et as i, F as a, Fn as o, Hn as s, In as c, J as l, Jn as u, Jt as d, Kn as f, Ln as p, Mn as m, Ot as h, P as g, Qt as _, Rn as v, S as y, T as b, Tn as ee, Un as te, Vn as ne, W as re, Wn as ie, Xn as ae, Y as oe, Yn as se, Yt as ce, Z as le, Zt as ue, _t as de, a as et, bn as tt, c as nt, cn as rt, ct as it, d as at, et as ot, fn as st, gn as x, ht as ct, i as lt, in as ut, jn as dt, jt as S, l as en, ln as tn, nn as C, o as nn, on as rn, pn as an, q as on, qn as w, st as sn, tn as cn, tt as ln, un, w as dn, x as T, y as er, yn as tr, zn as nr } from "./shared.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./ImportPage.css","./AuditPage.js","./Link.js","./AuditPage.css","./PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
+import { $ as e, $n as t, B as n, C as r, E as i, En as a, Gn as o, Hn as s, In as c, It as l, Jn as u, Ln as d, Nn as f, Nt as p, Q as m, Qn as h, Rn as g, S as _, Sn as v, St as ee, T as y, Tn as b, Un as te, Vn as ne, Wn as x, Xn as re, Y as ie, Yn as ae, a as oe, at as se, b as ce, bt as le, c as ue, cn as S, d as de, en as C, er as et, et as tt, fn as nt, ft as rt, gn as it, hn as at, i as w, in as ot, it as st, jn as ct, jt as lt, l as ut, mn as dt, nr as en, nt as tn, o as nn, ot as rn, pt as an, qn as on, rn as sn, sn as cn, tn as ln, tr as un, un as dn, vn as er, w as tr, yn as nr, z as T } from "./shared.js";
 import { a as rr, i as ir, n as E, o as ar, r as D, t as O } from "./Sheet.js";
 import { n as or, t as k } from "./Link.js";
 // src/admin/parts/poll.ts
@@ -12,8 +12,8 @@ function sr(e, t) {
 	};
 }
 function cr(e, t, n = null) {
-	let r = y(e, "", n);
-	return f(() => sr(r, t), [r]), r;
+	let i = r(e, "", n);
+	return h(() => sr(i, t), [i]), i;
 }
 // src/admin/model/values.ts
 var A = (e) => typeof e == "object" && !Array.isArray(e), lr = (e) => A(e) ? e : {}, j = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], ur = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), dr = (e) => typeof e == "string" && e.startsWith("(hidden"), ei = (e) => typeof e == "string" && e.startsWith("file:"), M = (e, t) => A(e) && Object.hasOwn(e, t) ? e[t] : void 0, N = (e, t) => t.reduce(M, e);
@@ -67,30 +67,30 @@ function li(e, t) {
 		ofVariant: t === n
 	})));
 }
-function ui(e, t) {
+function z(e, t) {
 	return t.reduce((e, t) => e.properties ? ci(e, t) : L(e), e);
 }
-function di(e) {
+function ui(e) {
 	return e.default !== void 0 || e["x-kind"] !== "list" ? e.default : (/By default (`[^`]+`(?:(?:, | and )`[^`]+`)*)\.$/.exec(e.description ?? "")?.[1])?.split("`").filter((e, t) => t % 2 == 1);
 }
-function ea(e, t, n) {
-	return R(e) ? j(t).some(n) : Array.isArray(t) ? t.some((t) => ea(L(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => ea(ui(e, [t]), r, n));
+function di(e, t, n) {
+	return R(e) ? j(t).some(n) : Array.isArray(t) ? t.some((t) => di(L(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => di(z(e, [t]), r, n));
 }
 // src/admin/model/center.ts
-var ta = 5e3, z = 6e4, B = new er(() => d("GET /v1/admin/config", { timeoutMs: z })), na = new er(async () => await d("GET /v1/admin/config/schema", {})), ra = v(0), V = c(() => Math.max(ra.value, B.data.value?.version ?? 0)), H = c(() => B.data.value?.mode === "read-only"), ia = c(() => B.data.value?.level ?? 0);
-function aa(e) {
-	ra.value = Math.max(ra.peek(), e), B.load();
+var ea = 5e3, B = 6e4, V = new ce(() => C("GET /v1/admin/config", { timeoutMs: B })), ta = new ce(async () => await C("GET /v1/admin/config/schema", {})), na = x(0), H = s(() => Math.max(na.value, V.data.value?.version ?? 0)), U = s(() => V.data.value?.mode === "read-only"), W = s(() => V.data.value?.level ?? 0);
+function ra(e) {
+	na.value = Math.max(na.peek(), e), V.load();
 }
-var oa = (e) => e.catch((e) => {
-	throw e instanceof C && e.status === 412 && aa(e.details.version), e;
-}), sa = (e) => na.data.value?.properties?.[e] ?? {}, ca = (e) => sa(e)["x-kind"] === "table", U = (e) => L(sa(e)), la = (e, t = {}) => d("GET /v1/admin/config/{section}", {
+var ia = (e) => e.catch((e) => {
+	throw e instanceof S && e.status === 412 && ra(e.details.version), e;
+}), aa = (e) => ta.data.value?.properties?.[e] ?? {}, oa = (e) => aa(e)["x-kind"] === "table", G = (e) => L(aa(e)), sa = (e, t = {}) => C("GET /v1/admin/config/{section}", {
 	path: { section: e },
 	query: t,
-	timeoutMs: z
+	timeoutMs: B
 });
-async function ua({ section: e, name: t }) {
+async function ca({ section: e, name: t }) {
 	if (!t) {
-		let { version: n, entries: r } = await la(e);
+		let { version: n, entries: r } = await sa(e);
 		return {
 			section: e,
 			name: t,
@@ -98,14 +98,14 @@ async function ua({ section: e, name: t }) {
 			base: r[0]?.values
 		};
 	}
-	let n = V.peek();
+	let n = H.peek();
 	try {
-		let n = await d("GET /v1/admin/config/{section}/{name}", {
+		let n = await C("GET /v1/admin/config/{section}/{name}", {
 			path: {
 				section: e,
 				name: t
 			},
-			timeoutMs: z
+			timeoutMs: B
 		}), r = e === "flow" ? { toml: n.toml } : n.values;
 		return {
 			section: e,
@@ -115,7 +115,7 @@ async function ua({ section: e, name: t }) {
 			graph: n.graph
 		};
 	} catch (r) {
-		if (r instanceof C && r.status === 404) return {
+		if (r instanceof S && r.status === 404) return {
 			section: e,
 			name: t,
 			version: n
@@ -123,8 +123,8 @@ async function ua({ section: e, name: t }) {
 		throw r;
 	}
 }
-var da = (e) => B.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, W = (e, t) => e.section === t.section && e.name === t.name, eo = ({ base: e, values: t }) => t ? ri(e ?? {}, t) : [];
-function to(e) {
+var la = (e) => V.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, K = (e, t) => e.section === t.section && e.name === t.name, ua = ({ base: e, values: t }) => t ? ri(e ?? {}, t) : [];
+function da(e) {
 	let { section: t, name: n, base: r, values: i } = e, a = n ? {
 		section: t,
 		name: n
@@ -141,7 +141,7 @@ function to(e) {
 		...o,
 		toml: String(i.toml)
 	};
-	for (let n of eo(e)) {
+	for (let n of ua(e)) {
 		let [e, r] = [I(n), N(i, n)];
 		r === void 0 ? o.unset = [...o.unset ?? [], e] : t === "agent" && e === "password_hash" ? o.password = String(r) : o.set = {
 			...o.set,
@@ -150,17 +150,17 @@ function to(e) {
 	}
 	return o;
 }
-function no(e, t) {
+function eo(e, t) {
 	return {
 		...e,
 		values: ti(e.values, t, N(e.base, t))
 	};
 }
-function ro(e, t) {
+function to(e, t) {
 	let n = (e) => e !== void 0 && !A(e), r = t.findIndex((r, i) => n(N(e, t.slice(0, i + 1))));
 	return r < 0 ? t : t.slice(0, r + 1);
 }
-function io(e, t, n) {
+function no(e, t, n) {
 	let r = {
 		...e,
 		version: t.version,
@@ -174,8 +174,8 @@ function io(e, t, n) {
 		};
 	}
 	let i = t.base ?? {}, a = new Map(e.conflicts.map((e) => [I(e), e]));
-	for (let r of eo(e)) {
-		let o = ro(t.base, r), [s, c, l] = [
+	for (let r of ua(e)) {
+		let o = to(t.base, r), [s, c, l] = [
 			e.base,
 			t.base,
 			e.values
@@ -188,35 +188,35 @@ function io(e, t, n) {
 		conflicts: [...a.values()]
 	};
 }
-function ao(e, t) {
+function ro(e, t) {
 	let n = (e) => !dr(e) && !ei(e);
-	return eo(e).filter((r) => {
+	return ua(e).filter((r) => {
 		let i = N(e.values, r);
-		return I(r) === "password_hash" ? i !== void 0 : ea(ui(t, r), i, n);
-	}).reduce(no, e);
+		return I(r) === "password_hash" ? i !== void 0 : di(z(t, r), i, n);
+	}).reduce(eo, e);
 }
 // src/admin/model/draft.ts
-var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
+var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 	constructor(e) {
-		this.entries = v([]), this.note = v(""), this.lostSecrets = v(!1), this.intervening = v(null), this.applying = v("no"), this.applyProblem = v(null), this.applied = v(null), this.generation = v(0), this.check = v(null), this.base = c(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = c(() => this.entries.value.map(to)), this.input = c(() => JSON.stringify([
+		this.entries = x([]), this.note = x(""), this.lostSecrets = x(!1), this.intervening = x(null), this.applying = x("no"), this.applyProblem = x(null), this.applied = x(null), this.generation = x(0), this.check = x(null), this.base = s(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = s(() => this.entries.value.map(da)), this.input = s(() => JSON.stringify([
 			this.base.value,
-			V.value,
+			H.value,
 			this.edits.value
-		])), this.isChecked = c(() => this.check.value?.input === this.input.value), this.hasConflicts = c(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new cn("sessionStorage", `holdfast.admin.${e}.`);
+		])), this.isChecked = s(() => this.check.value?.input === this.input.value), this.hasConflicts = s(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new cn("sessionStorage", `holdfast.admin.${e}.`);
 		let t = this.store.get("draft");
 		this.entries.value = t?.entries ?? [], this.note.value = t?.note ?? "", this.lostSecrets.value = t?.hadSecrets ?? !1;
 	}
 	start() {
-		let e = p(() => {
-			let e = this.entries.value.map((e) => ao(e, U(e.section))), t = this.lostSecrets.value && e.length > 0 || e.some((e, t) => e !== this.entries.value[t]), n = e.filter(({ base: e, values: t }) => !F(e, t));
+		let e = te(() => {
+			let e = this.entries.value.map((e) => ro(e, G(e.section))), t = this.lostSecrets.value && e.length > 0 || e.some((e, t) => e !== this.entries.value[t]), n = e.filter(({ base: e, values: t }) => !F(e, t));
 			this.store.set("draft", {
 				entries: n,
 				note: this.note.value,
 				hadSecrets: t
 			});
-		}), t = p(() => {
+		}), t = te(() => {
 			if (this.isChecked.value || this.applying.value !== "no" || !this.input.value) return;
-			let e = setTimeout(() => void this.validate(), oo);
+			let e = setTimeout(() => void this.validate(), io);
 			return () => clearTimeout(e);
 		});
 		return () => {
@@ -224,7 +224,7 @@ var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
 		};
 	}
 	find(e) {
-		return this.entries.value.find((t) => W(t, e));
+		return this.entries.value.find((t) => K(t, e));
 	}
 	put({ section: e, name: t, version: n, base: r }, i) {
 		this.replace({
@@ -243,7 +243,7 @@ var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
 	}
 	revert(e, t) {
 		let n = this.find(e);
-		n && this.replace(no(n, t));
+		n && this.replace(eo(n, t));
 	}
 	keep(e, t) {
 		let n = this.find(e);
@@ -253,12 +253,12 @@ var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
 		});
 	}
 	discard() {
-		o(() => {
+		ne(() => {
 			this.setEntries([]), this.note.value = "", this.lostSecrets.value = !1;
 		});
 	}
 	async generateKey() {
-		let { key: e, key_sha256: t } = await d("POST /v1/admin/keys/generate", {});
+		let { key: e, key_sha256: t } = await C("POST /v1/admin/keys/generate", {});
 		return this.newKeys.set(t, e), t;
 	}
 	async apply() {
@@ -266,7 +266,7 @@ var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
 		this.applying.value = "sending", this.applyProblem.value = null;
 		let e = {
 			"If-Match": String(this.base.peek()),
-			"Idempotency-Key": rt()
+			"Idempotency-Key": dt()
 		}, t = {
 			edits: this.edits.peek(),
 			note: this.note.peek().trim() || void 0
@@ -278,19 +278,19 @@ var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
 			}] : [];
 		});
 		try {
-			let r = await ut(() => d("POST /v1/admin/config/changes", {
+			let r = await dn(() => C("POST /v1/admin/config/changes", {
 				header: e,
 				body: t,
-				timeoutMs: z
+				timeoutMs: B
 			}), () => this.applying.value = "retrying");
-			this.newKeys.clear(), o(() => {
+			this.newKeys.clear(), ne(() => {
 				this.discard(), this.applied.value = {
 					outcome: r,
 					keys: n
-				}, this.generation.value += 1, aa(r.version);
+				}, this.generation.value += 1, ra(r.version);
 			});
 		} catch (e) {
-			if (!(e instanceof C)) throw e;
+			if (!(e instanceof S)) throw e;
 			this.check.value = null, this.applyProblem.value = e;
 		} finally {
 			this.applying.value = "no";
@@ -298,9 +298,9 @@ var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
 	}
 	replace(e) {
 		if (this.applying.peek() !== "no") return;
-		let t = this.entries.peek(), n = t.some((t) => W(t, e));
-		o(() => {
-			this.setEntries(n ? t.map((t) => W(t, e) ? e : t) : [...t, e]), this.applied.value = null, this.applyProblem.value = null;
+		let t = this.entries.peek(), n = t.some((t) => K(t, e));
+		ne(() => {
+			this.setEntries(n ? t.map((t) => K(t, e) ? e : t) : [...t, e]), this.applied.value = null, this.applyProblem.value = null;
 		});
 	}
 	setEntries(e) {
@@ -322,10 +322,10 @@ var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
 					input: e,
 					entries: n,
 					outcome: r
-				} : await tn(rn(t));
+				} : await at(nt(t));
 			} catch (r) {
-				let i = r instanceof C ? r : new C(0);
-				i.retryable ? await tn(Math.max(i.retryAfterMs, rn(t))) : this.check.value = {
+				let i = r instanceof S ? r : new S(0);
+				i.retryable ? await at(Math.max(i.retryAfterMs, nt(t))) : this.check.value = {
 					input: e,
 					entries: n,
 					problem: i
@@ -337,41 +337,41 @@ var oo = 300, so = (e) => e instanceof C && e.status === 412, co = class {
 	async dryRun() {
 		let e = this.base.peek();
 		try {
-			return await d("POST /v1/admin/config/changes", {
+			return await C("POST /v1/admin/config/changes", {
 				query: { dry_run: !0 },
 				header: { "If-Match": String(e) },
 				body: { edits: this.edits.peek() },
-				timeoutMs: z
+				timeoutMs: B
 			});
 		} catch (t) {
-			if (!so(t)) throw t;
+			if (!ao(t)) throw t;
 			await this.rebase(t.details, e);
 		}
 	}
 	async rebase({ version: e, changes: t, conflicts: n }, r) {
-		aa(e);
-		let i = await Promise.all(this.entries.peek().map(ua)), a = this.entries.peek().map((r) => {
-			let a = i.find((e) => W(e, r)), o = [...n, ...t].filter((e) => e.secret && W(e, r)).map(({ key: e = "" }) => e);
-			return a ? io(r, {
+		ra(e);
+		let i = await Promise.all(this.entries.peek().map(ca)), a = this.entries.peek().map((r) => {
+			let a = i.find((e) => K(e, r)), o = [...n, ...t].filter((e) => e.secret && K(e, r)).map(({ key: e = "" }) => e);
+			return a ? no(r, {
 				...a,
 				version: Math.min(e, a.version)
 			}, o) : r;
 		});
-		o(() => {
+		ne(() => {
 			e > r && (this.intervening.value = {
 				version: e,
 				changes: [...this.intervening.peek()?.changes ?? [], ...t]
 			}), this.setEntries(a);
 		});
 	}
-}, lo = se(null);
-function G() {
-	let e = ne(lo);
+}, so = un(null);
+function q() {
+	let e = on(so);
 	if (!e) throw Error("useDraft needs a DraftContext");
 	return e;
 }
 // src/admin/model/amounts.ts
-var uo = [
+var co = [
 	{
 		symbol: "d",
 		factor: 864e5,
@@ -402,7 +402,7 @@ var uo = [
 		name: "millisecond",
 		spellings: /^ms$/
 	}
-], es = [
+], lo = [
 	{
 		symbol: "GiB",
 		factor: 2 ** 30,
@@ -427,15 +427,15 @@ var uo = [
 		name: "byte",
 		spellings: /^(b|bytes?)$/
 	}
-], ts = (e) => e === "size" ? es : uo;
-function ns(e, t, n) {
+], uo = (e) => e === "size" ? lo : co;
+function es(e, t, n) {
 	let r = n.find(({ factor: n }) => n <= t.factor && e % n === 0) ?? t;
 	return {
 		count: e / r.factor,
 		unit: r
 	};
 }
-function rs(e, t) {
+function ts(e, t) {
 	let n = String(e).toLowerCase(), r = /(\d+(?:[.,]\d+)?)\s*([a-z]+)/g;
 	if (!/^[\s,]*$/.test(n.replace(r, ""))) return;
 	let i = 0, a;
@@ -443,60 +443,60 @@ function rs(e, t) {
 		if (!(a = t.find(({ spellings: e }) => e.test(o)))) return;
 		i += Number(e.replace(",", ".")) * a.factor;
 	}
-	return a && ns(Math.round(i), a, t);
+	return a && es(Math.round(i), a, t);
 }
-function is(e, t, n) {
+function ns(e, t, n) {
 	let r = e.trim();
 	if (!r) return;
 	if (!/^\d+([.,]\d{0,2})?$/.test(r)) return /[a-z]/i.test(r) ? r : `${r} (${t.symbol})`;
-	let i = ns(Math.round(Number(r.replace(",", ".")) * t.factor), t, n);
+	let i = es(Math.round(Number(r.replace(",", ".")) * t.factor), t, n);
 	return `${i.count}${i.unit.symbol}`;
 }
 // src/admin/model/words.ts
-function as(e, ...t) {
+function rs(e, ...t) {
 	let n = t.find((e) => Object.hasOwn(ar, e));
-	return n ? ir(n) : un(e);
+	return n ? ir(n) : it(e);
 }
-var K = (e) => as(e, `[${e}]`), os = (e) => as(e, `[${e}.]`, `[${e}]`), q = ({ section: e, name: t }) => `${os(e)} ${t}`.trim();
-function ss(e, t) {
+var J = (e) => rs(e, `[${e}]`), is = (e) => rs(e, `[${e}.]`, `[${e}]`), as = ({ section: e, name: t }) => `${is(e)} ${t}`.trim();
+function os(e, t) {
 	let [n = "", r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse();
-	return as(n, `${r}.${n}`, n);
+	return rs(n, `${r}.${n}`, n);
 }
-function cs(e, t) {
-	let n = (n) => ui(U(e), t.slice(0, n)).properties;
-	return t.map((r, i) => n(i) ? ss(e, t.slice(0, i + 1)) : r).filter(Boolean).join(" › ");
+function ss(e, t) {
+	let n = (n) => z(G(e), t.slice(0, n)).properties;
+	return t.map((r, i) => n(i) ? os(e, t.slice(0, i + 1)) : r).filter(Boolean).join(" › ");
 }
-var J = (e) => as(e, `=${e}`), ls = (e, n) => new Intl.NumberFormat(t.value, {
+var cs = (e) => rs(e, `=${e}`), ls = (e, t) => new Intl.NumberFormat(c.value, {
 	style: "unit",
 	unit: e,
 	unitDisplay: "long"
-}).formatToParts(n), us = 160;
+}).formatToParts(t), us = 160;
 function Y(e, t) {
 	let n = e["x-kind"];
 	if (t === void 0) return e.default === void 0 ? D("value.unset") : Y(e, e.default);
 	if (Array.isArray(t)) return t.map((t) => Y(L(e), t)).join(", ") || D("value.none");
 	if (A(t)) {
-		let n = Object.entries(t).map(([t, n]) => `${t && `${t}: `}${Y(ui(e, [t]), n)}`);
+		let n = Object.entries(t).map(([t, n]) => `${t && `${t}: `}${Y(z(e, [t]), n)}`);
 		return n.length > 0 ? `(${n.join(", ")})` : D("value.none");
 	}
 	if (R(e) && !ei(t)) return D("value.secret");
 	if (n === "boolean") return D(ur(t) ? "value.yes" : "value.no");
-	if (n === "choice") return J(String(t));
+	if (n === "choice") return cs(String(t));
 	let r = [
 		"duration",
 		"size",
 		"either"
-	].includes(n ?? "") && rs(t, ts(n));
+	].includes(n ?? "") && ts(t, uo(n));
 	if (r) return ls(r.unit.name, r.count).reduce((e, t) => e + t.value, "");
 	let i = String(t);
 	return i.length > us ? `${i.slice(0, us)}…` : i;
 }
 function X(e) {
-	return e.code === "config_read_only" ? D("readOnly") : e.code === "version_conflict" ? D("change.stale") : e.code === "level_too_low" ? D("level.low") : e.status === 401 ? an("refused.signedOut") : e.code ? e.detail ?? e.title ?? n(e) : D("unreachable");
+	return e.code === "config_read_only" ? D("readOnly") : e.code === "version_conflict" ? D("change.stale") : e.code === "level_too_low" ? D("level.low") : e.status === 401 ? nr("refused.signedOut") : e.code ? e.detail ?? e.title ?? tr(e) : D("unreachable");
 }
 // src/admin/parts/Copy.tsx
 function ds({ text: e, label: t }) {
-	let n = m(null);
+	let n = g(null);
 	if (!navigator.clipboard) return null;
 	let r = async () => {
 		let t = await navigator.clipboard.writeText(e).then(() => !0, () => !1);
@@ -505,26 +505,26 @@ function ds({ text: e, label: t }) {
 			succeeded: t
 		};
 	}, i = n.value?.text === e ? n.value : null;
-	return S(g, {
+	return l(T, {
 		small: !0,
-		icon: i?.succeeded ? re : oe,
+		icon: i?.succeeded ? ie : tt,
 		title: t,
 		onClick: () => void r(),
-		children: S("span", {
+		children: l("span", {
 			"aria-live": "polite",
 			children: D(i ? i.succeeded ? "copy.done" : "copy.failed" : "copy")
 		})
 	});
 }
 function ec({ text: e, label: t }) {
-	return S("div", {
+	return l("div", {
 		class: "admin-copy",
 		role: "group",
 		"aria-label": t,
-		children: [S("code", {
+		children: [l("code", {
 			class: "grow",
 			children: e
-		}), S(ds, {
+		}), l(ds, {
 			text: e,
 			label: t
 		})]
@@ -533,9 +533,9 @@ function ec({ text: e, label: t }) {
 // src/admin/parts/Prose.tsx
 function Z({ text: e, lang: t = "en" }) {
 	let n = e.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1").split("`");
-	return S("span", {
+	return l("span", {
 		lang: t,
-		children: n.map((e, t) => t % 2 == 1 ? S("code", { children: e }, t) : e)
+		children: n.map((e, t) => t % 2 == 1 ? l("code", { children: e }, t) : e)
 	});
 }
 var tc = {
@@ -551,86 +551,86 @@ function rc(e, t) {
 }
 function ic({ section: e, path: t, schema: n }) {
 	let r = rc(e, t), i = n["x-description"];
-	return S("p", {
+	return l("p", {
 		class: "soft",
 		children: [
-			r ? S(Z, {
+			r ? l(Z, {
 				text: r,
 				lang: document.documentElement.lang
-			}) : S(Z, { text: nc(n.description ?? "") }),
+			}) : l(Z, { text: nc(n.description ?? "") }),
 			" ",
-			i && S(Z, { text: i })
+			i && l(Z, { text: i })
 		]
 	});
 }
 // src/admin/change/Consequences.tsx
 var ac = 20;
-function oc({ outcome: e, entries: t = [] }) {
-	let { errors: n, warnings: r, regained_access: i, retention: a } = e;
-	return S(w, { children: [
-		S(cc, {
+function oc({ outcome: e, entries: n = [] }) {
+	let { errors: r, warnings: i, regained_access: a, retention: o } = e;
+	return l(t, { children: [
+		l(cc, {
 			kind: "error",
-			findings: n,
-			entries: t
+			findings: r,
+			entries: n
 		}),
-		e.removes_own_access && S(E, {
+		e.removes_own_access && l(E, {
 			kind: "warning",
 			children: D("change.ownAccess")
 		}),
-		a.map(({ kind: e, service: t = "", keep: n, count: r, capped: i, effective_at: a }) => S(E, {
+		o.map(({ kind: e, service: t = "", keep: n, count: r, capped: i, effective_at: a }) => l(E, {
 			kind: "warning",
 			children: [
 				D(`retention.deletes.${e}`, {
 					service: t,
 					keep: Y({ "x-kind": "duration" }, n),
-					time: tr(a)
+					time: b(a)
 				}),
 				" ",
 				D(i ? "retention.capped" : "retention.estimate", { count: r })
 			]
 		}, `${e} ${t}`)),
-		i.length > 0 && S(E, {
+		a.length > 0 && l(E, {
 			kind: "warning",
-			children: [D("change.regained", { count: i.length }), S(sc, {
-				items: i,
-				children: (e) => `${q(e)} (${e.roles.join(", ")})`
+			children: [D("change.regained", { count: a.length }), l(sc, {
+				items: a,
+				children: (e) => `${as(e)} (${e.roles.join(", ")})`
 			})]
 		}),
-		S(cc, {
+		l(cc, {
 			kind: "warning",
-			findings: r,
-			entries: t
+			findings: i,
+			entries: n
 		})
 	] });
 }
 function sc({ items: e, children: t }) {
-	return S("ul", {
+	return l("ul", {
 		class: "admin-findings",
-		children: [e.slice(0, ac).map((e, n) => S("li", { children: t(e) }, n)), e.length > ac && S("li", { children: D("words.more", { count: e.length - ac }) })]
+		children: [e.slice(0, ac).map((e, n) => l("li", { children: t(e) }, n)), e.length > ac && l("li", { children: D("words.more", { count: e.length - ac }) })]
 	});
 }
-function cc({ kind: e, findings: t, entries: n }) {
-	if (t.length === 0) return null;
-	let r = ({ edit: e = -1, key: t, line: r, path: i }) => {
-		let a = n[e];
-		if (!a) return S("code", { children: i });
-		let { section: o, name: s } = a, c = o === "flow" ? r && D("flow.line", { line: r }) : t && cs(o, t.split("."));
-		return S(k, {
+function cc({ kind: e, findings: n, entries: r }) {
+	if (n.length === 0) return null;
+	let i = ({ edit: e = -1, key: t, line: n, path: i }) => {
+		let a = r[e];
+		if (!a) return l("code", { children: i });
+		let { section: o, name: s } = a, c = o === "flow" ? n && D("flow.line", { line: n }) : t && ss(o, t.split("."));
+		return l(k, {
 			to: s ? {
 				section: o,
 				name: s
 			} : { section: o },
-			children: [q(a), c].filter(Boolean).join(" · ")
+			children: [as(a), c].filter(Boolean).join(" · ")
 		});
 	};
-	return S("div", {
+	return l("div", {
 		class: `admin-notice ${e}`,
-		children: S(sc, {
-			items: t,
-			children: (e) => S(w, { children: [
-				r(e),
+		children: l(sc, {
+			items: n,
+			children: (e) => l(t, { children: [
+				i(e),
 				": ",
-				S(Z, { text: e.message })
+				l(Z, { text: e.message })
 			] })
 		})
 	});
@@ -657,29 +657,29 @@ function el({ diff: e }) {
 			};
 		});
 	});
-	return t.length === 0 ? null : S("figure", {
+	return t.length === 0 ? null : l("figure", {
 		class: "admin-diff",
 		tabIndex: 0,
 		dir: "ltr",
 		"aria-label": D("change.diff"),
-		children: [t.slice(0, lc).map(({ kind: e, text: t, number: n, isFirst: r }, i) => S("div", {
+		children: [t.slice(0, lc).map(({ kind: e, text: t, number: n, isFirst: r }, i) => l("div", {
 			class: `${e} ${r ? "first" : ""}`,
 			children: [
-				S("span", {
+				l("span", {
 					"aria-hidden": "true",
 					children: n
 				}),
-				S("span", { children: uc[e] }),
-				S("code", { children: t })
+				l("span", { children: uc[e] }),
+				l("code", { children: t })
 			]
-		}, i)), (e.truncated || t.length > lc) && S("figcaption", { children: D("change.truncated") })]
+		}, i)), (e.truncated || t.length > lc) && l("figcaption", { children: D("change.truncated") })]
 	});
 }
 // src/admin/change/Words.tsx
 var tl = 50;
 function nl({ section: e, path: t, from: n, to: r, only: i }) {
-	let a = ui(U(e), t), o = {
-		label: cs(e, t),
+	let a = z(G(e), t), o = {
+		label: ss(e, t),
 		from: Y(a, n),
 		to: Y(a, r)
 	};
@@ -690,7 +690,7 @@ function nl({ section: e, path: t, from: n, to: r, only: i }) {
 	return D(s ? "words.changedText" : "words.changed", o);
 }
 function rl({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o }) {
-	let s = q({
+	let s = as({
 		section: e,
 		name: t
 	});
@@ -705,146 +705,146 @@ function rl({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o })
 	})}`;
 }
 function il({ changes: e, count: t = e.length }) {
-	return S("ul", {
+	return l("ul", {
 		class: "admin-words",
-		children: [e.slice(0, tl).map((e, t) => S("li", { children: rl(e) }, t)), t > tl && S("li", { children: D("words.more", { count: t - tl }) })]
+		children: [e.slice(0, tl).map((e, t) => l("li", { children: rl(e) }, t)), t > tl && l("li", { children: D("words.more", { count: t - tl }) })]
 	});
 }
 // src/admin/change/Panel.tsx
 var al = 400;
 function ol() {
-	let e = G(), t = e.entries.value, { outcome: n, entries: r } = e.check.value ?? {}, i = e.intervening.value;
-	return S("aside", {
+	let e = q(), n = e.entries.value, { outcome: r, entries: i } = e.check.value ?? {}, a = e.intervening.value;
+	return l("aside", {
 		class: "admin-change",
 		id: "change",
 		tabIndex: -1,
 		"aria-labelledby": "change-title",
 		children: [
-			S("h2", {
+			l("h2", {
 				id: "change-title",
 				children: D("change.title")
 			}),
-			e.lostSecrets.value && S(E, {
+			e.lostSecrets.value && l(E, {
 				kind: "warning",
 				children: D("change.lostSecrets")
 			}),
-			t.length === 0 ? S(sl, { draft: e }) : S(w, { children: [
-				t.map((e) => S(ll, { entry: e }, `${e.section} ${e.name}`)),
-				i && S(E, { children: [S("p", {
+			n.length === 0 ? l(sl, { draft: e }) : l(t, { children: [
+				n.map((e) => l(ll, { entry: e }, `${e.section} ${e.name}`)),
+				a && l(E, { children: [l("p", {
 					role: "status",
-					children: D("change.intervening", { version: i.version })
-				}), S(il, { changes: i.changes })] }),
-				n && S(oc, {
-					outcome: n,
-					entries: r
+					children: D("change.intervening", { version: a.version })
+				}), l(il, { changes: a.changes })] }),
+				r && l(oc, {
+					outcome: r,
+					entries: i
 				}),
-				n && S(el, { diff: n.diff }),
-				S(eu, { draft: e })
+				r && l(el, { diff: r.diff }),
+				l(eu, { draft: e })
 			] })
 		]
 	});
 }
 function sl({ draft: e }) {
-	let t = e.applied.value, n = s(null);
-	if (f(() => {
-		document.activeElement === document.body && n.current?.focus();
-	}, [t]), !t || t.outcome.version < V.value) return S("p", {
+	let n = e.applied.value, r = u(null);
+	if (h(() => {
+		document.activeElement === document.body && r.current?.focus();
+	}, [n]), !n || n.outcome.version < H.value) return l("p", {
 		class: "soft",
-		children: D(H.value ? "readOnly" : "change.none")
+		children: D(U.value ? "readOnly" : "change.none")
 	});
-	let { version: r, applied: i } = t.outcome;
-	return S(w, { children: [S("p", {
+	let { version: i, applied: a } = n.outcome;
+	return l(t, { children: [l("p", {
 		class: "row",
 		role: "status",
 		tabIndex: -1,
-		ref: n,
-		children: [S(re, {}), D(i ? "change.applied" : "change.same", { version: r })]
-	}), S(k, {
+		ref: r,
+		children: [l(ie, {}), D(a ? "change.applied" : "change.same", { version: i })]
+	}), l(k, {
 		to: {
 			page: "versions",
-			version: String(r)
+			version: String(i)
 		},
 		children: D("change.review")
 	})] });
 }
 function cl() {
-	let e = G(), t = e.applied.value;
-	return t?.keys.length ? S(b, {
+	let e = q(), t = e.applied.value;
+	return t?.keys.length ? l(i, {
 		title: D("key.title"),
 		onClose: () => e.applied.value = {
 			...t,
 			keys: []
 		},
-		children: [S("p", { children: D("key.once") }), t.keys.map(({ name: e, key: t }) => S("div", {
+		children: [l("p", { children: D("key.once") }), t.keys.map(({ name: e, key: t }) => l("div", {
 			class: "labelled",
-			children: [S("b", { children: e }), S(ec, {
+			children: [l("b", { children: e }), l(ec, {
 				text: t,
 				label: e
 			})]
 		}, e))]
 	}) : null;
 }
-function ll({ entry: e }) {
-	let t = G(), { section: n, name: r, base: i, values: a, conflicts: o } = e, s = q(e), c = (e) => n === "flow" ? D("words.steps") : nl({
-		section: n,
+function ll({ entry: t }) {
+	let n = q(), { section: r, name: i, base: a, values: o, conflicts: s } = t, c = as(t), u = (e) => r === "flow" ? D("words.steps") : nl({
+		section: r,
 		path: e,
-		from: N(i, e),
-		to: N(a, e),
-		only: i ? void 0 : "new"
+		from: N(a, e),
+		to: N(o, e),
+		only: a ? void 0 : "new"
 	});
-	return S("div", {
+	return l("div", {
 		class: "entry",
 		children: [
-			S("div", {
+			l("div", {
 				class: "row",
-				children: [S("h3", {
+				children: [l("h3", {
 					class: "grow",
-					children: S(k, {
-						to: r ? {
-							section: n,
-							name: r
-						} : { section: n },
-						children: D(`words.entry.${a ? i ? "changed" : "added" : "removed"}`, { entry: s })
+					children: l(k, {
+						to: i ? {
+							section: r,
+							name: i
+						} : { section: r },
+						children: D(`words.entry.${o ? a ? "changed" : "added" : "removed"}`, { entry: c })
 					})
-				}), S(g, {
+				}), l(T, {
 					bare: !0,
 					small: !0,
-					icon: l,
-					iconLabel: D("change.undo", { entry: s }),
-					onClick: () => t.revert(e, [])
+					icon: e,
+					iconLabel: D("change.undo", { entry: c }),
+					onClick: () => n.revert(t, [])
 				})]
 			}),
-			S("ul", {
+			l("ul", {
 				class: "admin-words",
-				children: eo(e).map((e) => S("li", { children: c(e) }, I(e)))
+				children: ua(t).map((e) => l("li", { children: u(e) }, I(e)))
 			}),
-			o.map((t) => S(ul, {
-				entry: e,
-				path: t
-			}, I(t)))
+			s.map((e) => l(ul, {
+				entry: t,
+				path: e
+			}, I(e)))
 		]
 	});
 }
 function ul({ entry: e, path: t }) {
-	let n = G(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = ui(U(r), t), c = (e, n) => o ? `${D(e)}: ${Y(s, N(n, t))}` : D(e), l = o ? cs(r, t) : q(e);
-	return S(E, {
+	let n = q(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = z(G(r), t), c = (e, n) => o ? `${D(e)}: ${Y(s, N(n, t))}` : D(e), u = o ? ss(r, t) : as(e);
+	return l(E, {
 		kind: "error",
 		children: [
-			S("p", { children: D(i ? "conflict.changed" : "conflict.deleted", { label: l }) }),
-			r === "flow" && i && S("textarea", {
+			l("p", { children: D(i ? "conflict.changed" : "conflict.deleted", { label: u }) }),
+			r === "flow" && i && l("textarea", {
 				class: "field",
 				readOnly: !0,
 				rows: 6,
 				"aria-label": D("conflict.theirText"),
 				value: String(i.toml)
 			}),
-			S("div", {
+			l("div", {
 				class: "choices-of-conflict",
-				children: [S(g, {
+				children: [l(T, {
 					small: !0,
 					onClick: () => n.keep(e, t),
 					children: c("conflict.mine", a)
-				}), S(g, {
+				}), l(T, {
 					small: !0,
 					onClick: () => n.revert(e, t),
 					children: c("conflict.theirs", i)
@@ -856,56 +856,56 @@ function ul({ entry: e, path: t }) {
 function dl(e) {
 	let { outcome: t, problem: n } = e.check.value ?? {};
 	if (e.applying.value !== "no") return {
-		Icon: on,
+		Icon: m,
 		text: D(`change.${e.applying.value}`)
 	};
 	if (!e.isChecked.value) return {
-		Icon: on,
+		Icon: m,
 		text: D("change.checking")
 	};
 	if (n) return {
-		Icon: h,
+		Icon: p,
 		text: X(n.details)
 	};
 	if (e.hasConflicts.value) return {
-		Icon: h,
+		Icon: p,
 		text: D("change.conflicts")
 	};
 	let r = t?.errors.length ?? 0, i = t ? t.warnings.length + t.retention.length + Number(t.removes_own_access) : 0;
 	return r > 0 ? {
-		Icon: h,
+		Icon: p,
 		text: D("change.errors", { count: r })
 	} : {
-		Icon: re,
+		Icon: ie,
 		text: i > 0 ? D("change.warnings", { count: i }) : D("change.valid"),
 		isValid: !0
 	};
 }
 function eu({ draft: e }) {
-	let { Icon: t, text: n, isValid: r } = dl(e), i = m(!1), a = e.check.value?.outcome?.diff, o = e.applyProblem.value;
-	return S("form", {
+	let { Icon: t, text: n, isValid: r } = dl(e), i = g(!1), a = e.check.value?.outcome?.diff, o = e.applyProblem.value;
+	return l("form", {
 		onSubmit: (t) => {
-			t.preventDefault(), r && !H.value && e.apply();
+			t.preventDefault(), r && !U.value && e.apply();
 		},
 		children: [
-			S("p", {
+			l("p", {
 				class: "verdict soft",
 				role: "status",
-				children: [S(t, { size: "small" }), n]
+				children: [l(t, { size: "small" }), n]
 			}),
-			H.value ? S(E, { children: D("readOnly") }) : S(tu, { note: e.note }),
-			S(dn, { text: o ? X(o.details) : "" }),
-			S("div", {
+			U.value ? l(E, { children: D("readOnly") }) : l(tu, { note: e.note }),
+			l(y, { text: o ? X(o.details) : "" }),
+			l("div", {
 				class: "row wrap",
-				children: [H.value ? a && r && S(ds, {
+				children: [U.value ? a && r && l(ds, {
 					text: dc(a),
 					label: D("change.diff")
-				}) : S(g, {
+				}) : l(T, {
 					type: "submit",
 					primary: !0,
 					disabled: !r,
-					children: D("change.apply", { version: V.value + 1 })
-				}), S(g, {
+					children: D("change.apply", { version: H.value + 1 })
+				}), l(T, {
 					disabled: e.applying.value !== "no",
 					onClick: () => {
 						i.value && e.discard(), i.value = !0;
@@ -918,12 +918,12 @@ function eu({ draft: e }) {
 	});
 }
 function tu({ note: e }) {
-	return ia.value < 3 ? null : S("label", {
+	return W.value < 3 ? null : l("label", {
 		class: "labelled",
-		children: [S("span", {
+		children: [l("span", {
 			class: "soft small-text",
 			children: D("change.note")
-		}), S("input", {
+		}), l("input", {
 			class: "field",
 			dir: "auto",
 			maxLength: al,
@@ -935,38 +935,38 @@ function tu({ note: e }) {
 // src/admin/parts/Loaded.tsx
 function Q({ resource: e, children: t }) {
 	let [n, r] = [e.data.value, e.problem.value];
-	return r ? S(E, {
+	return r ? l(E, {
 		kind: "error",
 		children: X(r.details)
-	}) : n === null ? S("p", {
+	}) : n === null ? l("p", {
 		class: "soft",
 		children: D("loading")
 	}) : t(n);
 }
 // src/admin/parts/Pager.tsx
 function nu() {
-	let e = m([]);
+	let e = g([]);
 	return {
 		cursors: e,
 		cursor: e.value.at(-1)
 	};
 }
 function ru({ pages: { cursors: e }, next: t }) {
-	return !t && e.value.length === 0 ? null : S("div", {
+	return !t && e.value.length === 0 ? null : l("div", {
 		class: "row",
 		children: [
-			S(g, {
+			l(T, {
 				small: !0,
 				"aria-disabled": e.value.length === 0,
 				onClick: () => e.value = e.value.slice(0, -1),
 				children: D("list.previous")
 			}),
-			S("span", {
+			l("span", {
 				class: "soft",
 				role: "status",
 				children: D("list.page", { page: e.value.length + 1 })
 			}),
-			S(g, {
+			l(T, {
 				small: !0,
 				"aria-disabled": !t,
 				onClick: () => {
@@ -978,63 +978,63 @@ function ru({ pages: { cursors: e }, next: t }) {
 	});
 }
 // src/admin/change/Restore.tsx
-function iu({ kind: e, version: t, onClose: n }) {
-	let r = m(t).peek(), i = `POST /v1/admin/config/${e}`, a = V.value, o = {
-		header: { "If-Match": String(a) },
-		timeoutMs: z
-	}, s = y(() => oa(d(i, {
-		...o,
+function iu({ kind: e, version: n, onClose: a }) {
+	let o = g(n).peek(), s = `POST /v1/admin/config/${e}`, c = H.value, u = {
+		header: { "If-Match": String(c) },
+		timeoutMs: B
+	}, d = r(() => ia(C(s, {
+		...u,
 		query: { dry_run: !0 },
-		body: { version: r }
-	})), String(a)), c = m(""), { busy: l, error: u, run: f } = T(X), p = s.data.value, h = async () => {
+		body: { version: o }
+	})), String(c)), f = g(""), { busy: p, error: m, run: h } = _(X), v = d.data.value, ee = async () => {
 		let e = {
-			...o.header,
-			"Idempotency-Key": rt()
+			...u.header,
+			"Idempotency-Key": dt()
 		}, t = {
-			version: r,
-			note: c.value.trim() || void 0
-		}, a = await oa(_(i, {
-			...o,
+			version: o,
+			note: f.value.trim() || void 0
+		}, n = await ia(ot(s, {
+			...u,
 			header: e,
 			body: t
 		}));
-		aa(a.version), n(), or({
+		ra(n.version), a(), or({
 			page: "versions",
-			version: String(a.version)
+			version: String(n.version)
 		});
 	};
-	return S(b, {
-		title: D(`restore.${e}`, { version: r }),
-		action: H.value ? void 0 : D("change.apply", { version: a + 1 }),
-		disabled: l.value || !p || p.errors.length > 0 || p.version === a,
-		error: u.value,
-		onSubmit: () => void f(h),
-		onClose: n,
+	return l(i, {
+		title: D(`restore.${e}`, { version: o }),
+		action: U.value ? void 0 : D("change.apply", { version: c + 1 }),
+		disabled: p.value || !v || v.errors.length > 0 || v.version === c,
+		error: m.value,
+		onSubmit: () => void h(ee),
+		onClose: a,
 		children: [
-			e === "rollback" && S("p", {
+			e === "rollback" && l("p", {
 				class: "soft",
 				children: D("restore.explain")
 			}),
-			S(Q, {
-				resource: s,
-				children: (e) => S(w, { children: [
-					e.version === a && !e.errors.length && S("p", { children: D("change.same", { version: a }) }),
-					S(il, {
+			l(Q, {
+				resource: d,
+				children: (e) => l(t, { children: [
+					e.version === c && !e.errors.length && l("p", { children: D("change.same", { version: c }) }),
+					l(il, {
 						changes: e.changes,
 						count: e.change_count
 					}),
-					S(el, { diff: e.diff }),
-					S(oc, { outcome: e })
+					l(el, { diff: e.diff }),
+					l(oc, { outcome: e })
 				] })
 			}),
-			H.value ? S(E, { children: D("readOnly") }) : S(tu, { note: c })
+			U.value ? l(E, { children: D("readOnly") }) : l(tu, { note: f })
 		]
 	});
 }
 // src/admin/change/Versions.tsx
-var au = (e) => d("GET /v1/admin/config/versions/{version}", {
+var au = (e) => C("GET /v1/admin/config/versions/{version}", {
 	path: { version: e },
-	timeoutMs: z
+	timeoutMs: B
 }), ou = [
 	"seed",
 	"apply",
@@ -1047,24 +1047,24 @@ function su(e) {
 	let t = ou.find((t) => t === e);
 	return t ? D(`source.${t}`) : e;
 }
-var cu = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${os("key")} `);
+var cu = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${is("key")} `);
 function lu() {
-	let e = nu(), { cursor: t } = e, n = y(() => d("GET /v1/admin/config/versions", { query: { cursor: t } }), t ?? "", V.value);
-	return S(O, {
+	let e = nu(), { cursor: t } = e, n = r(() => C("GET /v1/admin/config/versions", { query: { cursor: t } }), t ?? "", H.value);
+	return l(O, {
 		title: D("page.versions"),
-		children: [S(Q, {
+		children: [l(Q, {
 			resource: n,
-			children: ({ versions: e }) => S("table", {
+			children: ({ versions: e }) => l("table", {
 				class: "admin-table",
-				children: [S("thead", { children: S("tr", { children: [
+				children: [l("thead", { children: l("tr", { children: [
 					"version",
 					"time",
 					"author",
 					"source",
 					"note"
-				].map((e) => S("th", { children: D(`versions.${e}`) }, e)) }) }), S("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: i }) => S("tr", { children: [
-					S("td", { children: [
-						S(k, {
+				].map((e) => l("th", { children: D(`versions.${e}`) }, e)) }) }), l("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: i }) => l("tr", { children: [
+					l("td", { children: [
+						l(k, {
 							to: {
 								page: "versions",
 								version: String(e)
@@ -1072,93 +1072,93 @@ function lu() {
 							children: D("versions.number", { version: e })
 						}),
 						" ",
-						e === V.value && S("span", {
+						e === H.value && l("span", {
 							class: "chip",
 							children: D("versions.active")
 						})
 					] }),
-					S("td", { children: t && x(t) }),
-					S("td", { children: cu(n) }),
-					S("td", { children: su(r) }),
-					S("td", {
+					l("td", { children: t && v(t) }),
+					l("td", { children: cu(n) }),
+					l("td", { children: su(r) }),
+					l("td", {
 						dir: "auto",
 						children: i
 					})
 				] }, e)) })]
 			})
-		}), S(ru, {
+		}), l(ru, {
 			pages: e,
 			next: n.data.value?.cursor
 		})]
 	});
 }
 function uu({ version: e }) {
-	let t = y(() => au(e), String(e)), n = m(!1), r = e === V.value, i = r ? e - 1 : e, a = t.data.value && i > 0 && S(g, {
+	let n = r(() => au(e), String(e)), i = g(!1), a = e === H.value, o = a ? e - 1 : e, s = n.data.value && o > 0 && l(T, {
 		small: !0,
-		icon: sn,
-		onClick: () => n.value = !0,
-		children: D("restore.rollback", { version: i })
+		icon: rt,
+		onClick: () => i.value = !0,
+		children: D("restore.rollback", { version: o })
 	});
-	return S(O, {
+	return l(O, {
 		title: D("versions.number", { version: e }),
-		parent: S(k, {
+		parent: l(k, {
 			to: { page: "versions" },
 			children: D("page.versions")
 		}),
-		actions: a,
-		children: [S(Q, {
-			resource: t,
-			children: (e) => S(w, { children: [
-				S("p", {
+		actions: s,
+		children: [l(Q, {
+			resource: n,
+			children: (e) => l(t, { children: [
+				l("p", {
 					class: "soft",
 					children: [
-						r && D("versions.active"),
-						e.time && tr(e.time),
+						a && D("versions.active"),
+						e.time && b(e.time),
 						cu(e.author),
 						su(e.source)
 					].filter(Boolean).join(" · ")
 				}),
-				e.note && S("p", {
+				e.note && l("p", {
 					dir: "auto",
 					children: e.note
 				}),
-				S(du, { detail: e }),
-				S(il, {
+				l(du, { detail: e }),
+				l(il, {
 					changes: e.changes,
 					count: e.change_count
 				}),
-				S(el, { diff: e.diff })
+				l(el, { diff: e.diff })
 			] })
-		}), n.value && S(iu, {
+		}), i.value && l(iu, {
 			kind: "rollback",
-			version: i,
-			onClose: () => n.value = !1
+			version: o,
+			onClose: () => i.value = !1
 		})]
 	});
 }
 function du({ detail: { version: e, overwritten: t } }) {
-	let n = m(!1);
-	return t?.changes.length ? S(E, {
+	let n = g(!1);
+	return t?.changes.length ? l(E, {
 		kind: "warning",
-		children: [S("div", {
+		children: [l("div", {
 			class: "admin-rows",
 			children: [
-				S("p", { children: D("restore.overwritten", {
+				l("p", { children: D("restore.overwritten", {
 					version: e,
 					versions: t.versions.map((e) => e.version).join(", "),
 					count: t.versions.length
 				}) }),
-				S(il, {
+				l(il, {
 					changes: t.changes,
 					count: t.change_count
 				}),
-				S(g, {
+				l(T, {
 					small: !0,
 					onClick: () => n.value = !0,
 					children: D("restore.reapply")
 				})
 			]
-		}), n.value && S(iu, {
+		}), n.value && l(iu, {
 			kind: "reapply",
 			version: e,
 			onClose: () => n.value = !1
@@ -1170,19 +1170,19 @@ var ed = [
 	{
 		name: "import",
 		title: "page.import",
-		load: () => r(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)
+		load: () => f(() => import("./ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)
 	},
 	{
 		name: "audit",
 		title: "page.audit",
-		load: () => r(() => import("./audit-AuditPage.js"), __vite__mapDeps([6,1,2,3,7,4,8]), import.meta.url)
+		load: () => f(() => import("./AuditPage.js"), __vite__mapDeps([6,1,2,3,7,4,8]), import.meta.url)
 	},
 	{
 		name: "privacy",
 		title: "page.privacy",
-		load: () => r(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([9,1,2,3,10,4,11]), import.meta.url)
+		load: () => f(() => import("./PrivacyPage.js"), __vite__mapDeps([9,1,2,3,10,4,11]), import.meta.url)
 	}
-], td = se({
+], td = un({
 	section: "",
 	isNew: !1,
 	errors: [],
@@ -1198,56 +1198,56 @@ function nd(e, t, n) {
 // src/admin/form/Collections.tsx
 var rd = (e, t) => e.includes(t) ? e.filter((e) => e !== t) : [...e, t];
 function $({ schema: e, base: t, onChange: n }, r) {
-	let i = di(e);
+	let i = ui(e);
 	F(r, j(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
 }
 function id({ checked: e, onToggle: t, children: n }) {
-	return S("label", {
+	return l("label", {
 		class: "admin-check",
-		children: [S("input", {
+		children: [l("input", {
 			type: "checkbox",
 			checked: e,
 			onChange: t
-		}), S("span", {
+		}), l("span", {
 			dir: "auto",
 			children: n
 		})]
 	});
 }
-function ad({ label: e, onRemove: t }) {
-	return S(g, {
+function ad({ label: t, onRemove: n }) {
+	return l(T, {
 		bare: !0,
 		small: !0,
-		icon: l,
-		iconLabel: D("form.removeLabel", { label: e }),
+		icon: e,
+		iconLabel: D("form.removeLabel", { label: t }),
 		onClick: ({ currentTarget: e }) => {
-			let n = e.closest(".admin-field");
-			t(), requestAnimationFrame(() => {
-				document.activeElement === document.body && [...n?.querySelectorAll("input, button, select") ?? []].pop()?.focus();
+			let t = e.closest(".admin-field");
+			n(), requestAnimationFrame(() => {
+				document.activeElement === document.body && [...t?.querySelectorAll("input, button, select") ?? []].pop()?.focus();
 			});
 		}
 	});
 }
 function od(e) {
-	let { schema: t, path: n, value: r } = e, i = j(r ?? di(t)).map((e) => String(e).trim().toLowerCase()), a = (e) => n[0] === "identify" && i.includes(e) ? ` (${i.indexOf(e) + 1})` : "";
-	return S("div", {
+	let { schema: t, path: n, value: r } = e, i = j(r ?? ui(t)).map((e) => String(e).trim().toLowerCase()), a = (e) => n[0] === "identify" && i.includes(e) ? ` (${i.indexOf(e) + 1})` : "";
+	return l("div", {
 		class: "admin-checks",
-		children: ai(L(t)).map((t) => S(id, {
+		children: ai(L(t)).map((t) => l(id, {
 			checked: i.includes(t),
 			onToggle: () => $(e, rd(i, t)),
-			children: J(t) + a(t)
+			children: cs(t) + a(t)
 		}, t))
 	});
 }
 function sd(e) {
-	let { schema: t, path: n, value: r, label: i } = e, a = j(r ?? di(t)), o = m(a), s = (e) => e.filter((e) => e !== ""), c = F(s(o.value), a) ? o.value : a, l = (t) => {
+	let { schema: t, path: n, value: r, label: i } = e, a = j(r ?? ui(t)), o = g(a), s = (e) => e.filter((e) => e !== ""), c = F(s(o.value), a) ? o.value : a, u = (t) => {
 		o.value = t, $(e, s(t));
 	};
-	return S("div", {
+	return l("div", {
 		class: "admin-rows",
-		children: (c.at(-1) === "" ? c : [...c, ""]).map((e, r) => S("div", {
+		children: (c.at(-1) === "" ? c : [...c, ""]).map((e, r) => l("div", {
 			class: "row",
-			children: [S(om, {
+			children: [l(om, {
 				schema: L(t),
 				path: [...n, String(r + 1)],
 				value: e,
@@ -1258,22 +1258,22 @@ function sd(e) {
 					label: i,
 					number: r + 1
 				}) },
-				onChange: (e) => l(c.toSpliced(r, 1, e ?? ""))
-			}), e !== "" && S(ad, {
+				onChange: (e) => u(c.toSpliced(r, 1, e ?? ""))
+			}), e !== "" && l(ad, {
 				label: String(e),
-				onRemove: () => l(c.toSpliced(r, 1))
+				onRemove: () => u(c.toSpliced(r, 1))
 			})]
 		}, r))
 	});
 }
 function cd({ schema: e, path: t, value: n, base: r, label: i, onChange: a }) {
-	let o = L(e), s = o["x-kind"] === "table", c = m(""), l = c.value.trim(), u = (e, t) => {
+	let o = L(e), s = o["x-kind"] === "table", c = g(""), u = c.value.trim(), d = (e, t) => {
 		let i = P(n, e, t);
 		a(ni(i) && !F(r, {}) ? void 0 : i);
-	}, d = l !== "" && M(n, l) === void 0, f = () => {
-		d && (u(l, s ? {} : ""), c.value = "");
+	}, f = u !== "" && M(n, u) === void 0, p = () => {
+		f && (d(u, s ? {} : ""), c.value = "");
 	};
-	return S("div", {
+	return l("div", {
 		class: "admin-rows",
 		children: [Object.entries(lr(n)).map(([e, n]) => {
 			let i = {
@@ -1282,47 +1282,47 @@ function cd({ schema: e, path: t, value: n, base: r, label: i, onChange: a }) {
 				value: n,
 				base: M(r, e)
 			};
-			return s ? S(ud, {
+			return s ? l(ud, {
 				title: e,
-				onRemove: () => u(e, void 0),
-				children: S(dm, {
+				onRemove: () => d(e, void 0),
+				children: l(dm, {
 					...i,
-					onChange: (t) => u(e, t)
+					onChange: (t) => d(e, t)
 				})
-			}, e) : S("div", {
+			}, e) : l("div", {
 				class: "row",
 				children: [
-					S("span", {
+					l("span", {
 						class: "map-key",
 						dir: "auto",
 						children: e
 					}),
-					S(om, {
+					l(om, {
 						...i,
 						label: e,
 						required: !0,
 						input: { "aria-label": e },
-						onChange: (t) => u(e, t ?? "")
+						onChange: (t) => d(e, t ?? "")
 					}),
-					S(ad, {
+					l(ad, {
 						label: e,
-						onRemove: () => u(e, void 0)
+						onRemove: () => d(e, void 0)
 					})
 				]
 			}, e);
-		}), S("div", {
+		}), l("div", {
 			class: "row",
-			children: [S("input", {
+			children: [l("input", {
 				class: "field",
 				dir: "auto",
 				"aria-label": D("form.newName", { label: i }),
 				value: c.value,
 				onInput: ({ currentTarget: e }) => c.value = e.value,
-				onKeyDown: ({ key: e }) => e === "Enter" && f()
-			}), S(g, {
-				icon: ct,
+				onKeyDown: ({ key: e }) => e === "Enter" && p()
+			}), l(T, {
+				icon: le,
 				"aria-label": D("form.addTo", { label: i }),
-				onClick: f,
+				onClick: p,
 				children: D("form.add")
 			})]
 		})]
@@ -1330,24 +1330,24 @@ function cd({ schema: e, path: t, value: n, base: r, label: i, onChange: a }) {
 }
 function ld(e) {
 	let { schema: t, path: n, value: r, base: i, label: a } = e, o = j(r), s = (e) => o.toSpliced(e - 1, 2, ...o.slice(e - 1, e + 1).reverse());
-	return S("div", {
+	return l("div", {
 		class: "admin-rows",
-		children: [o.map((r, c) => S(ud, {
+		children: [o.map((r, c) => l(ud, {
 			title: D("form.item", {
 				label: a,
 				number: c + 1
 			}),
 			onRemove: () => $(e, o.toSpliced(c, 1)),
 			onMoveUp: c > 0 ? () => $(e, s(c)) : void 0,
-			children: S(dm, {
+			children: l(dm, {
 				schema: L(t),
 				path: [...n, String(c + 1)],
 				value: r,
 				base: j(i)[c],
 				onChange: (t) => $(e, o.with(c, t))
 			})
-		}, c)), o.length < (t.maxItems ?? 1e400) && S(g, {
-			icon: ct,
+		}, c)), o.length < (t.maxItems ?? 1e400) && l(T, {
+			icon: le,
 			"aria-label": D("form.addTo", { label: a }),
 			onClick: () => $(e, [...o, {}]),
 			children: D("form.add")
@@ -1355,26 +1355,26 @@ function ld(e) {
 	});
 }
 function ud({ title: e, onRemove: t, onMoveUp: n, children: r }) {
-	return S("div", {
+	return l("div", {
 		class: "admin-item",
 		role: "group",
 		"aria-label": e,
-		children: [S("div", {
+		children: [l("div", {
 			class: "row",
 			children: [
-				S("b", {
+				l("b", {
 					class: "grow cut",
 					dir: "auto",
 					children: e
 				}),
-				n && S(g, {
+				n && l(T, {
 					bare: !0,
 					small: !0,
-					icon: i,
+					icon: lt,
 					iconLabel: D("form.moveUp", { label: e }),
 					onClick: n
 				}),
-				S(ad, {
+				l(ad, {
 					label: e,
 					onRemove: t
 				})
@@ -1383,50 +1383,50 @@ function ud({ title: e, onRemove: t, onMoveUp: n, children: r }) {
 	});
 }
 function dd({ schema: e, value: t, label: n, input: r, onChange: i }) {
-	let a = A(t) ? t : P({}, "", t), o = m([]), s = [...new Set([...o.value, ...Object.keys(a)])].filter(Boolean).sort(), c = (e, t) => {
-		let n = P(a, e, t || void 0);
+	let o = A(t) ? t : P({}, "", t), s = g([]), c = [...new Set([...s.value, ...Object.keys(o)])].filter(Boolean).sort(), u = (e, t) => {
+		let n = P(o, e, t || void 0);
 		i(Object.keys(n).some(Boolean) ? n : n[""]);
-	}, l = (e, t) => S("textarea", {
+	}, d = (e, t) => l("textarea", {
 		...t,
 		class: "field",
 		rows: 2,
 		dir: "auto",
-		value: String(M(a, e) ?? ""),
+		value: String(M(o, e) ?? ""),
 		onInput: ({ currentTarget: t }) => {
-			o.value = s, c(e, t.value);
+			s.value = c, u(e, t.value);
 		}
 	});
-	return S("div", {
+	return l("div", {
 		class: "admin-rows",
 		children: [
-			l("", {
+			d("", {
 				...r,
 				placeholder: typeof e.default == "string" ? e.default : ""
 			}),
-			s.map((e) => S("div", {
+			c.map((e) => l("div", {
 				class: "row",
-				children: [S("span", {
+				children: [l("span", {
 					class: "map-key",
-					children: tt(e)
-				}), l(e, {
+					children: a(e)
+				}), d(e, {
 					lang: e,
 					"aria-label": D("form.translation", {
 						label: n,
-						language: tt(e)
+						language: a(e)
 					})
 				})]
 			}, e)),
-			S("select", {
+			l("select", {
 				class: "field fit quiet",
 				"aria-label": D("form.translateLabel", { label: n }),
 				value: "",
-				onChange: ({ currentTarget: e }) => o.value = [...s, e.value],
-				children: [S("option", {
+				onChange: ({ currentTarget: e }) => s.value = [...c, e.value],
+				children: [l("option", {
 					value: "",
 					children: D("form.translate")
-				}), ee.filter((e) => !s.includes(e)).map((e) => S("option", {
+				}), ct.filter((e) => !c.includes(e)).map((e) => l("option", {
 					value: e,
-					children: tt(e)
+					children: a(e)
 				}, e))]
 			})
 		]
@@ -1469,25 +1469,25 @@ function af(e) {
 var of = {
 	from: "09:00",
 	to: "17:00"
-}, sf = (e) => new Intl.DateTimeFormat(t.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
+}, sf = (e) => new Intl.DateTimeFormat(c.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
 function cf(e) {
-	let t = rf(j(e.value).map(String)), n = nr(() => t !== void 0, []);
-	if (!t || !n) return S(sd, { ...e });
+	let t = rf(j(e.value).map(String)), n = o(() => t !== void 0, []);
+	if (!t || !n) return l(sd, { ...e });
 	let r = (t) => $(e, af(t));
-	return S("div", {
+	return l("div", {
 		class: "admin-week",
-		children: [t.map((e, n) => S(lf, {
+		children: [t.map((e, n) => l(lf, {
 			name: sf(n),
 			ranges: e,
 			onChange: (e) => r(t.with(n, e))
-		}, n)), S("div", {
+		}, n)), l("div", {
 			class: "row wrap",
-			children: [S(g, {
+			children: [l(T, {
 				small: !0,
-				icon: oe,
+				icon: tt,
 				onClick: () => r(t.map((e, n) => n < 5 ? t[0] ?? [] : e)),
 				children: D("hours.copy")
-			}), S(g, {
+			}), l(T, {
 				small: !0,
 				onClick: () => r(t.map(() => [{
 					from: "00:00",
@@ -1499,7 +1499,7 @@ function cf(e) {
 	});
 }
 function lf({ name: e, ranges: t, onChange: n }) {
-	let r = (r, i, a) => S("input", {
+	let r = (r, i, a) => l("input", {
 		type: "time",
 		class: "field fit",
 		"aria-label": D(`hours.${a}`, { day: i === 0 ? e : `${e} ${i + 1}` }),
@@ -1512,34 +1512,34 @@ function lf({ name: e, ranges: t, onChange: n }) {
 		from: t.at(-1)?.to ?? "",
 		to: ""
 	};
-	return S("div", {
+	return l("div", {
 		class: "day",
-		children: [S(id, {
+		children: [l(id, {
 			checked: t.length > 0,
 			onToggle: () => n(t.length > 0 ? [] : [of]),
 			children: e
-		}), S("div", {
+		}), l("div", {
 			class: "admin-rows",
-			children: [t.length === 0 && S("span", {
+			children: [t.length === 0 && l("span", {
 				class: "soft closed",
 				children: D("hours.closed")
-			}), t.map((a, o) => S("div", {
+			}), t.map((a, o) => l("div", {
 				class: "row wrap",
 				children: [
 					r(a, o, "from"),
 					"–",
 					r(a, o, "to"),
-					o === 0 ? S(g, {
+					o === 0 ? l(T, {
 						bare: !0,
 						small: !0,
-						icon: ct,
+						icon: le,
 						iconLabel: D("hours.add", { day: e }),
 						onClick: () => n([...t, i])
-					}) : S(ad, {
+					}) : l(ad, {
 						label: `${e} ${o + 1}`,
 						onRemove: () => n(t.toSpliced(o, 1))
 					}),
-					a.to && a.to <= a.from && S("span", {
+					a.to && a.to <= a.from && l("span", {
 						class: "soft small-text",
 						children: D(a.to === "00:00" ? "hours.midnight" : "hours.nextDay")
 					})
@@ -1549,31 +1549,31 @@ function lf({ name: e, ranges: t, onChange: n }) {
 	});
 }
 function uf(e) {
-	let t = j(e.value).map(String), n = m(""), r = () => {
+	let t = j(e.value).map(String), n = g(""), r = () => {
 		n.value && $(e, [...new Set([...t, n.value])].sort()), n.value = "";
 	};
-	return S("div", {
+	return l("div", {
 		class: "admin-rows",
-		children: [S("ul", {
+		children: [l("ul", {
 			class: "admin-checks",
-			children: t.map((n) => S("li", {
+			children: t.map((n) => l("li", {
 				class: "chip",
-				children: [n, S(ad, {
+				children: [n, l(ad, {
 					label: n,
 					onRemove: () => $(e, t.toSpliced(t.indexOf(n), 1))
 				})]
 			}, n))
-		}), S("div", {
+		}), l("div", {
 			class: "row",
-			children: [S("input", {
+			children: [l("input", {
 				type: "date",
 				class: "field fit",
 				"aria-label": D("hours.date"),
 				value: n.value,
 				onInput: ({ currentTarget: e }) => n.value = e.value,
 				onKeyDown: ({ key: e }) => e === "Enter" && r()
-			}), S(g, {
-				icon: ct,
+			}), l(T, {
+				icon: le,
 				"aria-label": D("form.addTo", { label: e.label }),
 				onClick: r,
 				children: D("form.add")
@@ -1584,8 +1584,8 @@ function uf(e) {
 // src/admin/parts/SearchField.tsx
 var df = 200;
 function ep({ label: e, onSearch: t }) {
-	let n = s(void 0);
-	return f(() => () => clearTimeout(n.current), []), S("input", {
+	let n = u(void 0);
+	return h(() => () => clearTimeout(n.current), []), l("input", {
 		type: "search",
 		class: "field",
 		dir: "auto",
@@ -1608,64 +1608,64 @@ function rp(e, t) {
 	let n = t?.title ?? t?.nick;
 	return {
 		name: e,
-		label: n === void 0 ? e : at(String(n)) === e ? String(n) : `${n} (${e})`
+		label: n === void 0 ? e : de(String(n)) === e ? String(n) : `${n} (${e})`
 	};
 }
-function ip(e, t, n) {
-	let r = G(), i = m(""), a = y(() => la(e, {
-		q: i.peek(),
+function ip(e, n, i) {
+	let a = q(), s = g(""), c = r(() => sa(e, {
+		q: s.peek(),
 		limit: tp
-	}), e, `${V} ${i}`), o = nr(() => t, []), { entries: s = [], built_in: c = [], total: l = 0 } = a.data.value ?? {}, u = r.entries.value.filter((t) => t.section === e), d = [
-		...c.map((e) => rp(e)),
-		...s.map(({ name: e, values: t }) => rp(e, t)),
-		...u.map(({ name: e, values: t }) => rp(e, t))
-	].filter(({ name: e }) => !u.some((t) => t.name === e && !t.values)), f = new Map(d.map((e) => [e.name, e])), p = [...new Set([
-		...o,
-		...f.keys(),
-		...t
-	])].map((e) => f.get(e) ?? rp(e));
+	}), e, `${H} ${s}`), u = o(() => n, []), { entries: d = [], built_in: f = [], total: p = 0 } = c.data.value ?? {}, m = a.entries.value.filter((t) => t.section === e), h = [
+		...f.map((e) => rp(e)),
+		...d.map(({ name: e, values: t }) => rp(e, t)),
+		...m.map(({ name: e, values: t }) => rp(e, t))
+	].filter(({ name: e }) => !m.some((t) => t.name === e && !t.values)), _ = new Map(h.map((e) => [e.name, e])), v = [...new Set([
+		...u,
+		..._.keys(),
+		...n
+	])].map((e) => _.get(e) ?? rp(e));
 	return {
-		options: p,
-		search: S(w, { children: [
-			(l > tp || i.value) && S(w, { children: [S(ep, {
-				label: D("reference.search", { label: n }),
-				onSearch: (e) => i.value = e
-			}), S("span", {
+		options: v,
+		search: l(t, { children: [
+			(p > tp || s.value) && l(t, { children: [l(ep, {
+				label: D("reference.search", { label: i }),
+				onSearch: (e) => s.value = e
+			}), l("span", {
 				class: "soft small-text",
 				role: "status",
 				children: D("reference.found", {
-					shown: s.length,
-					count: l
+					shown: d.length,
+					count: p
 				})
 			})] }),
-			a.data.value && p.length === 0 && !i.value && S("p", {
+			c.data.value && v.length === 0 && !s.value && l("p", {
 				class: "soft",
 				children: [
 					D("reference.none"),
 					" ",
-					S(k, {
+					l(k, {
 						to: { section: e },
-						children: K(e)
+						children: J(e)
 					})
 				]
 			}),
-			S(dn, { text: a.problem.value ? X(a.problem.value.details) : "" })
+			l(y, { text: c.problem.value ? X(c.problem.value.details) : "" })
 		] })
 	};
 }
 function ap({ schema: e, value: t, label: n, required: r, input: i, onChange: a }) {
 	let { options: o, search: s } = ip(e["x-section"] ?? "", j(t).map(String), n);
-	return S("div", {
+	return l("div", {
 		class: "admin-rows",
-		children: [S("select", {
+		children: [l("select", {
 			...i,
 			class: "field",
 			value: String(t ?? ""),
 			onChange: ({ currentTarget: e }) => a(e.value || void 0),
-			children: [S("option", {
+			children: [l("option", {
 				value: "",
 				children: D(r ? "form.choose" : "form.none")
-			}), o.map(({ name: e, label: t }) => S("option", {
+			}), o.map(({ name: e, label: t }) => l("option", {
 				value: e,
 				children: t
 			}, e))]
@@ -1673,12 +1673,12 @@ function ap({ schema: e, value: t, label: n, required: r, input: i, onChange: a 
 	});
 }
 function op(e) {
-	let { schema: t, value: n, label: r } = e, i = j(n ?? di(t)).map(String), { options: a, search: o } = ip(L(t)["x-section"] ?? "", i, r);
-	return S("div", {
+	let { schema: t, value: n, label: r } = e, i = j(n ?? ui(t)).map(String), { options: a, search: o } = ip(L(t)["x-section"] ?? "", i, r);
+	return l("div", {
 		class: "admin-rows",
-		children: [o, S("div", {
+		children: [o, l("div", {
 			class: "admin-checks",
-			children: a.map(({ name: t, label: n }) => S(id, {
+			children: a.map(({ name: t, label: n }) => l(id, {
 				checked: i.includes(t),
 				onToggle: () => $(e, rd(i, t)),
 				children: n
@@ -1691,22 +1691,22 @@ function sp({ value: e, base: t, label: n, onChange: r }) {
 		let a = P(e, n, i);
 		r(ni(a) && !F(t, {}) ? void 0 : a);
 	};
-	return S("div", {
+	return l("div", {
 		class: "admin-rows",
 		children: [a, i.map(({ name: t, label: n }) => {
 			let r = M(e, t);
-			return S("div", {
+			return l("div", {
 				class: "row skill",
-				children: [S(id, {
+				children: [l(id, {
 					checked: r !== void 0,
 					onToggle: () => o(t, r === void 0 ? 1 : void 0),
 					children: n
-				}), r !== void 0 && S("select", {
+				}), r !== void 0 && l("select", {
 					class: "field fit",
 					"aria-label": D("skill.levelOf", { skill: n }),
 					value: String(Number(r)),
 					onChange: ({ currentTarget: e }) => o(t, Number(e.value)),
-					children: np.map((e) => S("option", {
+					children: np.map((e) => l("option", {
 						value: e,
 						children: D("skill.level", { level: e })
 					}, e))
@@ -1727,51 +1727,51 @@ var cp = [
 	"concluded",
 	"note"
 ];
-function lp({ schema: e, path: t, value: n, base: r, input: i, onChange: a }) {
-	let o = ie(), s = e["x-kind"] === "integer", c = t[0] === "zone" ? Intl.supportedValuesOf("timeZone") : t[0] === "events" ? cp : [], l = {
-		...i,
-		class: `field ${s ? "short" : ""}`,
+function lp({ schema: e, path: n, value: r, base: i, input: a, onChange: o }) {
+	let s = re(), c = e["x-kind"] === "integer", u = n[0] === "zone" ? Intl.supportedValuesOf("timeZone") : n[0] === "events" ? cp : [], d = {
+		...a,
+		class: `field ${c ? "short" : ""}`,
 		dir: "auto",
-		value: String(n ?? ""),
+		value: String(r ?? ""),
 		placeholder: String(e.default ?? ""),
-		onInput: ({ currentTarget: { value: e } }) => a(s && /^(0|-?[1-9]\d{0,14})$/.test(e) ? Number(e) : e || void 0)
+		onInput: ({ currentTarget: { value: e } }) => o(c && /^(0|-?[1-9]\d{0,14})$/.test(e) ? Number(e) : e || void 0)
 	};
-	return ["prompt", "text"].includes(t.at(-1) ?? "") || String(r).includes("\n") ? S("textarea", {
+	return ["prompt", "text"].includes(n.at(-1) ?? "") || String(i).includes("\n") ? l("textarea", {
 		rows: 4,
-		...l
-	}) : c.length === 0 ? S("input", {
+		...d
+	}) : u.length === 0 ? l("input", {
 		autocomplete: "off",
-		...l
-	}) : S(w, { children: [S("input", {
+		...d
+	}) : l(t, { children: [l("input", {
 		autocomplete: "off",
-		list: o,
-		...l
-	}), S("datalist", {
-		id: o,
-		children: c.map((e) => S("option", { value: e }, e))
+		list: s,
+		...d
+	}), l("datalist", {
+		id: s,
+		children: u.map((e) => l("option", { value: e }, e))
 	})] });
 }
 function up({ schema: e, value: t, base: n, input: r, onChange: i }) {
-	return e.default === void 0 ? S("select", {
+	return e.default === void 0 ? l("select", {
 		...r,
 		class: "field",
 		value: t === void 0 ? "" : String(ur(t)),
 		onChange: ({ currentTarget: e }) => i(e.value ? ur(e.value) : void 0),
 		children: [
-			S("option", {
+			l("option", {
 				value: "",
 				children: D("form.default")
 			}),
-			S("option", {
+			l("option", {
 				value: "true",
 				children: D("value.yes")
 			}),
-			S("option", {
+			l("option", {
 				value: "false",
 				children: D("value.no")
 			})
 		]
-	}) : S("input", {
+	}) : l("input", {
 		...r,
 		type: "checkbox",
 		checked: ur(t ?? e.default),
@@ -1780,47 +1780,47 @@ function up({ schema: e, value: t, base: n, input: r, onChange: i }) {
 }
 function dp({ schema: e, value: t, base: n, required: r, input: i, onChange: a }) {
 	let o = (t) => String(t ?? e.default ?? "").trim().toLowerCase();
-	return S("select", {
+	return l("select", {
 		...i,
 		class: "field",
 		value: o(t),
 		onChange: ({ currentTarget: { value: e } }) => a(e === o(n) ? n : e || void 0),
-		children: [e.default === void 0 && S("option", {
+		children: [e.default === void 0 && l("option", {
 			value: "",
 			children: D(r ? "form.choose" : "form.default")
-		}), ai(e).map((e) => S("option", {
+		}), ai(e).map((e) => l("option", {
 			value: e,
-			children: J(e)
+			children: cs(e)
 		}, e))]
 	});
 }
 function em({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
-	let o = ts(e["x-kind"]), s = rs(e.default, o), c = m(null), l = rs(n, o), u = /keep$|period$/.test(t.at(-1) ?? ""), { text: d, unit: f } = c.value && c.value.value === n ? c.value : {
-		text: String(l?.count ?? n ?? ""),
-		unit: (l ?? s)?.unit ?? o[u ? 0 : 2]
-	}, p = (e, t) => {
+	let o = uo(e["x-kind"]), s = ts(e.default, o), c = g(null), u = ts(n, o), d = /keep$|period$/.test(t.at(-1) ?? ""), { text: f, unit: p } = c.value && c.value.value === n ? c.value : {
+		text: String(u?.count ?? n ?? ""),
+		unit: (u ?? s)?.unit ?? o[d ? 0 : 2]
+	}, m = (e, t) => {
 		c.value = {
 			text: e,
 			unit: t,
-			value: is(e, t, o)
+			value: ns(e, t, o)
 		}, a(c.value.value);
 	};
-	return S("div", {
+	return l("div", {
 		class: "row",
-		children: [S("input", {
+		children: [l("input", {
 			...i,
 			class: "field short",
 			inputMode: "decimal",
 			autocomplete: "off",
-			value: d,
-			placeholder: s?.unit === f ? String(s.count) : "",
-			onInput: ({ currentTarget: e }) => p(e.value, f)
-		}), S("select", {
+			value: f,
+			placeholder: s?.unit === p ? String(s.count) : "",
+			onInput: ({ currentTarget: e }) => m(e.value, p)
+		}), l("select", {
 			class: "field fit",
 			"aria-label": D("form.unit", { label: r }),
-			value: f.symbol,
-			onChange: ({ currentTarget: e }) => p(d, o[e.selectedIndex] ?? f),
-			children: o.map(({ symbol: e, name: t }) => S("option", {
+			value: p.symbol,
+			onChange: ({ currentTarget: e }) => m(f, o[e.selectedIndex] ?? p),
+			children: o.map(({ symbol: e, name: t }) => l("option", {
 				value: e,
 				children: ls(t, 5).find(({ type: e }) => e === "unit")?.value
 			}, e))
@@ -1829,57 +1829,57 @@ function em({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
 }
 function tm(e) {
 	let { schema: t, value: n, base: r, onChange: i } = e, [a = ""] = ai(t.anyOf?.[1]), o = (e) => String(e).trim().toLowerCase() === a;
-	return S("div", {
+	return l("div", {
 		class: "row wrap",
-		children: [S(em, {
+		children: [l(em, {
 			...e,
 			schema: {
 				...t.anyOf?.[0],
 				default: t.default
 			},
 			value: o(n) ? void 0 : n
-		}), S("label", {
+		}), l("label", {
 			class: "admin-check",
-			children: [S("input", {
+			children: [l("input", {
 				type: "checkbox",
 				checked: o(n),
 				onChange: ({ currentTarget: { checked: e } }) => i(e ? a : o(r) ? void 0 : r)
-			}), J(a)]
+			}), cs(a)]
 		})]
 	});
 }
 // src/admin/form/Secrets.tsx
 var nm = () => `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
-function rm({ schema: e, path: t, value: n, base: r, label: i, required: a, input: o, onChange: c }) {
-	let l = s(null), u = m(!1), d = m(!1);
-	if (te(() => {
-		u.value && l.current?.querySelector(".field")?.focus();
-	}, [u.value]), dr(n) && !u.value) {
+function rm({ schema: e, path: t, value: n, base: r, label: i, required: a, input: o, onChange: s }) {
+	let c = u(null), d = g(!1), f = g(!1);
+	if (ae(() => {
+		d.value && c.current?.querySelector(".field")?.focus();
+	}, [d.value]), dr(n) && !d.value) {
 		let e = String(n).replace(/^\(hidden[^)]*\)\s*/, "");
-		return S("div", {
+		return l("div", {
 			class: "row",
 			children: [
-				S("input", {
+				l("input", {
 					...o,
 					class: "field stored",
 					readOnly: !0,
 					value: e ? `${e}/…` : D("secret.stored")
 				}),
-				S(g, {
+				l(T, {
 					"aria-label": D("secret.replaceLabel", { label: i }),
-					onClick: () => u.value = !0,
+					onClick: () => d.value = !0,
 					children: D("secret.replace")
 				}),
-				!a && S(g, {
+				!a && l(T, {
 					bare: !0,
 					"aria-label": D("form.removeLabel", { label: i }),
-					onClick: () => c(void 0),
+					onClick: () => s(void 0),
 					children: D("form.remove")
 				})
 			]
 		});
 	}
-	let f = e.description ?? "", p = /\bPEM\b|JSON key|\.p8/.test(f), h = p || ei(n) || [
+	let p = e.description ?? "", m = /\bPEM\b|JSON key|\.p8/.test(p), h = m || ei(n) || [
 		"url",
 		"smtp",
 		"upstream"
@@ -1889,32 +1889,32 @@ function rm({ schema: e, path: t, value: n, base: r, label: i, required: a, inpu
 		spellcheck: !1,
 		value: dr(n) ? "" : String(n ?? ""),
 		placeholder: dr(n) ? D("secret.unchanged") : "",
-		onInput: ({ currentTarget: e }) => c(e.value || (u.value ? r : void 0))
+		onInput: ({ currentTarget: e }) => s(e.value || (d.value ? r : void 0))
 	}, v = () => {
-		d.value = !0, c(nm());
+		f.value = !0, s(nm());
 	};
-	return S("div", {
+	return l("div", {
 		class: "row",
-		ref: l,
+		ref: c,
 		children: [
-			p ? S("textarea", {
+			m ? l("textarea", {
 				rows: 3,
 				..._
-			}) : h || d.value ? S("input", {
+			}) : h || f.value ? l("input", {
 				autocomplete: "off",
 				..._
-			}) : S("input", {
+			}) : l("input", {
 				type: "password",
 				autocomplete: "new-password",
 				..._
 			}),
-			!h && S(g, {
+			!h && l(T, {
 				bare: !0,
-				icon: d.value ? ln : ot,
-				iconLabel: D(d.value ? "secret.hide" : "secret.show"),
-				onClick: () => d.value = !d.value
+				icon: f.value ? rn : se,
+				iconLabel: D(f.value ? "secret.hide" : "secret.show"),
+				onClick: () => f.value = !f.value
 			}),
-			f.includes("whsec_") && S(g, {
+			p.includes("whsec_") && l(T, {
 				onClick: v,
 				children: D("secret.generate")
 			})
@@ -1922,26 +1922,26 @@ function rm({ schema: e, path: t, value: n, base: r, label: i, required: a, inpu
 	});
 }
 function im(e) {
-	let { schema: t, value: n, base: r, label: i, input: a, onChange: o } = e, s = j(n), c = j(r), l = s.length > 0 ? s : [""];
-	return S("div", {
+	let { schema: t, value: n, base: r, label: i, input: a, onChange: o } = e, s = j(n), c = j(r), u = s.length > 0 ? s : [""];
+	return l("div", {
 		class: "admin-rows",
-		children: [l.map((n, s) => ae(rm, {
+		children: [u.map((n, s) => en(rm, {
 			...e,
-			key: l.length - s,
+			key: u.length - s,
 			schema: {
 				...L(t),
 				description: t.description
 			},
 			value: n,
-			base: c[s - (l.length - c.length)],
-			required: e.required && l.length === 1,
+			base: c[s - (u.length - c.length)],
+			required: e.required && u.length === 1,
 			label: s === 0 ? i : D("secret.previous", { label: i }),
 			input: s === 0 ? a : { "aria-label": D("secret.previous", { label: i }) },
 			onChange: (e) => {
-				let t = e === void 0 ? l.toSpliced(s, 1) : l.with(s, e);
+				let t = e === void 0 ? u.toSpliced(s, 1) : u.with(s, e);
 				o(t.length > 1 || Array.isArray(r) ? t : t[0]);
 			}
-		})), c.length === 1 && s.length === 1 && S(g, {
+		})), c.length === 1 && s.length === 1 && l(T, {
 			small: !0,
 			onClick: () => o(["", ...c]),
 			children: D("secret.rotate")
@@ -1949,47 +1949,47 @@ function im(e) {
 	});
 }
 function am({ value: e, onChange: t }) {
-	let n = G(), { busy: r, error: i, run: a } = T(X), o = e === void 0 ? "key.none" : dr(e) ? "key.stored" : "key.new";
-	return S("div", {
+	let n = q(), { busy: r, error: i, run: a } = _(X), o = e === void 0 ? "key.none" : dr(e) ? "key.stored" : "key.new";
+	return l("div", {
 		class: "admin-rows",
 		children: [
-			S("p", {
+			l("p", {
 				role: "status",
 				children: D(o)
 			}),
-			S(g, {
+			l(T, {
 				disabled: r.value,
 				onClick: () => void a(async () => t(await n.generateKey())),
 				children: D("key.generate")
 			}),
-			S(dn, { text: i.value })
+			l(y, { text: i.value })
 		]
 	});
 }
 function om(e) {
-	let { section: t } = ne(td), { schema: n, path: r } = e, i = `${t}.${r.join(".")}`;
-	if (i === "hours.open") return S(cf, { ...e });
-	if (i === "hours.closed") return S(uf, { ...e });
-	if (i === "key.key_sha256") return S(am, { ...e });
-	if (R(n)) return n["x-kind"] === "list" ? S(im, { ...e }) : S(rm, { ...e });
+	let { section: t } = on(td), { schema: n, path: r } = e, i = `${t}.${r.join(".")}`;
+	if (i === "hours.open") return l(cf, { ...e });
+	if (i === "hours.closed") return l(uf, { ...e });
+	if (i === "key.key_sha256") return l(am, { ...e });
+	if (R(n)) return n["x-kind"] === "list" ? l(im, { ...e }) : l(rm, { ...e });
 	switch (n["x-kind"]) {
-		case "boolean": return S(up, { ...e });
-		case "choice": return S(dp, { ...e });
+		case "boolean": return l(up, { ...e });
+		case "choice": return l(dp, { ...e });
 		case "duration":
-		case "size": return S(em, { ...e });
-		case "either": return S(tm, { ...e });
-		case "localized": return S(dd, { ...e });
-		case "reference": return S(ap, { ...e });
-		case "list": return S(sm, { ...e });
-		case "map": return r.at(-1) === "skills" ? S(sp, { ...e }) : S(cd, { ...e });
-		case "named": return S(cd, { ...e });
-		case "tables": return S(ld, { ...e });
-		default: return S(lp, { ...e });
+		case "size": return l(em, { ...e });
+		case "either": return l(tm, { ...e });
+		case "localized": return l(dd, { ...e });
+		case "reference": return l(ap, { ...e });
+		case "list": return l(sm, { ...e });
+		case "map": return r.at(-1) === "skills" ? l(sp, { ...e }) : l(cd, { ...e });
+		case "named": return l(cd, { ...e });
+		case "tables": return l(ld, { ...e });
+		default: return l(lp, { ...e });
 	}
 }
 function sm(e) {
 	let t = L(e.schema)["x-kind"];
-	return S(t === "reference" ? op : t === "choice" ? od : sd, { ...e });
+	return l(t === "reference" ? op : t === "choice" ? od : sd, { ...e });
 }
 // src/admin/form/layout.ts
 var cm = {
@@ -2039,7 +2039,10 @@ var cm = {
 		"queue",
 		"greeting",
 		"hours",
+		"leave_message",
+		"ask_rating",
 		"flow",
+		"with_flow",
 		"keep"
 	],
 	sign_in: [
@@ -2064,25 +2067,25 @@ function um(e, t, n) {
 }
 // src/admin/form/Fields.tsx
 function dm({ schema: e, path: t, value: n, base: r, onChange: i }) {
-	let { section: a, errors: o } = ne(td), s = li(e, n), [c, l] = t.length === 0 ? um(a, s, r) : [s, []], u = (t, r) => {
+	let { section: a, errors: o } = on(td), s = li(e, n), [c, u] = t.length === 0 ? um(a, s, r) : [s, []], d = (t, r) => {
 		let a = P(n, t, r);
 		i((oi(e, a) === oi(e, n) ? [] : s.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => P(e, t.name, void 0), a));
-	}, d = ({ name: i, schema: a, required: o }) => S(nh, {
+	}, f = ({ name: i, schema: a, required: o }) => l(nh, {
 		schema: i === e["x-tag"] ? eh(a, oi(e, n)) : a,
 		path: [...t, i],
 		value: M(n, i),
 		base: M(r, i),
 		required: o,
-		onChange: (e) => u(i, e)
+		onChange: (e) => d(i, e)
 	}, i);
-	return S("div", {
+	return l("div", {
 		class: "admin-fields",
-		children: [c.map(d), l.length > 0 && S(th, {
-			title: D("form.more", { count: l.length }),
-			reveal: l.some(({ name: e }) => nd(o, [e], !0).length > 0 || !F(M(n, e), M(r, e))),
-			children: S("div", {
+		children: [c.map(f), u.length > 0 && l(th, {
+			title: D("form.more", { count: u.length }),
+			reveal: u.some(({ name: e }) => nd(o, [e], !0).length > 0 || !F(M(n, e), M(r, e))),
+			children: l("div", {
 				class: "admin-fields",
-				children: l.map(d)
+				children: u.map(f)
 			})
 		})]
 	});
@@ -2092,40 +2095,40 @@ var eh = (e, t) => ({
 	"x-description": t?.["x-description"]
 });
 function th({ title: e, reveal: t, children: n }) {
-	let r = m(t);
-	return f(() => {
+	let r = g(t);
+	return h(() => {
 		t && (r.value = !0);
-	}, [t]), S("div", {
+	}, [t]), l("div", {
 		class: "admin-fold",
-		children: [S("button", {
+		children: [l("button", {
 			type: "button",
 			"aria-expanded": r.value,
 			onClick: () => r.value = !r.value,
-			children: [S(de, { size: "small" }), e]
-		}), r.value && S("div", { children: n })]
+			children: [l(ee, { size: "small" }), e]
+		}), r.value && l("div", { children: n })]
 	});
 }
 function nh(e) {
-	let { schema: t, path: n, value: r, base: i, required: a, onChange: o } = e, { section: s, isNew: c, errors: l, warnings: u } = ne(td), d = ie(), f = ss(s, n), p = t["x-kind"], m = !F(r, i), g = p === "table" || p === "tables" || p === "named", [_, v] = [nd(l, n, !g), nd(u, n, !g)], y = S("div", {
-		id: `${d}-notes`,
+	let { schema: t, path: n, value: r, base: i, required: a, onChange: o } = e, { section: s, isNew: c, errors: u, warnings: d } = on(td), f = re(), m = os(s, n), h = t["x-kind"], g = !F(r, i), _ = h === "table" || h === "tables" || h === "named", [v, ee] = [nd(u, n, !_), nd(d, n, !_)], y = l("div", {
+		id: `${f}-notes`,
 		class: "admin-notes",
 		children: [
-			[..._, ...v].map((e) => S("p", {
-				class: _.includes(e) ? "error" : "warning",
-				children: [S(h, { size: "small" }), S(Z, { text: e.message })]
+			[...v, ...ee].map((e) => l("p", {
+				class: v.includes(e) ? "error" : "warning",
+				children: [l(p, { size: "small" }), l(Z, { text: e.message })]
 			}, e.message)),
-			S(ic, {
+			l(ic, {
 				section: s,
 				path: n,
 				schema: t
 			}),
-			(t["x-level"] ?? 0) > ia.value && S("p", { children: D("form.level", { level: t["x-level"] ?? 0 }) })
+			(t["x-level"] ?? 0) > W.value && l("p", { children: D("form.level", { level: t["x-level"] ?? 0 }) })
 		]
 	});
-	if (p === "table") return S(th, {
-		title: f,
-		reveal: m || nd(l, n, !0).length > 0,
-		children: [y, S(dm, {
+	if (h === "table") return l(th, {
+		title: m,
+		reveal: g || nd(u, n, !0).length > 0,
+		children: [y, l(dm, {
 			...e,
 			onChange: (e) => o(ni(e) && !F(i, {}) ? void 0 : e)
 		})]
@@ -2137,39 +2140,39 @@ function nh(e) {
 			"named",
 			"tables"
 		].includes(e["x-kind"] ?? "");
-	}(t, n), ee = b ? "label" : "span", te = { "aria-describedby": `${d}-notes` }, re = b ? {} : {
+	}(t, n), te = b ? "label" : "span", ne = { "aria-describedby": `${f}-notes` }, x = b ? {} : {
 		role: "group",
-		"aria-labelledby": `${d}-label`,
-		...te
-	}, ae = m && !c && !g;
-	return S("div", {
-		class: `admin-field ${g ? "wide" : ""} ${ae ? "changed" : ""}`,
+		"aria-labelledby": `${f}-label`,
+		...ne
+	}, ie = g && !c && !_;
+	return l("div", {
+		class: `admin-field ${_ ? "wide" : ""} ${ie ? "changed" : ""}`,
 		"data-key": n.join("."),
-		...re,
-		children: [S("div", {
+		...x,
+		children: [l("div", {
 			class: "name",
-			children: [S(ee, {
-				id: `${d}-label`,
-				...b && { for: d },
-				children: f
-			}), S("span", {
+			children: [l(te, {
+				id: `${f}-label`,
+				...b && { for: f },
+				children: m
+			}), l("span", {
 				class: "soft small-text",
-				children: [S("code", { children: n.at(-1) }), a && ` · ${D("form.required")}`]
+				children: [l("code", { children: n.at(-1) }), a && ` · ${D("form.required")}`]
 			})]
-		}), S("div", { children: [
-			S("div", {
+		}), l("div", { children: [
+			l("div", {
 				class: "control",
-				children: S(om, {
+				children: l(om, {
 					...e,
-					label: f,
+					label: m,
 					input: {
-						id: d,
-						...te,
-						"aria-invalid": _.length > 0 || void 0
+						id: f,
+						...ne,
+						"aria-invalid": v.length > 0 || void 0
 					}
 				})
 			}),
-			ae && S("p", {
+			ie && l("p", {
 				class: "was",
 				children: R(t) && i !== void 0 ? D("form.wasSecret") : D("form.was", { value: Y(t, i) })
 			}),
@@ -2179,47 +2182,47 @@ function nh(e) {
 }
 // src/admin/sections/Agent.tsx
 function rh({ agent: e }) {
-	return S(w, { children: [!H.value && S(ih, { agents: [e] }), S(ah, { agent: e })] });
+	return l(t, { children: [!U.value && l(ih, { agents: [e] }), l(ah, { agent: e })] });
 }
-function ih({ agents: e, onDone: t }) {
-	let n = m(!1), r = m(null), { busy: i, error: a, run: o } = T(X), s = {
+function ih({ agents: e, onDone: n }) {
+	let r = g(!1), a = g(null), { busy: o, error: s, run: c } = _(X), u = {
 		count: e.length,
 		name: e[0] ?? ""
-	}, c = async () => {
+	}, d = async () => {
 		let t = {
-			"If-Match": String(V.peek()),
-			"Idempotency-Key": rt()
-		}, n = await oa(_("POST /v1/admin/config/password-resets", {
+			"If-Match": String(H.peek()),
+			"Idempotency-Key": dt()
+		}, n = await ia(ot("POST /v1/admin/config/password-resets", {
 			header: t,
 			body: { agents: e },
-			timeoutMs: z
+			timeoutMs: B
 		}));
-		r.value = n.passwords, aa(n.version);
-	}, l = () => {
-		r.value && t?.(), n.value = !1, r.value = null;
-	}, [u, d] = r.value ?? [];
-	return S(w, { children: [S(g, {
+		a.value = n.passwords, ra(n.version);
+	}, f = () => {
+		a.value && n?.(), r.value = !1, a.value = null;
+	}, [p, m] = a.value ?? [];
+	return l(t, { children: [l(T, {
 		small: !0,
-		onClick: () => n.value = !0,
-		children: D("agent.reset", s)
-	}), n.value && S(b, {
-		title: D("agent.reset", s),
-		action: r.value ? void 0 : D("agent.resetNow"),
-		disabled: i.value,
-		error: a.value,
-		onSubmit: () => void o(c),
-		onClose: l,
+		onClick: () => r.value = !0,
+		children: D("agent.reset", u)
+	}), r.value && l(i, {
+		title: D("agent.reset", u),
+		action: a.value ? void 0 : D("agent.resetNow"),
+		disabled: o.value,
+		error: s.value,
+		onSubmit: () => void c(d),
+		onClose: f,
 		children: [
-			S("p", {
+			l("p", {
 				role: "status",
-				children: D(r.value ? "agent.resetDone" : "agent.resetExplain", s)
+				children: D(a.value ? "agent.resetDone" : "agent.resetExplain", u)
 			}),
-			u && !d && S(ec, {
-				text: u.password,
+			p && !m && l(ec, {
+				text: p.password,
 				label: D("agent.temporary")
 			}),
-			d && S(g, {
-				icon: le,
+			m && l(T, {
+				icon: tn,
 				onClick: () => function(e) {
 					let t = e.map(({ name: e, password: t }) => `${e.replace(/^[+@-]/, "'$&")},${t}\r
 `), n = URL.createObjectURL(new Blob(["name,password\r\n", ...t], { type: "text/csv" }));
@@ -2227,30 +2230,30 @@ function ih({ agents: e, onDone: t }) {
 						href: n,
 						download: "passwords.csv"
 					}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
-				}(r.value ?? []),
+				}(a.value ?? []),
 				children: D("agent.download")
 			})
 		]
 	})] });
 }
 function ah({ agent: e }) {
-	let t = m("closed"), { busy: n, error: r, run: i } = T(X), a = async () => {
-		await _("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: e } }), t.value = "done";
+	let n = g("closed"), { busy: r, error: a, run: o } = _(X), s = async () => {
+		await ot("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: e } }), n.value = "done";
 	};
-	return S(w, { children: [S(g, {
+	return l(t, { children: [l(T, {
 		small: !0,
-		onClick: () => t.value = "asking",
+		onClick: () => n.value = "asking",
 		children: D("agent.signOut")
-	}), t.value !== "closed" && S(b, {
+	}), n.value !== "closed" && l(i, {
 		title: D("agent.signOut"),
-		action: t.value === "asking" ? D("agent.signOutNow") : void 0,
-		disabled: n.value,
-		error: r.value,
-		onSubmit: () => void i(a),
-		onClose: () => t.value = "closed",
-		children: S("p", {
+		action: n.value === "asking" ? D("agent.signOutNow") : void 0,
+		disabled: r.value,
+		error: a.value,
+		onSubmit: () => void o(s),
+		onClose: () => n.value = "closed",
+		children: l("p", {
 			role: "status",
-			children: D(t.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
+			children: D(n.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
 		})
 	})] });
 }
@@ -2293,18 +2296,18 @@ function tg({ kind: e, result: t, to: n }) {
 }
 function ng({ graph: e, onSelect: t }) {
 	let { boxes: n, arrows: r, width: i, height: a } = eg(e);
-	return S("div", {
+	return l("div", {
 		class: "admin-diagram",
 		dir: "ltr",
 		style: {
 			width: `${i}px`,
 			height: `${a}px`
 		},
-		children: [S("svg", {
+		children: [l("svg", {
 			width: i,
 			height: a,
 			"aria-hidden": "true",
-			children: [S("marker", {
+			children: [l("marker", {
 				id: "arrow",
 				viewBox: "0 0 8 8",
 				refX: "7",
@@ -2312,44 +2315,44 @@ function ng({ graph: e, onSelect: t }) {
 				markerWidth: "7",
 				markerHeight: "7",
 				orient: "auto",
-				children: S("path", { d: "M1 1l6 3-6 3" })
-			}), r.map((e) => S("path", {
+				children: l("path", { d: "M1 1l6 3-6 3" })
+			}), r.map((e) => l("path", {
 				d: e,
 				"marker-end": "url(#arrow)"
 			}, e))]
-		}), S("ol", {
+		}), l("ol", {
 			"aria-label": D("flow.diagram"),
-			children: n.map(({ step: e, top: n, height: r, exits: i }) => S("li", {
+			children: n.map(({ step: e, top: n, height: r, exits: i }) => l("li", {
 				class: e?.after_chat ? "after" : "",
 				style: {
 					top: `${n}px`,
 					width: "200px",
 					height: `${r}px`
 				},
-				children: e ? S("button", {
+				children: e ? l("button", {
 					type: "button",
 					title: e.after_chat ? D("flow.afterChat") : void 0,
 					onClick: () => t(e.name),
 					children: [
-						S("span", { children: [
-							S("b", { children: e.name }),
+						l("span", { children: [
+							l("b", { children: e.name }),
 							" ",
-							S("span", {
+							l("span", {
 								class: "soft",
-								children: ["· ", J(`step.${e.action}`)]
+								children: ["· ", cs(`step.${e.action}`)]
 							})
 						] }),
-						e.condition && S("span", {
+						e.condition && l("span", {
 							title: e.condition,
 							children: D("flow.if", { condition: e.condition })
 						}),
-						i.map(tg).map((e) => S("span", {
+						i.map(tg).map((e) => l("span", {
 							class: "soft",
 							title: e,
 							children: e
 						}, e))
 					]
-				}) : S("p", { children: D("flow.end") })
+				}) : l("p", { children: D("flow.end") })
 			}, n))
 		})]
 	});
@@ -2372,74 +2375,74 @@ ${rg[t]}
 `;
 }
 // src/admin/sections/flow/FlowEditor.tsx
-function ag({ name: e, text: t, stored: n, errors: r, warnings: i, onChange: a }) {
-	let o = G(), c = s(null), l = s(n), u = o.find({
+function ag({ name: e, text: n, stored: r, errors: i, warnings: a, onChange: o }) {
+	let s = q(), c = u(null), d = u(r), f = s.find({
 		section: "flow",
 		name: e
-	}) === void 0 ? n : o.check.value?.outcome?.graphs[e];
-	u && (l.current = u);
-	let d = t.split("\n"), f = (e) => {
-		let t = d.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
-		c.current?.focus({ preventScroll: !0 }), c.current?.setSelectionRange(t, t + (d[e - 1]?.length ?? 0)), c.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
-	}, p = [...r, ...i], m = (e) => e ? r.includes(e) ? "error" : "warning" : "";
-	return S(w, { children: [S("div", {
+	}) === void 0 ? r : s.check.value?.outcome?.graphs[e];
+	f && (d.current = f);
+	let p = n.split("\n"), m = (e) => {
+		let t = p.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
+		c.current?.focus({ preventScroll: !0 }), c.current?.setSelectionRange(t, t + (p[e - 1]?.length ?? 0)), c.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
+	}, h = [...i, ...a], g = (e) => e ? i.includes(e) ? "error" : "warning" : "";
+	return l(t, { children: [l("div", {
 		class: "row wrap",
 		role: "group",
 		"aria-label": D("flow.add"),
-		children: Object.keys(rg).map((n) => S(g, {
+		children: Object.keys(rg).map((t) => l(T, {
 			small: !0,
-			icon: ct,
-			onClick: () => a(`${t.trimEnd()}
+			icon: le,
+			onClick: () => o(`${n.trimEnd()}
 
-${ig(e, n, t)}`),
-			children: J(`step.${n}`)
-		}, n))
-	}), S("div", {
+${ig(e, t, n)}`),
+			children: cs(`step.${t}`)
+		}, t))
+	}), l("div", {
 		class: "admin-flow",
-		children: [S("div", {
+		children: [l("div", {
 			class: "admin-rows",
-			children: [S("div", {
+			children: [l("div", {
 				class: "editor",
 				dir: "ltr",
-				children: [S("div", {
+				children: [l("div", {
 					class: "numbers",
 					"aria-hidden": "true",
-					children: d.map((e, t) => S("div", {
-						class: m(p.find(({ line: e }) => e === t + 1)),
+					children: p.map((e, t) => l("div", {
+						class: g(h.find(({ line: e }) => e === t + 1)),
 						children: t + 1
 					}, t))
-				}), S("textarea", {
+				}), l("textarea", {
 					ref: c,
 					"aria-label": D("flow.text"),
 					"aria-describedby": "flow-findings",
-					"aria-invalid": r.length > 0 || void 0,
+					"aria-invalid": i.length > 0 || void 0,
 					wrap: "off",
 					spellcheck: !1,
 					autocapitalize: "off",
-					rows: d.length + 1,
-					value: t,
-					onInput: ({ currentTarget: e }) => a(e.value)
+					rows: p.length + 1,
+					value: n,
+					onInput: ({ currentTarget: e }) => o(e.value)
 				})]
-			}), S("div", {
+			}), l("div", {
 				id: "flow-findings",
 				class: "admin-notes",
-				children: p.map((e, t) => S("p", {
-					class: m(e),
-					children: [e.line !== void 0 && S("button", {
+				children: h.map((e, t) => l("p", {
+					class: g(e),
+					children: [e.line !== void 0 && l("button", {
 						type: "button",
-						onClick: () => f(e.line ?? 1),
+						onClick: () => m(e.line ?? 1),
 						children: D("flow.line", { line: e.line })
-					}), S(Z, { text: e.message })]
+					}), l(Z, { text: e.message })]
 				}, t))
 			})]
-		}), S("div", {
+		}), l("div", {
 			class: "admin-rows picture",
-			children: [l.current && S(ng, {
-				graph: l.current,
-				onSelect: (e) => f(function(e, t) {
+			children: [d.current && l(ng, {
+				graph: d.current,
+				onSelect: (e) => m(function(e, t) {
 					return e.split("\n").findIndex((e) => /\bstep\s*=\s*["']([^"']*)/.exec(e)?.[1] === t) + 1;
-				}(t, e) || 1)
-			}), !u && o.isChecked.value && S("p", {
+				}(n, e) || 1)
+			}), !f && s.isChecked.value && l("p", {
 				class: "soft small-text",
 				children: D("flow.stale")
 			})]
@@ -2447,26 +2450,26 @@ ${ig(e, n, t)}`),
 	})] });
 }
 // src/admin/sections/Integrations.tsx
-var og = 15e3, sg = 20, cg = new er(async () => (await d("GET /v1/admin/integrations", {})).integrations), lg = c(() => cg.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
+var og = 15e3, sg = 20, cg = new ce(async () => (await C("GET /v1/admin/integrations", {})).integrations), lg = s(() => cg.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
 function ug() {
-	return S(O, {
+	return l(O, {
 		title: D("page.integrations"),
-		children: S(Q, {
+		children: l(Q, {
 			resource: cg,
-			children: (e) => e.length === 0 ? S("p", { children: D("health.none") }) : e.map((e) => {
+			children: (e) => e.length === 0 ? l("p", { children: D("health.none") }) : e.map((e) => {
 				let { kind: t, name: n } = e;
-				return S("div", {
+				return l("div", {
 					class: "admin-status admin-rows",
-					children: [S("h2", { children: S(k, {
-						to: ca(t) ? { section: t } : {
+					children: [l("h2", { children: l(k, {
+						to: oa(t) ? { section: t } : {
 							section: t,
 							name: n
 						},
-						children: q({
+						children: as({
 							section: t,
 							name: n === t ? "" : n
 						})
-					}) }), S(e_, { integration: e })]
+					}) }), l(e_, { integration: e })]
 				}, `${t} ${n}`);
 			})
 		})
@@ -2474,110 +2477,110 @@ function ug() {
 }
 function dg({ section: e, name: t }) {
 	let n = (cg.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
-	return n.length === 0 ? null : S("section", {
+	return n.length === 0 ? null : l("section", {
 		class: "admin-status admin-rows",
 		"aria-label": D("health.title"),
 		children: [
-			n.map((t) => S(e_, {
+			n.map((t) => l(e_, {
 				integration: t,
 				isNamed: e === "push"
 			}, t.name)),
-			e === "channel" && S(r_, { name: t }),
-			(e === "channel" || e === "webhook") && S(a_, { name: t })
+			e === "channel" && l(r_, { name: t }),
+			(e === "channel" || e === "webhook") && l(a_, { name: t })
 		]
 	});
 }
-function e_({ integration: { kind: e, name: t, status: n, nodes: r }, isNamed: i }) {
-	let a = m(null), { busy: o, error: s, run: c } = T(X), l = async () => {
-		a.value = null, a.value = await d("POST /v1/admin/integrations/{kind}/{name}/test", {
+function e_({ integration: { kind: e, name: n, status: r, nodes: i }, isNamed: a }) {
+	let o = g(null), { busy: s, error: c, run: u } = _(X), d = async () => {
+		o.value = null, o.value = await C("POST /v1/admin/integrations/{kind}/{name}/test", {
 			path: {
 				kind: e,
-				name: t
+				name: n
 			},
-			timeoutMs: z
+			timeoutMs: B
 		}), cg.load();
 	};
-	return S(w, { children: [
-		S("div", {
+	return l(t, { children: [
+		l("div", {
 			class: "row",
-			children: [S("b", {
-				class: n === "failing" ? "failing" : "",
-				children: [i && `${t}: `, D(`health.${n}`)]
-			}), S(g, {
+			children: [l("b", {
+				class: r === "failing" ? "failing" : "",
+				children: [a && `${n}: `, D(`health.${r}`)]
+			}), l(T, {
 				small: !0,
-				"aria-disabled": o.value,
-				"aria-label": D("health.testLabel", { name: t }),
-				onClick: () => void c(l),
+				"aria-disabled": s.value,
+				"aria-label": D("health.testLabel", { name: n }),
+				onClick: () => void u(d),
 				children: D("health.test")
 			})]
 		}),
-		r.map((e) => S(t_, { ...e }, e.node)),
-		S("div", {
+		i.map((e) => l(t_, { ...e }, e.node)),
+		l("div", {
 			role: "status",
-			children: o.value ? D("health.testing") : a.value && S(n_, { ...a.value })
+			children: s.value ? D("health.testing") : o.value && l(n_, { ...o.value })
 		}),
-		S(dn, { text: s.value })
+		l(y, { text: c.value })
 	] });
 }
 function t_({ node: e, last_success_at: t, last_error: n, circuit_open: r }) {
 	let i = [
 		e,
 		r && D("health.open"),
-		t && D("health.success", { time: x(t) }),
-		n && D("health.error", { time: x(n.at) })
+		t && D("health.success", { time: v(t) }),
+		n && D("health.error", { time: v(n.at) })
 	];
-	return S("p", {
+	return l("p", {
 		class: "soft",
 		children: [
 			i.filter(Boolean).join(" · "),
 			" ",
-			n && S(Z, { text: `(${n.detail})` })
+			n && l(Z, { text: `(${n.detail})` })
 		]
 	});
 }
 function n_({ stage: e, duration_ms: t, detail: n, findings: r }) {
-	return S(E, {
+	return l(E, {
 		kind: e ? "warning" : "info",
 		children: [
 			e ? D(`health.stage.${e}`) : D("health.passed", { time: t }),
 			" ",
-			S(Z, { text: n }),
-			S("ul", {
+			l(Z, { text: n }),
+			l("ul", {
 				class: "admin-words",
-				children: r.map(({ text: e, fix: t }) => S("li", { children: S(Z, { text: t ? `${e} ${t}` : e }) }, e))
+				children: r.map(({ text: e, fix: t }) => l("li", { children: l(Z, { text: t ? `${e} ${t}` : e }) }, e))
 			})
 		]
 	});
 }
 function r_({ name: e }) {
-	let t = cr(() => d("GET /v1/channels", {}), og, V.value).data.value?.channels.find((t) => t.name === e);
-	return t ? S(i_, { ...t }) : null;
+	let t = cr(() => C("GET /v1/channels", {}), og, H.value).data.value?.channels.find((t) => t.name === e);
+	return t ? l(i_, { ...t }) : null;
 }
-function i_({ status: e, webhook_url: t, last_received_at: n, last_bad_signature_at: r, last_error: i }) {
-	return S(w, { children: [
-		e !== "ok" && S(E, {
+function i_({ status: e, webhook_url: n, last_received_at: r, last_bad_signature_at: i, last_error: a }) {
+	return l(t, { children: [
+		e !== "ok" && l(E, {
 			kind: "warning",
 			children: [
 				D(`channel.${e}`),
 				". ",
-				i && S(Z, { text: [i.detail, i.fix].filter(Boolean).join(" ") })
+				a && l(Z, { text: [a.detail, a.fix].filter(Boolean).join(" ") })
 			]
 		}),
-		n && S("p", {
+		r && l("p", {
 			class: "soft",
-			children: D("channel.received", { time: x(n) })
+			children: D("channel.received", { time: v(r) })
 		}),
-		r && S("p", {
+		i && l("p", {
 			class: "soft",
-			children: D("channel.badSignature", { time: x(r) })
+			children: D("channel.badSignature", { time: v(i) })
 		}),
-		t && S(w, { children: [
-			S("p", { children: D("channel.url") }),
-			S(ec, {
-				text: t,
+		n && l(t, { children: [
+			l("p", { children: D("channel.url") }),
+			l(ec, {
+				text: n,
 				label: D("channel.url")
 			}),
-			t.startsWith("/") && S(k, {
+			n.startsWith("/") && l(k, {
 				to: { section: "messaging" },
 				children: D("channel.noPublicUrl")
 			})
@@ -2585,31 +2588,31 @@ function i_({ status: e, webhook_url: t, last_received_at: n, last_bad_signature
 	] });
 }
 function a_({ name: e }) {
-	let t = m(!1);
-	return S(w, { children: [S(g, {
+	let n = g(!1);
+	return l(t, { children: [l(T, {
 		small: !0,
-		"aria-expanded": t.value,
-		onClick: () => t.value = !t.value,
+		"aria-expanded": n.value,
+		onClick: () => n.value = !n.value,
 		children: D("failed.title")
-	}), t.value && S(o_, { name: e })] });
+	}), n.value && l(o_, { name: e })] });
 }
 function o_({ name: e }) {
-	let t = y(() => d("GET /v1/records", { query: {
+	let n = r(() => C("GET /v1/records", { query: {
 		undelivered: e,
 		limit: sg
 	} }), e);
-	return t.problem.value?.status === 403 ? S("p", { children: D("failed.forbidden") }) : S(Q, {
-		resource: t,
-		children: ({ records: e, cursor: t }) => S(w, { children: [
-			e.length === 0 && S("p", { children: D("failed.none") }),
-			S("ul", {
+	return n.problem.value?.status === 403 ? l("p", { children: D("failed.forbidden") }) : l(Q, {
+		resource: n,
+		children: ({ records: e, cursor: n }) => l(t, { children: [
+			e.length === 0 && l("p", { children: D("failed.none") }),
+			l("ul", {
 				class: "admin-words",
-				children: e.map(({ session: e, service: t, started: n }) => S("li", { children: S("a", {
-					href: `${en("history")}?session=${e}`,
-					children: `${x(n)} · ${t}`
+				children: e.map(({ session: e, service: t, started: n }) => l("li", { children: l("a", {
+					href: `${ut("history")}?session=${e}`,
+					children: `${v(n)} · ${t}`
 				}) }, e))
 			}),
-			t && e.length > 0 && S("p", {
+			n && e.length > 0 && l("p", {
 				class: "soft",
 				children: D("failed.newest", { count: e.length })
 			})
@@ -2617,146 +2620,146 @@ function o_({ name: e }) {
 	});
 }
 // src/admin/sections/Widget.tsx
-function s_({ service: t }) {
-	let n = m(!1), r = m(!1), i = B.data.value?.public_url;
-	if (!i) return S(E, { children: S(k, {
+function s_({ service: e }) {
+	let t = g(!1), n = g(!1), r = V.data.value?.public_url;
+	if (!r) return l(E, { children: l(k, {
 		to: { section: "messaging" },
 		children: D("widget.noPublicUrl")
 	}) });
-	let a = `${i}/chat?${new URLSearchParams({ service: t })}`;
-	return S("section", {
+	let i = `${r}/chat?${new URLSearchParams({ service: e })}`;
+	return l("section", {
 		class: "admin-widget admin-rows",
 		"aria-labelledby": "widget-title",
 		children: [
-			S("h2", {
+			l("h2", {
 				id: "widget-title",
 				children: D("widget.title")
 			}),
-			S("p", {
+			l("p", {
 				class: "soft",
 				children: D("widget.explain")
 			}),
-			S(ec, {
+			l(ec, {
 				label: D("widget.snippet"),
-				text: `<script src="${i}/chat.js" data-service="${t}" async><\/script>`
+				text: `<script src="${r}/chat.js" data-service="${e}" async><\/script>`
 			}),
-			S("div", {
+			l("div", {
 				class: "row wrap",
-				children: [S(g, {
+				children: [l(T, {
 					small: !0,
-					icon: ot,
-					"aria-expanded": n.value,
+					icon: se,
+					"aria-expanded": t.value,
 					onClick: () => {
-						document.addEventListener("securitypolicyviolation", () => r.value = !0, { once: !0 }), n.value = !n.value;
+						document.addEventListener("securitypolicyviolation", () => n.value = !0, { once: !0 }), t.value = !t.value;
 					},
 					children: D("widget.preview")
-				}), S("a", {
+				}), l("a", {
 					class: "button low bare",
-					href: a,
+					href: i,
 					target: "_blank",
 					rel: "noreferrer",
-					children: [S(e, {}), D("widget.open")]
+					children: [l(st, {}), D("widget.open")]
 				})]
 			}),
-			n.value && S("p", {
+			t.value && l("p", {
 				class: "soft",
 				children: D("widget.real")
 			}),
-			n.value && r.value && S(E, {
+			t.value && n.value && l(E, {
 				kind: "warning",
 				children: D("widget.blocked")
 			}),
-			n.value && S("iframe", {
+			t.value && l("iframe", {
 				title: D("widget.preview"),
-				src: a
-			}, V.value)
+				src: i
+			}, H.value)
 		]
 	});
 }
 // src/admin/sections/Entry.tsx
-function c_({ section: e, name: t }) {
-	let n = G(), r = {
+function c_({ section: e, name: n }) {
+	let i = q(), a = {
 		section: e,
-		name: t
-	}, i = y(() => ua(r), `${e} ${t}`, V.value), a = i.data.value, o = n.find(r), s = (o ? o.values : a?.base) && S(w, { children: [e === "agent" && a?.base && S(rh, { agent: t }), S(g, {
+		name: n
+	}, o = r(() => ca(a), `${e} ${n}`, H.value), s = o.data.value, c = i.find(a), u = (c ? c.values : s?.base) && l(t, { children: [e === "agent" && s?.base && l(rh, { agent: n }), l(T, {
 		small: !0,
 		bare: !0,
 		onClick: () => {
-			a && n.put(a, void 0), t && !a?.base && or({ section: e });
+			s && i.put(s, void 0), n && !s?.base && or({ section: e });
 		},
-		children: D(t ? "entry.delete" : "entry.remove")
+		children: D(n ? "entry.delete" : "entry.remove")
 	})] });
-	return S(O, {
-		title: t || K(e),
-		parent: t && S(k, {
+	return l(O, {
+		title: n || J(e),
+		parent: n && l(k, {
 			to: { section: e },
-			children: K(e)
+			children: J(e)
 		}),
-		actions: s,
-		children: [!t && S(ic, {
+		actions: u,
+		children: [!n && l(ic, {
 			section: e,
 			path: [],
-			schema: sa(e)
-		}), S(Q, {
-			resource: i,
-			children: (e) => S(l_, { stored: e })
+			schema: aa(e)
+		}), l(Q, {
+			resource: o,
+			children: (e) => l(l_, { stored: e })
 		})]
 	});
 }
 function l_({ stored: e }) {
-	let t = G(), { section: n, name: r } = e, i = t.find(e), { base: a } = i ?? e, o = i ? i.values : a, s = function(e, t) {
-		let { outcome: n, entries: r = [] } = e.check.value ?? {}, i = e.find(t) ? r.findIndex((e) => W(e, t)) : -1, a = (e = []) => e.filter(({ edit: e }) => e === i);
+	let n = q(), { section: r, name: i } = e, a = n.find(e), { base: o } = a ?? e, s = a ? a.values : o, c = function(e, t) {
+		let { outcome: n, entries: r = [] } = e.check.value ?? {}, i = e.find(t) ? r.findIndex((e) => K(e, t)) : -1, a = (e = []) => e.filter(({ edit: e }) => e === i);
 		return {
 			errors: a(n?.errors),
 			warnings: a(n?.warnings)
 		};
-	}(t, e);
-	if (!o) return S(u_, { stored: e });
-	if (n === "flow") {
-		let n = String(o.toml);
-		return S(ag, {
-			name: r,
-			text: n,
+	}(n, e);
+	if (!s) return l(u_, { stored: e });
+	if (r === "flow") {
+		let t = String(s.toml);
+		return l(ag, {
+			name: i,
+			text: t,
 			stored: e.graph,
-			...s,
-			onChange: (n) => t.put(e, { toml: n })
+			...c,
+			onChange: (t) => n.put(e, { toml: t })
 		});
 	}
-	return S(w, { children: [
-		e.base && S(dg, {
-			section: n,
-			name: r
+	return l(t, { children: [
+		e.base && l(dg, {
+			section: r,
+			name: i
 		}),
-		s.errors.filter(({ key: e }) => !e).map(({ message: e }) => S(E, {
+		c.errors.filter(({ key: e }) => !e).map(({ message: e }) => l(E, {
 			kind: "error",
-			children: S(Z, { text: e })
+			children: l(Z, { text: e })
 		}, e)),
-		S(td.Provider, {
+		l(td.Provider, {
 			value: {
-				section: n,
-				isNew: !a,
-				...s
+				section: r,
+				isNew: !o,
+				...c
 			},
-			children: S("fieldset", {
+			children: l("fieldset", {
 				class: "admin-form",
-				disabled: t.applying.value !== "no",
-				children: S(dm, {
-					schema: U(n),
+				disabled: n.applying.value !== "no",
+				children: l(dm, {
+					schema: G(r),
 					path: [],
-					value: o,
-					base: a,
-					onChange: (n) => t.put(e, n)
+					value: s,
+					base: o,
+					onChange: (t) => n.put(e, t)
 				})
 			})
 		}),
-		n === "service" && e.base && S(s_, { service: r })
+		r === "service" && e.base && l(s_, { service: i })
 	] });
 }
 function u_({ stored: e }) {
-	let t = G(), n = t.find(e) !== void 0;
-	return e.name && !n ? S("p", { children: D("entry.missing", { name: e.name }) }) : S("div", {
+	let t = q(), n = t.find(e) !== void 0;
+	return e.name && !n ? l("p", { children: D("entry.missing", { name: e.name }) }) : l("div", {
 		class: "admin-rows",
-		children: [S("p", { children: D(n ? "entry.deleted" : "entry.notSetUp") }), S(g, {
+		children: [l("p", { children: D(n ? "entry.deleted" : "entry.notSetUp") }), l(T, {
 			onClick: () => n ? t.revert(e, []) : t.put(e, {}),
 			children: D(n ? "entry.keep" : "entry.setUp")
 		})]
@@ -2770,49 +2773,49 @@ var d_ = [
 	["service", 1]
 ];
 function e1() {
-	let e = V.value, t = y(async () => e > 1 ? au(e) : null, String(e)).data.value;
-	return S(O, {
+	let e = H.value, n = r(async () => e > 1 ? au(e) : null, String(e)).data.value;
+	return l(O, {
 		title: D("page.home"),
 		children: [
-			ia.value < 4 && S(E, {
+			W.value < 4 && l(E, {
 				kind: "warning",
 				children: [
-					D(ia.value < 3 ? "level.low" : "level.previous"),
+					D(W.value < 3 ? "level.low" : "level.previous"),
 					" ",
-					S(k, {
+					l(k, {
 						to: { section: "storage" },
-						children: K("storage")
+						children: J("storage")
 					})
 				]
 			}),
-			t && S(du, { detail: t }),
-			S("h2", { children: D("home.steps") }),
-			S("ol", {
+			n && l(du, { detail: n }),
+			l("h2", { children: D("home.steps") }),
+			l("ol", {
 				class: "admin-steps",
-				children: d_.map(([e, t], n) => S("li", { children: [S("span", {
-					class: `face ${da(e) >= t ? "ours" : ""}`,
+				children: d_.map(([e, t], n) => l("li", { children: [l("span", {
+					class: `face ${la(e) >= t ? "ours" : ""}`,
 					"aria-hidden": "true",
-					children: da(e) >= t ? S(re, {}) : n + 1
-				}), S("div", { children: [
-					S(k, {
+					children: la(e) >= t ? l(ie, {}) : n + 1
+				}), l("div", { children: [
+					l(k, {
 						to: { section: e },
-						children: K(e)
+						children: J(e)
 					}),
 					" ",
-					S("span", {
+					l("span", {
 						class: "soft",
-						children: D("list.count", { count: da(e) })
+						children: D("list.count", { count: la(e) })
 					}),
-					S("p", {
+					l("p", {
 						class: "soft",
 						children: D(`home.${e}`)
 					})
 				] })] }, e))
 			}),
-			t && S(w, { children: [
-				S("h2", { children: D("home.latest") }),
-				S("p", { children: [
-					S(k, {
+			n && l(t, { children: [
+				l("h2", { children: D("home.latest") }),
+				l("p", { children: [
+					l(k, {
 						to: {
 							page: "versions",
 							version: String(e)
@@ -2820,14 +2823,14 @@ function e1() {
 						children: D("versions.number", { version: e })
 					}),
 					" ",
-					S("span", {
+					l("span", {
 						class: "soft",
-						children: [cu(t.author), t.note].filter(Boolean).join(" · ")
+						children: [cu(n.author), n.note].filter(Boolean).join(" · ")
 					})
 				] }),
-				S(il, {
-					changes: t.changes,
-					count: t.change_count
+				l(il, {
+					changes: n.changes,
+					count: n.change_count
 				})
 			] })
 		]
@@ -2837,19 +2840,21 @@ function e1() {
 var t1 = 64;
 function n1(e, t) {
 	let n = e === "agent" ? /[^a-z0-9._@'+#-]+/g : /[^a-z0-9-]+/g;
-	return at(t).replace(n, "-").replace(/^-+|-+$/g, "").slice(0, t1);
+	return de(t).replace(n, "-").replace(/^-+|-+$/g, "").slice(0, t1);
 }
 async function r1(e, t) {
-	let { entries: n } = await la(t, { limit: 2 }), r = new Set([...n, ...e.entries.peek().filter((e) => e.section === t)].map(({ name: e }) => e));
+	let { entries: n } = await sa(t, { limit: 2 }), r = new Set([...n, ...e.entries.peek().filter((e) => e.section === t)].map(({ name: e }) => e));
 	return r.size === 1 ? [...r][0] : void 0;
 }
 async function i1(e, t, n, r) {
 	if (t === "flow") return { toml: ig(n, "say", "") };
 	let i = {};
-	for (let { name: a, schema: o, required: s } of li(U(t), void 0)) {
+	for (let { name: a, schema: o, required: s } of li(G(t), void 0)) {
 		["title", "nick"].includes(a) && (s || r !== n) && (i[a] = r);
-		let t = s && L(o)["x-section"], c = t && await r1(e, t);
-		c && (i[a] = o["x-kind"] === "list" ? [c] : c);
+		let t = o["x-new-value"];
+		t !== void 0 && (o["x-level"] ?? 0) <= W.value && (i[a] = t);
+		let c = s && L(o)["x-section"], l = c && await r1(e, c);
+		l && (i[a] = o["x-kind"] === "list" ? [l] : l);
 	}
 	return t === "hours" ? {
 		zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
@@ -2857,100 +2862,100 @@ async function i1(e, t, n, r) {
 	} : (t === "key" && (i.key_sha256 = await e.generateKey()), t === "agent" && (i.roles = ["agent"]), i);
 }
 function a1({ section: e, onClose: t }) {
-	let n = G(), r = m(""), i = m(""), { busy: o, error: s, run: c } = T(X), l = n1(e, r.value), u = async () => {
-		let t = r.value.trim(), a = {
+	let r = q(), a = g(""), o = g(""), { busy: s, error: c, run: u } = _(X), d = n1(e, a.value), f = async () => {
+		let t = a.value.trim(), n = {
 			section: e,
 			name: n1(e, t)
-		}, o = await ua(a);
-		o.base || n.find(a) ? i.value = a.name : (n.put(o, await i1(n, e, a.name, t)), or(a));
+		}, i = await ca(n);
+		i.base || r.find(n) ? o.value = n.name : (r.put(i, await i1(r, e, n.name, t)), or(n));
 	};
-	return S(b, {
-		title: D("new.title", { kind: os(e) }),
+	return l(i, {
+		title: D("new.title", { kind: is(e) }),
 		action: D("new.continue"),
-		disabled: !l || o.value,
-		error: s.value,
-		onSubmit: () => void c(u),
+		disabled: !d || s.value,
+		error: c.value,
+		onSubmit: () => void u(f),
 		onClose: t,
-		children: [S(a, {
+		children: [l(n, {
 			label: D(e === "agent" ? "new.signInName" : "list.name"),
 			autocomplete: "off",
-			error: l && i.value === l ? D("new.taken", { name: l }) : void 0,
-			onInput: ({ currentTarget: e }) => r.value = e.value
-		}), S("p", {
+			error: d && o.value === d ? D("new.taken", { name: d }) : void 0,
+			onInput: ({ currentTarget: e }) => a.value = e.value
+		}), l("p", {
 			class: "soft",
-			children: l ? D("new.storedAs", { name: l }) : D("new.rule")
+			children: d ? D("new.storedAs", { name: d }) : D("new.rule")
 		})]
 	});
 }
 // src/admin/sections/List.tsx
 var o1 = ({ base: e, values: t }) => D(t ? e ? "state.changed" : "state.new" : "state.deleted");
 function s1({ section: e }) {
-	let t = G(), n = m(""), r = m(!1), i = m([]), a = nu(), o = y(() => la(e, {
+	let t = q(), n = g(""), i = g(!1), a = g([]), o = nu(), s = r(() => sa(e, {
 		q: n.peek(),
-		cursor: a.cursors.peek().at(-1)
+		cursor: o.cursors.peek().at(-1)
 	}), e, JSON.stringify([
-		V.value,
+		H.value,
 		n.value,
-		a.cursor
-	])), s = t.entries.value.filter((t) => t.section === e && !t.base), c = e === "agent" && !H.value, l = (e) => {
-		a.cursors.value = [], n.value = e;
-	}, u = S(g, {
+		o.cursor
+	])), c = t.entries.value.filter((t) => t.section === e && !t.base), u = e === "agent" && !U.value, d = (e) => {
+		o.cursors.value = [], n.value = e;
+	}, f = l(T, {
 		small: !0,
-		icon: ct,
-		onClick: () => r.value = !0,
+		icon: le,
+		onClick: () => i.value = !0,
 		children: D("list.new")
 	});
-	return S(O, {
-		title: K(e),
-		actions: u,
+	return l(O, {
+		title: J(e),
+		actions: f,
 		children: [
-			S(ic, {
+			l(ic, {
 				section: e,
 				path: [],
-				schema: sa(e)
+				schema: aa(e)
 			}),
-			S("div", {
+			l("div", {
 				class: "row wrap admin-search",
 				children: [
-					S(ep, {
+					l(ep, {
 						label: D("list.search"),
-						onSearch: l
+						onSearch: d
 					}),
-					S("span", {
+					l("span", {
 						class: "soft grow",
 						role: "status",
-						children: o.data.value && D("list.count", { count: o.data.value.total })
+						children: s.data.value && D("list.count", { count: s.data.value.total })
 					}),
-					i.value.length > 0 && S(ih, {
-						agents: i.value,
-						onDone: () => i.value = []
+					a.value.length > 0 && l(ih, {
+						agents: a.value,
+						onDone: () => a.value = []
 					})
 				]
 			}),
-			S(Q, {
-				resource: o,
+			l(Q, {
+				resource: s,
 				children: ({ entries: t }) => {
-					let r = [...s.filter(({ name: e }) => !t.some((t) => t.name === e)), ...t];
-					return r.length === 0 ? S("p", { children: D(n.value ? "list.noMatch" : "list.empty") }) : S(c1, {
+					let r = [...c.filter(({ name: e }) => !t.some((t) => t.name === e)), ...t];
+					return r.length === 0 ? l("p", { children: D(n.value ? "list.noMatch" : "list.empty") }) : l(c1, {
 						section: e,
 						rows: r,
-						selected: c ? i : void 0
+						selected: u ? a : void 0
 					});
 				}
 			}),
-			S(ru, {
-				pages: a,
-				next: o.data.value?.cursor
+			l(ru, {
+				pages: o,
+				next: s.data.value?.cursor
 			}),
-			r.value && S(a1, {
+			i.value && l(a1, {
 				section: e,
-				onClose: () => r.value = !1
+				onClose: () => i.value = !1
 			})
 		]
 	});
 }
 function c1({ section: e, rows: t, selected: n }) {
-	let r = G(), i = e === "flow" ? [] : function(e, t) {
+	let r = q(), i = e === "flow" ? [] : function(e, t) {
 		let [n] = um(e, t, void 0), r = ({ schema: e }) => !e["x-secret"] && ![
 			"secret",
 			"localized",
@@ -2959,11 +2964,11 @@ function c1({ section: e, rows: t, selected: n }) {
 			"tables"
 		].includes(e["x-kind"] ?? "");
 		return n.filter((e) => !e.ofVariant && r(e)).slice(0, 4);
-	}(e, li(U(e), void 0)), a = t.map(({ name: e }) => e), o = new Set(n?.value), s = a.every((e) => o.has(e));
-	return S("table", {
+	}(e, li(G(e), void 0)), a = t.map(({ name: e }) => e), o = new Set(n?.value), s = a.every((e) => o.has(e));
+	return l("table", {
 		class: "admin-table admin-entries",
-		children: [S("thead", { children: S("tr", { children: [
-			n && S("td", { children: S("input", {
+		children: [l("thead", { children: l("tr", { children: [
+			n && l("td", { children: l("input", {
 				type: "checkbox",
 				"aria-label": D("list.selectAll"),
 				checked: s,
@@ -2972,24 +2977,24 @@ function c1({ section: e, rows: t, selected: n }) {
 					n && (n.value = s ? e : [...e, ...a]);
 				}
 			}) }),
-			S("th", { children: D("list.name") }),
-			i.map(({ name: t }) => S("th", { children: ss(e, [t]) }, t))
-		] }) }), S("tbody", { children: t.map(({ name: t, values: a }) => {
+			l("th", { children: D("list.name") }),
+			i.map(({ name: t }) => l("th", { children: os(e, [t]) }, t))
+		] }) }), l("tbody", { children: t.map(({ name: t, values: a }) => {
 			let s = r.find({
 				section: e,
 				name: t
 			});
-			return S("tr", { children: [
-				n && S("td", { children: S("input", {
+			return l("tr", { children: [
+				n && l("td", { children: l("input", {
 					type: "checkbox",
 					"aria-label": D("list.select", { name: t }),
 					checked: o.has(t),
 					onChange: () => n.value = rd(n.value, t)
 				}) }),
-				S("th", {
+				l("th", {
 					scope: "row",
 					children: [
-						S(k, {
+						l(k, {
 							to: {
 								section: e,
 								name: t
@@ -2997,15 +3002,15 @@ function c1({ section: e, rows: t, selected: n }) {
 							children: t
 						}),
 						" ",
-						s && S("span", {
+						s && l("span", {
 							class: "chip",
 							children: o1(s)
 						})
 					]
 				}),
 				i.map(({ name: e, schema: t }) => {
-					let n = M(s?.values ?? a, e) ?? di(t);
-					return S("td", { children: n === void 0 ? "" : Y(t, n) }, e);
+					let n = M(s?.values ?? a, e) ?? ui(t);
+					return l("td", { children: n === void 0 ? "" : Y(t, n) }, e);
 				})
 			] }, t);
 		}) })]
@@ -3013,20 +3018,20 @@ function c1({ section: e, rows: t, selected: n }) {
 }
 // src/admin/shell/Lazy.tsx
 function l1({ page: e }) {
-	let t = m(null);
-	f(() => {
+	let t = g(null);
+	h(() => {
 		(async () => {
 			let n = await e.load();
-			await dt(navigator.languages, st), t.value = n;
+			await d(navigator.languages, er), t.value = n;
 		})().catch(() => t.value = "failed");
 	}, [e]);
 	let { value: n } = t;
-	return n && n !== "failed" ? S(n.default, {}) : S(O, {
+	return n && n !== "failed" ? l(n.default, {}) : l(O, {
 		title: D(e.title),
-		children: n ? S(E, {
+		children: n ? l(E, {
 			kind: "error",
 			children: D("page.failed")
-		}) : S("p", {
+		}) : l("p", {
 			class: "soft",
 			children: D("loading")
 		})
@@ -3060,71 +3065,71 @@ var u1 = {
 	]
 };
 function d1() {
-	let e = m(!1), { section: t = "", page: n } = lt.value;
-	f(() => {
+	let e = g(!1), { section: t = "", page: n } = w.value;
+	h(() => {
 		e.value = !1;
-	}, [lt.value]);
-	let r = Object.values(u1).flat(), i = (na.data.value?.["x-order"] ?? []).filter((e) => !r.includes(e)), a = (e) => e.map((e) => S(t0, { section: e }, e)), o = lg.value;
-	return S("nav", {
+	}, [w.value]);
+	let r = Object.values(u1).flat(), i = (ta.data.value?.["x-order"] ?? []).filter((e) => !r.includes(e)), a = (e) => e.map((e) => l(t0, { section: e }, e)), o = lg.value;
+	return l("nav", {
 		class: "admin-nav",
 		"aria-label": D("title"),
 		children: [
-			S(g, {
+			l(T, {
 				small: !0,
 				bare: !0,
 				class: "admin-menu",
-				icon: it,
+				icon: an,
 				"aria-expanded": e.value,
 				onClick: () => e.value = !e.value,
 				children: D("nav.menu")
 			}),
-			S("ul", { children: [S(e0, {
+			l("ul", { children: [l(e0, {
 				to: {},
 				isCurrent: !t && !n,
 				title: D("page.home")
-			}), S(e0, {
+			}), l(e0, {
 				to: { page: "versions" },
 				isCurrent: n === "versions",
 				title: D("page.versions"),
-				note: V.value || ""
+				note: H.value || ""
 			})] }),
-			S("h2", { children: D("nav.center") }),
-			S("ul", { children: [a(u1.center), S("li", { children: S("a", {
-				href: en("responses"),
+			l("h2", { children: D("nav.center") }),
+			l("ul", { children: [a(u1.center), l("li", { children: l("a", {
+				href: ut("responses"),
 				children: D("nav.responses")
 			}) })] }),
-			S("h2", { children: D("nav.connections") }),
-			S("ul", { children: [S(e0, {
+			l("h2", { children: D("nav.connections") }),
+			l("ul", { children: [l(e0, {
 				to: { page: "integrations" },
 				isCurrent: n === "integrations",
 				title: D("page.integrations"),
-				note: o > 0 && S("b", {
+				note: o > 0 && l("b", {
 					class: "failing",
 					children: D("health.count", { count: o })
 				})
 			}), a(u1.connections)] }),
-			S("h2", { children: D("nav.data") }),
-			S("ul", { children: [ed.map(({ name: e, title: t }) => S(e0, {
+			l("h2", { children: D("nav.data") }),
+			l("ul", { children: [ed.map(({ name: e, title: t }) => l(e0, {
 				to: { page: e },
 				isCurrent: n === e,
 				title: D(t)
 			}, e)), a(u1.data)] }),
-			S("h2", { children: D("nav.more") }),
-			S("ul", { children: a(i) })
+			l("h2", { children: D("nav.more") }),
+			l("ul", { children: a(i) })
 		]
 	});
 }
 function e0({ to: e, isCurrent: t, title: n, note: r, children: i }) {
-	return S("li", { children: [S(k, {
+	return l("li", { children: [l(k, {
 		to: e,
 		"aria-current": t ? "page" : void 0,
 		children: [
-			S("span", {
+			l("span", {
 				class: "cut",
 				children: n
 			}),
 			" ",
-			S("span", {
+			l("span", {
 				class: "soft",
 				children: r
 			})
@@ -3132,13 +3137,13 @@ function e0({ to: e, isCurrent: t, title: n, note: r, children: i }) {
 	}), i] });
 }
 function t0({ section: e }) {
-	let t = G().entries.value.filter((t) => t.section === e), n = lt.value.section === e ? lt.value.name ?? "" : void 0, r = t.filter(({ name: e }) => e), i = ca(e) ? t[0] && o1(t[0]) : da(e) || "", a = n !== void 0 && !r.some(({ name: e }) => e === n);
-	return S(e0, {
+	let t = q().entries.value.filter((t) => t.section === e), n = w.value.section === e ? w.value.name ?? "" : void 0, r = t.filter(({ name: e }) => e), i = oa(e) ? t[0] && o1(t[0]) : la(e) || "", a = n !== void 0 && !r.some(({ name: e }) => e === n);
+	return l(e0, {
 		to: { section: e },
 		isCurrent: a,
-		title: K(e),
+		title: J(e),
 		note: i,
-		children: r.length > 0 && S("ul", { children: r.map((t) => S(e0, {
+		children: r.length > 0 && l("ul", { children: r.map((t) => l(e0, {
 			to: {
 				section: e,
 				name: t.name
@@ -3152,30 +3157,30 @@ function t0({ section: e }) {
 // src/admin/shell/RetentionBanner.tsx
 var n0 = 15e3, r0 = 3;
 function i0() {
-	let e = cr(() => d("GET /v1/admin/retention", {}), n0, V.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
+	let e = cr(() => C("GET /v1/admin/retention", {}), n0, H.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
 		...t,
 		...e
 	}] : []);
-	return t.length === 0 && !e?.paused ? null : S("section", {
+	return t.length === 0 && !e?.paused ? null : l("section", {
 		class: "admin-banner",
 		"aria-label": D("retention.title"),
 		children: [
-			e?.paused && S("p", { children: [
+			e?.paused && l("p", { children: [
 				D("retention.paused"),
 				" ",
-				S(k, {
+				l(k, {
 					to: { page: "privacy" },
 					children: D("page.privacy")
 				})
 			] }),
-			t.slice(0, r0).map(({ kind: e, service: t, keep: n, effective_at: r }) => S("p", { children: [
+			t.slice(0, r0).map(({ kind: e, service: t, keep: n, effective_at: r }) => l("p", { children: [
 				D(`retention.${e}`, {
 					service: t ?? "",
 					keep: Y({ "x-kind": "duration" }, n),
-					time: tr(r)
+					time: b(r)
 				}),
 				" ",
-				S(k, {
+				l(k, {
 					to: t ? {
 						section: "service",
 						name: t
@@ -3183,7 +3188,7 @@ function i0() {
 					children: D("retention.review")
 				})
 			] }, `${e} ${t}`)),
-			t.length > r0 && S(k, {
+			t.length > r0 && l(k, {
 				to: { page: "privacy" },
 				children: D("words.more", { count: t.length - r0 })
 			})
@@ -3191,26 +3196,26 @@ function i0() {
 	});
 }
 function a0({ who: e }) {
-	let t = nr(() => new et(e, {
+	let t = o(() => new oe(e, {
 		store: new cn("sessionStorage", "holdfast.admin."),
 		onFrame() {}
-	}), []), n = nr(() => new co(e.agent), []);
-	f(() => (t.start(), () => t.stop()), []), f(() => ce.value ? (na.load(), B.load(), sr(B, ta)) : void 0, [ce.value]);
-	let r = ce.value && B.problem.value?.status !== 403;
-	return S(lo.Provider, {
+	}), []), n = o(() => new oo(e.agent), []);
+	h(() => (t.start(), () => t.stop()), []), h(() => ln.value ? (ta.load(), V.load(), sr(V, ea)) : void 0, [ln.value]);
+	let r = ln.value && V.problem.value?.status !== 403;
+	return l(so.Provider, {
 		value: n,
-		children: S(nt, {
+		children: l(ue, {
 			page: "admin",
 			socket: t,
-			status: r && S(o0, {}),
-			children: r && B.data.value && na.data.value ? S(s0, {}) : S("main", {
+			status: r && l(o0, {}),
+			children: r && V.data.value && ta.data.value ? l(s0, {}) : l("main", {
 				class: "admin denied",
-				children: S(O, {
+				children: l(O, {
 					title: D("title"),
-					children: r ? S(Q, {
-						resource: B.data.value ? na : B,
+					children: r ? l(Q, {
+						resource: V.data.value ? ta : V,
 						children: () => null
-					}) : S(E, {
+					}) : l(E, {
 						kind: "error",
 						children: D("notAdmin")
 					})
@@ -3220,50 +3225,50 @@ function a0({ who: e }) {
 	});
 }
 function o0() {
-	let e = G().entries.value.length;
-	return B.data.value ? S(w, { children: [e > 0 && S("button", {
+	let e = q().entries.value.length;
+	return V.data.value ? l(t, { children: [e > 0 && l("button", {
 		type: "button",
 		class: "keys admin-pending",
 		onClick: () => {
 			document.getElementById("change") || or({}), requestAnimationFrame(() => document.getElementById("change")?.focus());
 		},
 		children: D("status.pending", { count: e })
-	}), S("span", {
+	}), l("span", {
 		class: "cut",
-		children: [D("status.version", { version: V.value }), H.value && ` · ${D("status.readOnly")}`]
+		children: [D("status.version", { version: H.value }), U.value && ` · ${D("status.readOnly")}`]
 	})] }) : null;
 }
 function s0() {
-	let e = G();
-	return f(() => e.start(), []), f(() => void cg.load(), [V.value]), f(() => sr(cg, og), []), S("main", {
+	let e = q();
+	return h(() => e.start(), []), h(() => void cg.load(), [H.value]), h(() => sr(cg, og), []), l("main", {
 		class: "admin",
 		children: [
-			S(d1, {}),
-			S("div", {
+			l(d1, {}),
+			l("div", {
 				class: "admin-page",
-				children: [ia.value >= 3 && S(i0, {}), S("div", {
+				children: [W.value >= 3 && l(i0, {}), l("div", {
 					class: "admin-work",
-					children: [S(c0, {}), !lt.value.page && S(ol, {})]
+					children: [l(c0, {}), !w.value.page && l(ol, {})]
 				})]
 			}),
-			S(cl, {})
+			l(cl, {})
 		]
 	});
 }
 function c0() {
-	let { page: e, version: t, section: n, name: r = "" } = lt.value, i = G().generation.value, a = ed.find((t) => t.name === e);
-	return a ? S(l1, { page: a }, e) : e === "integrations" ? S(ug, {}) : e === "versions" ? t ? S(uu, { version: Number(t) }, t) : S(lu, {}) : !n || !sa(n)["x-kind"] ? S(e1, {}) : !r && !ca(n) ? S(s1, { section: n }, n) : S(c_, {
+	let { page: e, version: t, section: n, name: r = "" } = w.value, i = q().generation.value, a = ed.find((t) => t.name === e);
+	return a ? l(l1, { page: a }, e) : e === "integrations" ? l(ug, {}) : e === "versions" ? t ? l(uu, { version: Number(t) }, t) : l(lu, {}) : !n || !aa(n)["x-kind"] ? l(e1, {}) : !r && !oa(n) ? l(s1, { section: n }, n) : l(c_, {
 		section: n,
-		name: ca(n) ? "" : r
+		name: oa(n) ? "" : r
 	}, `${n} ${r} ${i}`);
 }
 // src/admin/main.tsx
 var l0 = document.getElementById("page");
-await dt(navigator.languages, st), l0 && u(S(
+await d(navigator.languages, er), l0 && et(l(
 	// src/admin/shell/Console.tsx
 	function() {
-		let e = ue.value;
-		return e ? S(a0, { who: e }, e.agent) : S(nn, {});
+		let e = sn.value;
+		return e ? l(a0, { who: e }, e.agent) : l(nn, {});
 	},
 	{}
 ), l0);

@@ -1,6 +1,6 @@
-import { Dn as e, In as t, It as n, On as r, Rn as i, d as a, i as o, j as s, jt as c, tn as l, vn as u, zt as d } from "./shared.js";
+import { Gt as e, Hn as t, I as n, It as r, Nn as i, Pn as a, Vt as o, Wn as s, d as c, i as l, sn as u, wn as d } from "./shared.js";
 // src/watch/i18n.ts
-var f = r({
+var f = a({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -17,6 +17,8 @@ var f = r({
 	"tile.where": "{queue}, target {time}",
 	"tile.room": "Available agents",
 	"tile.signedIn": "of {count} signed in",
+	"tile.followUps": "Needs follow-up",
+	"tile.allUnits": "in all your units",
 	"tile.open": "Active conversations",
 	"tile.more": "capacity for {count} more",
 	"queues.title": "Queues",
@@ -52,7 +54,6 @@ var f = r({
 	"people.none": "No queued or active conversations.",
 	"people.noneFound": "No matching conversations. Remove a filter to see more.",
 	"people.clear": "Clear filters",
-	"people.customer": "Customer",
 	"people.who": "Customer",
 	"people.where": "Status",
 	"people.time": "Time",
@@ -189,12 +190,13 @@ var f = r({
 	"cause.not_preferred": "Not the preferred agent",
 	"cause.declined": "Declined or missed it",
 	"cause.lower_levels": "Lower skill levels",
+	"cause.higher_load": "Higher load",
 	"outcome.open": "Offered",
 	"outcome.accepted": "Accepted",
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => e(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => i(() => import("./de13.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function p(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -211,10 +213,10 @@ function m({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function h(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = a(s).split(/\s+/).filter(Boolean);
+function h(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: l, nameOf: u }) {
+	let d = c(o).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && s || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!o || e.agent === o), m = a([
+		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = c([
 			e.nick,
 			e.queue,
 			e.service,
@@ -251,8 +253,8 @@ var y = [
 	300,
 	600,
 	1800
-], b = new l("localStorage", "holdfast.watch."), x = i(b.get("limit") ?? 120), S = t(() => {
-	let e = Number(o.value.limit);
+], b = new u("localStorage", "holdfast.watch."), x = s(b.get("limit") ?? 120), S = t(() => {
+	let e = Number(l.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
@@ -264,7 +266,7 @@ function w(e) {
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((s.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((n.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
 		part: Math.min(1, t / S.value),
@@ -291,73 +293,78 @@ function D(e, t, n) {
 }
 var O = class {
 	constructor(e) {
-		this.trend = i({}), this.store = e, this.trend.value = e.get("trend") ?? {};
+		this.trend = s({}), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: e, trend: t }) {
-	let { queues: n, agents: r, open: i, more: a } = e, o = n.reduce((e, t) => e + t.waiting, 0), l = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(l?.longest_since), m = r.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = n.map(({ queue: e }) => D(t, e, s.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return c("dl", {
+function k({ board: t, trend: i }) {
+	let { queues: a, agents: o, open: s, more: c } = t, l = a.reduce((e, t) => e + t.waiting, 0), u = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(u?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = a.map(({ queue: e }) => D(i, e, n.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return r("dl", {
 		class: "card tiles",
 		children: [
-			c(A, {
+			r(A, {
 				name: f("tile.line"),
-				value: String(o),
+				value: String(l),
 				more: y === void 0 ? "" : f("tile.hourAgo", { count: y })
 			}),
-			c(A, {
+			r(A, {
 				name: f("tile.longest"),
-				value: l ? u(p.seconds) : "–",
-				more: l ? f("tile.where", {
-					queue: d(l.queue),
-					time: u(S.value)
+				value: u ? d(p.seconds) : "–",
+				more: u ? f("tile.where", {
+					queue: e(u.queue),
+					time: d(S.value)
 				}) : f("tile.nobody"),
 				heat: p.heat
 			}),
-			c(A, {
+			r(A, {
 				name: f("tile.room"),
 				value: String(h.length),
 				more: f("tile.signedIn", { count: m.length }),
-				heat: o > 0 && h.length === 0 ? "hot" : ""
+				heat: l > 0 && h.length === 0 ? "hot" : ""
 			}),
-			c(A, {
+			r(A, {
 				name: f("tile.open"),
-				value: String(i.length + a.open),
+				value: String(s.length + c.open),
 				more: f("tile.more", { count: g })
+			}),
+			!!t.follow_ups && r(A, {
+				name: f("tile.followUps"),
+				value: String(t.follow_ups),
+				more: f("tile.allUnits")
 			})
 		]
 	});
 }
-function A({ name: e, value: t, more: n, heat: r = "" }) {
-	return c("div", {
-		class: `tile ${r}`,
+function A({ name: e, value: t, more: n, heat: i = "" }) {
+	return r("div", {
+		class: `tile ${i}`,
 		children: [
-			c("dt", { children: e }),
-			c("dd", {
+			r("dt", { children: e }),
+			r("dd", {
 				class: "figure",
 				children: t
 			}),
-			c("dd", { children: n })
+			r("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
 function j(e, t) {
-	let r = n.value;
-	if (!t || !r) return e;
-	let i = new Set(r.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+	let n = o.value;
+	if (!t || !n) return e;
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => i.has(e);
 	return {
 		...e,
-		queues: e.queues.filter(({ queue: e }) => i.has(e)),
-		agents: e.agents.filter(({ agent: e }) => o.has(e)),
+		queues: e.queues.filter(({ queue: e }) => r.has(e)),
+		agents: e.agents.filter(({ agent: e }) => a.has(e)),
 		waiting: e.waiting.filter(s),
 		open: e.open.filter(s),
 		today: e.today && {
 			...e.today,
-			queues: e.today.queues.filter(({ queue: e }) => i.has(e))
+			queues: e.today.queues.filter(({ queue: e }) => r.has(e))
 		}
 	};
 }

@@ -1,27 +1,27 @@
-import { Bn as e, C as t, Dn as n, F as r, Ft as i, G as a, Hn as o, In as s, It as c, J as l, Jt as u, Kn as d, Lt as f, Mn as p, On as m, Ot as h, P as g, Pt as _, Qt as v, Rn as ee, S as y, Sn as te, T as b, U as ne, Un as re, V as x, Vn as ie, Vt as ae, W as oe, Wn as se, Xt as ce, Y as le, Yn as ue, Yt as de, _ as et, an as tt, bn as nt, cn as rt, f as it, gn as at, gt as ot, j as st, jt as S, kn as C, kt as ct, m as lt, mt as ut, nt as dt, p as w, pt as en, q as T, qn as E, tt as D, un as O, w as tn, wn as nn, x as k, xt as A, yn as j, z as rn, zn as M } from "./shared.js";
-import { E as N, b as an, d as on, f as P, h as sn, l as cn, o as ln, p as un, s as dn, u as F } from "./talk.js";
+import { $ as e, $n as t, A as n, An as r, B as i, Bt as a, C as o, E as s, En as c, Et as l, Fn as u, Gn as d, Hn as f, Ht as p, I as m, It as h, J as g, Jn as _, K as v, Kn as y, Nn as ee, Nt as b, On as te, Pn as ne, Pt as re, Q as x, Qn as S, Rn as C, S as w, Sn as ie, T as ae, Tn as T, Vt as oe, W as se, Wn as ce, X as le, Xn as ue, Y as de, Yn as et, dn as tt, en as E, et as nt, g as rt, gn as D, h as it, in as at, k as O, mn as ot, nn as st, ot as k, qn as ct, qt as lt, st as ut, tn as dt, tr as en, vt as tn, w as nn, xt as rn, y as an, yt as on, z as A, zt as j } from "./shared.js";
+import { C as sn, O as M, S as cn, b as ln, d as un, f as N, h as dn, l as er, o as tr, p as nr, s as rr, u as P } from "./talk.js";
 // src/channels/Badge.tsx
-var er = new Map([
-	["whatsapp", en],
-	["twilio", A],
-	["smpp", A],
-	["telegram", ut],
-	["instagram", ne]
+var ir = new Map([
+	["whatsapp", tn],
+	["twilio", l],
+	["smpp", l],
+	["telegram", on],
+	["instagram", g]
 ]);
-function I({ channel: e, ...t }) {
-	let n = e ? er.get(_(e)?.kind) ?? x : ct;
-	return S(n, { ...t });
+function F({ channel: e, ...t }) {
+	let n = e ? ir.get(j(e)?.kind) ?? v : re;
+	return h(n, { ...t });
 }
-function tr({ channel: e, bare: t }) {
+function ar({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = i(e);
-	return S("span", {
+	let n = a(e);
+	return h("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && S(I, {
+		children: [!t && h(F, {
 			channel: e,
 			size: "small"
-		}), S("span", {
+		}), h("span", {
 			class: "cut",
 			dir: "auto",
 			children: n
@@ -29,63 +29,63 @@ function tr({ channel: e, bare: t }) {
 	});
 }
 // src/channels/composer/fallback.ts
-var L = (e) => e.filter((e) => e?.trim()).join("\n");
-function R(e, t, n) {
+var I = (e) => e.filter((e) => e?.trim()).join("\n");
+function L(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return nr(t, n) ? null : {
+		case "time": return or(t, n) ? null : {
 			kind: "menu",
-			text: L([N(e, t), z(t.items)])
+			text: I([M(e, t), cr(t.items)])
 		};
-		case "cards": return rr(t, n) ? null : {
+		case "cards": return sr(t, n) ? null : {
 			kind: "cards",
-			text: ir(N(e, t), t)
+			text: lr(M(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : B(e, r);
-		case "media": return r.file || ar(r.url) && n.files.length > 0 ? null : B(e, r);
+		case "link": return n.link && r.url ? null : ur(e, r);
+		case "media": return r.file || dr(r.url) && n.files.length > 0 ? null : ur(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function nr({ type: e, items: t, multiple: n }, r) {
+function or({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function rr({ items: e }, { cards: t }) {
+function sr({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function z(e, t = 1) {
-	return L(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function cr(e, t = 1) {
+	return I(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function ir(e, { items: t }) {
+function lr(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, L([
+		return n += a.length, I([
 			e,
 			t,
 			r,
 			...o,
-			z(a, n - a.length)
+			cr(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function B(e, { title: t, text: n, url: r }) {
+function ur(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: L([e, ...[
+		text: I([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var ar = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), V = {
+var dr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), R = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -98,10 +98,11 @@ var ar = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), V = {
 	"status.final": "This channel does not report delivery or reading, so Sent is the final status.",
 	"status.code": "Provider code: {code}",
 	"status.resend": "Resend",
+	"status.cancel": "Cancel sending",
 	"reason.unavailable": "The provider is unavailable.",
 	"reason.rate_limited": "The provider's rate limit was reached.",
 	"reason.credentials": "The provider rejected our account. Tell an administrator.",
-	"reason.timeout": "The provider did not respond, so the message may have arrived.",
+	"reason.timeout": "The provider did not confirm the message, but it may have arrived.",
 	"reason.reply_window_closed": "The reply window was closed.",
 	"reason.quota_exceeded": "No messages were left until the customer writes again.",
 	"reason.opted_out": "The customer has opted out.",
@@ -112,7 +113,7 @@ var ar = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), V = {
 	"reason.expired": "It could not be sent in time.",
 	"reason.unconfigured": "The channel is no longer configured.",
 	"reason.automatic_limit": "The hourly limit of automatic messages was reached.",
-	"reason.cancelled": "It was no longer needed.",
+	"reason.cancelled": "It was canceled or no longer needed.",
 	"message.edited": "Edited",
 	"message.unsent": "The customer unsent this message",
 	"message.retracted": "Retracted",
@@ -147,6 +148,7 @@ var ar = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), V = {
 	"file.unplayable": "This browser cannot play the recording. Download it to listen.",
 	"event.optedOut": "The customer opted out of messages on this channel",
 	"event.optedIn": "The customer accepts messages again",
+	"event.entry": "The customer came from: {entry}",
 	"event.emailed": "Unread messages were emailed to the customer",
 	"event.emailFailed": "Unread messages could not be emailed to the customer",
 	"window.days": "{count} days left to reply",
@@ -167,6 +169,8 @@ var ar = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), V = {
 	"fallback.cards": "This channel sends the cards one by one:",
 	"fallback.link": "This channel shows the link as text:",
 	"fallback.form": "This channel has no forms, and sends only the text:",
+	"fallback.markup": "WhatsApp receives the formatting in its own notation:",
+	"fallback.plain": "This channel has no formatting, and sends:",
 	"fallback.file": "This channel sends the file as a link.",
 	"template.open": "Template",
 	"template.choose": "Choose a template",
@@ -198,52 +202,56 @@ var ar = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), V = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, H = m(V, { de: () => n(() => import("./channels-de.js"), [], import.meta.url) });
+}, z = ne(R, { de: () => ee(() => import("./de6.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
-function or(e, t) {
+function ei(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
+// src/channels/composer/markup.ts
+function B(e, t) {
+	return t === "open" ? e : (sn(), cn(e, t === "whatsapp" ? "whatsapp" : "plain"));
+}
 // src/channels/composer/sms.ts
-var sr = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, U = /[\f^{}\\[~\]|€]/, cr = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function lr(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !sr.test(e) && !U.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => U.test(e)).length);
+var ti = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, ni = /[\f^{}\\[~\]|€]/, ri = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function ii(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !ti.test(e) && !ni.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => ni.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of cr(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of ri(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var W = (e) => e === "twilio" || e === "smpp";
+var V = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function ur({ obstacle: e, onTemplate: t }) {
-	let n = e === "optedOut";
-	return S("div", {
+function ai({ obstacle: e, onTemplate: n }) {
+	let r = e === "optedOut";
+	return h("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			S(n ? h : T, {}),
-			S("p", { children: n ? H("closed.optedOut") : S(E, { children: [
-				S("b", { children: H(`closed.${e}`) }),
+			h(r ? b : x, {}),
+			h("p", { children: r ? z("closed.optedOut") : h(t, { children: [
+				h("b", { children: z(`closed.${e}`) }),
 				" ",
-				H(t ? "closed.useTemplate" : "closed.wait")
+				z(n ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!n && t && S(g, {
+			!r && n && h(A, {
 				small: !0,
-				onClick: t,
-				children: H("template.choose")
+				onClick: n,
+				children: z("template.choose")
 			})
 		]
 	});
 }
-function dr({ channel: e, text: t, content: n }) {
-	let { window: r, quota: i, kind: a, capabilities: o } = e, s = r?.closes_at, c = s && function(e, t) {
+function oi({ channel: e, text: t, content: n }) {
+	let { window: r, quota: i, kind: a, capabilities: o } = e, s = B(t, a), c = r?.closes_at, l = c && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -255,193 +263,196 @@ function dr({ channel: e, text: t, content: n }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(s, st.value);
-	return S("p", {
+	}(c, m.value);
+	return h("p", {
 		class: "channel-status",
 		children: [
-			s && c && S("span", {
-				class: c.unit === "minutes" ? "running-out" : "",
-				title: j(s),
-				children: H(`window.${c.unit}`, { count: c.count })
+			c && l && h("span", {
+				class: l.unit === "minutes" ? "running-out" : "",
+				title: T(c),
+				children: z(`window.${l.unit}`, { count: l.count })
 			}),
-			i && S("span", {
+			i && h("span", {
 				class: i.left <= 1 ? "running-out" : "",
-				children: H("window.quota", i)
+				children: z("window.quota", i)
 			}),
-			W(a) && S(ei, { text: (o && R(t, n, o)?.text) ?? t })
+			V(a) && h(si, { text: (o && L(s, n, o)?.text) ?? s })
 		]
 	});
 }
-function ei({ text: e }) {
+function si({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: n } = lr(e.trim());
-	return S(E, { children: [S("span", { children: H("sms.segments", { count: t }) }), n && S("span", { children: H("sms.ucs2", { character: C(function(e) {
+	let { segments: n, forcesUcs2: r } = ii(e.trim());
+	return h(t, { children: [h("span", { children: z("sms.segments", { count: n }) }), r && h("span", { children: z("sms.ucs2", { character: u(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
-	}(n)) }) })] });
+	}(r)) }) })] });
 }
-function ti({ channel: { capabilities: e }, text: t, content: n, hasFile: r }) {
-	let i = e && R(t, n, e);
-	return S(E, { children: [i && S("figure", {
+function ci({ channel: e, text: n, content: r, hasFile: i }) {
+	let { capabilities: a, kind: o } = e, s = B(n, o), c = s === n ? null : {
+		kind: o === "whatsapp" ? "markup" : "plain",
+		text: s
+	}, l = (a && L(s, r, a)) ?? c;
+	return h(t, { children: [l && h("figure", {
 		class: "channel-preview",
-		children: [S("figcaption", { children: H(`fallback.${i.kind}`) }), S("p", {
+		children: [h("figcaption", { children: z(`fallback.${l.kind}`) }), h("p", {
 			dir: "auto",
 			tabIndex: 0,
-			children: i.text
+			children: l.text
 		})]
-	}), r && e?.files.length === 0 && S("p", {
+	}), i && a?.files.length === 0 && h("p", {
 		class: "channel-status",
-		children: H("fallback.file")
+		children: z("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var ni = /\{\{\s*(\d+)\s*\}\}/g, ri = (e) => Math.max(0, ...Array.from(e.matchAll(ni), ([, e]) => Number(e))), ii = (e, t) => e.replace(ni, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), ai = (e) => ({
+var li = /\{\{\s*(\d+)\s*\}\}/g, ui = (e) => Math.max(0, ...Array.from(e.matchAll(li), ([, e]) => Number(e))), di = (e, t) => e.replace(li, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), H = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function oi({ templates: e }) {
-	let t = p(""), n = p({}), i = e.find((e) => e.key === t.value) ?? e[0];
-	if (!i) return null;
-	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => n.value[a(t)] ?? e);
-	return S(E, { children: [
-		S(r, {
+function U({ templates: e }) {
+	let n = C(""), r = C({}), a = e.find((e) => e.key === n.value) ?? e[0];
+	if (!a) return null;
+	let o = (e) => `${a.key} ${e}`, s = a.values.map((e, t) => r.value[o(t)] ?? e);
+	return h(t, { children: [
+		h(i, {
 			name: "template",
-			label: H("template.open"),
-			value: i.key,
+			label: z("template.open"),
+			value: a.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${O(e.key)} (${nt(e.language.replace("_", "-"))})`
+				label: `${D(e.key)} (${c(e.language.replace("_", "-"))})`
 			})),
-			onChange: ({ currentTarget: e }) => t.value = e.value
+			onChange: ({ currentTarget: e }) => n.value = e.value
 		}),
-		o.map((e, t) => S(r, {
+		s.map((e, t) => h(i, {
 			name: "value",
-			label: H("template.value", { number: t + 1 }),
+			label: z("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
-			onInput: ({ currentTarget: e }) => n.value = {
-				...n.value,
-				[a(t)]: e.value
+			onInput: ({ currentTarget: e }) => r.value = {
+				...r.value,
+				[o(t)]: e.value
 			}
-		}, a(t))),
-		S("figure", {
+		}, o(t))),
+		h("figure", {
 			class: "channel-preview",
-			children: [S("figcaption", { children: H("template.preview") }), S("p", {
+			children: [h("figcaption", { children: z("template.preview") }), h("p", {
 				dir: "auto",
-				children: ii(i.text, o)
+				children: di(a.text, s)
 			})]
 		})
 	] });
 }
-function si({ templates: e, onSend: t, onClose: n }) {
-	return S(b, {
-		title: H("template.title"),
-		action: H("template.send"),
+function ea({ templates: e, onSend: t, onClose: n }) {
+	return h(s, {
+		title: z("template.title"),
+		action: z("template.send"),
 		onSubmit: (e) => {
-			t(ai(e)), n();
+			t(H(e)), n();
 		},
 		onClose: n,
-		children: S(oi, { templates: e })
+		children: h(U, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var ci = [
+var ta = [
 	1,
 	7,
 	30,
 	90,
 	365
-], li = 7;
-function ui({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let i = { session: e }, a = y(() => u("GET /v1/sessions/{session}/block", { path: i }), e, r), o = p(!1), { busy: s, error: c, run: l } = k(), d = (e) => l(async () => {
+], na = 7;
+function ra({ session: e, name: n, isOnChannel: r, revision: i }) {
+	let a = { session: e }, c = o(() => E("GET /v1/sessions/{session}/block", { path: a }), e, i), l = C(!1), { busy: d, error: f, run: p } = w(), m = (e) => p(async () => {
 		let t = await e();
-		a.cancel(), a.data.value = t, o.value = !1;
-	}), f = (e) => () => {
-		c.value = "", o.value = e;
-	}, m = (e) => d(() => v("PUT /v1/sessions/{session}/block", {
-		path: i,
+		c.cancel(), c.data.value = t, l.value = !1;
+	}), g = (e) => () => {
+		f.value = "", l.value = e;
+	}, _ = (e) => m(() => at("PUT /v1/sessions/{session}/block", {
+		path: a,
 		body: { for: `${e.get("days")}d` }
-	})), h = () => d(() => v("DELETE /v1/sessions/{session}/block", { path: i }));
-	if (!a.data.value) return null;
-	let { until: _ } = a.data.value;
-	return S(E, { children: [S("div", {
-		class: _ ? "block-control blocked" : "block-control",
-		children: [_ && S("span", {
+	})), v = () => m(() => at("DELETE /v1/sessions/{session}/block", { path: a }));
+	if (!c.data.value) return null;
+	let { until: y } = c.data.value;
+	return h(t, { children: [h("div", {
+		class: y ? "block-control blocked" : "block-control",
+		children: [y && h("span", {
 			class: "grow",
-			title: j(_),
-			children: H("block.until", { time: at(_) })
-		}), S(g, {
+			title: T(y),
+			children: z("block.until", { time: ie(y) })
+		}), h(A, {
 			small: !0,
-			..._ ? {} : { icon: rn },
-			onClick: _ ? h : f(!0),
-			children: H(_ ? "block.lift" : "block.open")
+			...y ? {} : { icon: se },
+			onClick: y ? v : g(!0),
+			children: z(y ? "block.lift" : "block.open")
 		})]
-	}), o.value ? S(b, {
-		title: H("block.title", { name: C(t) }),
-		action: H("block.open"),
-		disabled: s.value,
-		error: c.value,
-		onSubmit: m,
-		onClose: f(!1),
-		children: [S("p", { children: H(n ? "block.channel" : "block.web") }), S(di, {})]
-	}) : S(tn, { text: c.value })] });
+	}), l.value ? h(s, {
+		title: z("block.title", { name: u(n) }),
+		action: z("block.open"),
+		disabled: d.value,
+		error: f.value,
+		onSubmit: _,
+		onClose: g(!1),
+		children: [h("p", { children: z(r ? "block.channel" : "block.web") }), h(ia, {})]
+	}) : h(ae, { text: f.value })] });
 }
-function di() {
-	let e = p(String(li));
-	return S(r, {
+function ia() {
+	let e = C(String(na));
+	return h(i, {
 		name: "days",
-		label: H("block.for"),
+		label: z("block.for"),
 		value: e.value,
-		choices: ci.map((e) => ({
+		choices: ta.map((e) => ({
 			value: String(e),
-			label: H("block.days", { count: e })
+			label: z("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, K = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
-function ea(e, t) {
+var W = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, G = (e = [], t) => e.filter((e) => e.can_start || W(e, t));
+function aa(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return G(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+	return W(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var q = ({ kind: e }) => e === "whatsapp" || W(e), ta = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && ea(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(q) ?? e[0];
+var K = ({ kind: e }) => e === "whatsapp" || V(e), oa = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => K(e) && aa(e, t)) ?? e.find((e) => W(e, t)) ?? e.find(K) ?? e[0];
 // src/channels/contact/NewMessage.tsx
-function na({ recipient: e, onOpen: t }) {
-	return !f() || K(c.value?.channels, e).length === 0 ? null : S(g, {
+function sa({ recipient: e, onOpen: t }) {
+	return !p() || G(oe.value?.channels, e).length === 0 ? null : h(A, {
 		small: !0,
-		icon: x,
+		icon: v,
 		onClick: () => t(e),
-		children: H("new.title")
+		children: z("new.title")
 	});
 }
-function ra(e) {
-	return e.code === "session_open" ? H("new.open") : e.code === "not_allowed" && e.field === "to" ? H("new.blocked") : t(e);
+function ca(e) {
+	return e.code === "session_open" ? z("new.open") : e.code === "not_allowed" && e.field === "to" ? z("new.blocked") : nn(e);
 }
-function ia({ recipient: e, onStarted: t, onClose: n }) {
-	let { busy: a, error: s, run: l } = k(ra), d = K(c.value?.channels, e), f = p(""), m = p({}), h = p(e.name === "Customer" ? "" : e.name), g = p(""), _ = o({
+function la({ recipient: e, onStarted: t, onClose: n }) {
+	let { busy: r, error: o, run: c } = w(ca), l = G(oe.value?.channels, e), u = C(""), d = C({}), f = C(an(e.name)), p = C(""), m = _({
 		body: "",
 		key: ""
-	}), v = d.find((e) => e.channel === f.value) ?? ta(d, e);
-	return v ? S(b, {
-		title: H("new.title"),
-		action: H("new.send"),
-		disabled: a.value,
-		error: s.value,
+	}), g = l.find((e) => e.channel === u.value) ?? oa(l, e);
+	return g ? h(s, {
+		title: z("new.title"),
+		action: z("new.send"),
+		disabled: r.value,
+		error: o.value,
 		onSubmit: async (e) => {
-			let r = e.has("template") ? ai(e) : { text: g.value.trim() }, i = {
-				channel: v.channel,
+			let r = e.has("template") ? H(e) : { text: p.value.trim() }, i = {
+				channel: g.channel,
 				to: String(e.get("to")),
-				nick: h.value.trim(),
+				nick: f.value.trim(),
 				...r
 			};
-			_.current.body !== JSON.stringify(i) && (_.current = {
+			m.current.body !== JSON.stringify(i) && (m.current = {
 				body: JSON.stringify(i),
-				key: rt()
-			}), await l(async () => {
-				let { session: e } = await u("POST /v1/sessions", {
-					header: { "Idempotency-Key": _.current.key },
+				key: ot()
+			}), await c(async () => {
+				let { session: e } = await E("POST /v1/sessions", {
+					header: { "Idempotency-Key": m.current.key },
 					body: i
 				});
 				n(), t(e);
@@ -449,78 +460,78 @@ function ia({ recipient: e, onStarted: t, onClose: n }) {
 		},
 		onClose: n,
 		children: [
-			S(r, {
-				label: H("new.channel"),
-				value: v.channel,
-				choices: d.map((e) => ({
+			h(i, {
+				label: z("new.channel"),
+				value: g.channel,
+				choices: l.map((e) => ({
 					value: e.channel,
-					label: i(e.channel)
+					label: a(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					f.value = e.value, s.value = "";
+					u.value = e.value, o.value = "";
 				}
 			}),
-			S(r, {
+			h(i, {
 				name: "to",
-				label: H(q(v) ? "new.phone" : "new.address"),
-				value: m.value[v.channel] ?? ea(v, e),
+				label: z(K(g) ? "new.phone" : "new.address"),
+				value: d.value[g.channel] ?? aa(g, e),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => m.value = {
-					...m.value,
-					[v.channel]: e.value
+				onInput: ({ currentTarget: e }) => d.value = {
+					...d.value,
+					[g.channel]: e.value
 				}
 			}),
-			S(r, {
-				label: H("new.name"),
-				hint: H("new.optional"),
-				value: h.value,
+			h(i, {
+				label: z("new.name"),
+				hint: z("new.optional"),
+				value: f.value,
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => h.value = e.value
+				onInput: ({ currentTarget: e }) => f.value = e.value
 			}),
-			S(oa, {
-				channel: v,
-				name: h.value.trim(),
-				text: g.value,
-				onText: (e) => g.value = e
-			}, v.channel)
+			h(da, {
+				channel: g,
+				name: f.value.trim(),
+				text: p.value,
+				onText: (e) => p.value = e
+			}, g.channel)
 		]
 	}) : null;
 }
-var aa = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
+var ua = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 	...n,
-	values: Array.from({ length: ri(n.text) }, (n, r) => function(e, t) {
+	values: Array.from({ length: ui(n.text) }, (n, r) => function(e, t) {
 		let n = e.split(/\{\{\s*nick\s*\}\}/);
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function oa({ channel: e, name: t, text: n, onText: i }) {
-	let a = e.templates.length > 0, o = p(a && e.has_window);
-	return S(E, { children: [a && S("fieldset", {
+function da({ channel: e, name: n, text: r, onText: a }) {
+	let o = e.templates.length > 0, s = C(o && e.has_window);
+	return h(t, { children: [o && h("fieldset", {
 		class: "switch first-message",
-		children: [S("legend", {
+		children: [h("legend", {
 			class: "unseen",
-			children: H("new.kind")
-		}), [!0, !1].map((e) => S("label", { children: [S("input", {
+			children: z("new.kind")
+		}), [!0, !1].map((e) => h("label", { children: [h("input", {
 			type: "radio",
 			name: "kind",
-			checked: o.value === e,
-			onChange: () => o.value = e
-		}), H(e ? "template.open" : "new.text")] }, e))]
-	}), o.value ? S(oi, { templates: aa(e, t) }) : S(E, { children: [S(r, {
-		label: H("new.message"),
+			checked: s.value === e,
+			onChange: () => s.value = e
+		}), z(e ? "template.open" : "new.text")] }, e))]
+	}), s.value ? h(U, { templates: ua(e, n) }) : h(t, { children: [h(i, {
+		label: z("new.message"),
 		lines: 4,
-		value: n,
+		value: r,
 		required: !0,
-		onInput: ({ currentTarget: e }) => i(e.value)
-	}), S("p", {
+		onInput: ({ currentTarget: e }) => a(e.value)
+	}), h("p", {
 		class: "channel-status",
-		children: [e.has_window && S("span", { children: H("new.needsWindow") }), W(e.kind) && S(ei, { text: n })]
+		children: [e.has_window && h("span", { children: z("new.needsWindow") }), V(e.kind) && h(si, { text: B(r, e.kind) })]
 	})] })] });
 }
 // src/channels/redaction/ranges.ts
-function sa(e, { from: t, to: n }) {
+function eo(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -528,12 +539,12 @@ function sa(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function ca(e, t) {
+function to(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = la(n + r, r).length - 1, a = la(e, r)[i];
+	let { before: n, text: r } = t, i = no(n + r, r).length - 1, a = no(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -542,14 +553,14 @@ function ca(e, t) {
 		to: a + r.length
 	};
 }
-function la(e, t) {
+function no(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var ua = ee(0), da = (e) => e instanceof it && f() && (ce.value || de.value);
-function eo(e) {
+var ro = ce(0), io = (e) => e instanceof it && p() && (st.value || dt.value);
+function ao(e) {
 	let t = getSelection();
 	if (!t?.rangeCount) return null;
 	let n = t.getRangeAt(0), r = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(n.commonAncestorContainer));
@@ -560,14 +571,14 @@ function eo(e) {
 		text: n.toString()
 	};
 }
-async function to(e, { versions: t, field: n }, r) {
+async function oo(e, { versions: t, field: n }, r) {
 	let i = n ? { field: n } : {};
 	for (let n of t) {
 		let a = n === t.at(-1) ? r : [], o = {
 			session: e.session,
 			seq: n
 		};
-		await u("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await E("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: o,
 			body: a.length ? {
 				...i,
@@ -577,37 +588,37 @@ async function to(e, { versions: t, field: n }, r) {
 			...i,
 			of: n,
 			ranges: a
-		}), ua.value += 1;
+		}), ro.value += 1;
 	}
 }
-function no({ model: e, message: t, onClose: n }) {
-	let { versions: r, text: i, selected: a } = t, s = se(), c = o(null), l = p(ca(i, a)), { busy: u, error: d, run: f } = k(), m = i.replaceAll("\r", " ");
-	re(() => {
-		c.current?.focus(), c.current?.setSelectionRange(l.peek().from, l.peek().to);
+function so({ model: e, message: t, onClose: r }) {
+	let { versions: i, text: a, selected: o } = t, c = ue(), l = _(null), u = C(to(a, o)), { busy: d, error: f, run: p } = w(), m = a.replaceAll("\r", " ");
+	et(() => {
+		l.current?.focus(), l.current?.setSelectionRange(u.peek().from, u.peek().to);
 	}, []);
-	let h = ({ currentTarget: e }) => {
-		l.value = {
+	let g = ({ currentTarget: e }) => {
+		u.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, g = sa(i, l.value);
-	return S(b, {
-		title: H(t.field ? "redact.titleField" : "redact.title"),
-		action: H(g.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
-		disabled: u.value,
-		error: d.value,
-		onSubmit: () => void f(() => to(e, t, g).then(n)),
-		onClose: n,
+	}, v = eo(a, u.value);
+	return h(s, {
+		title: z(t.field ? "redact.titleField" : "redact.title"),
+		action: z(v.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
+		disabled: d.value,
+		error: f.value,
+		onSubmit: () => void p(() => oo(e, t, v).then(r)),
+		onClose: r,
 		children: [
-			S("div", {
+			h("div", {
 				class: "labelled",
-				children: [S("label", {
+				children: [h("label", {
 					class: "label",
-					for: s,
-					children: H("redact.select")
-				}), S("textarea", {
-					id: s,
-					ref: c,
+					for: c,
+					children: z("redact.select")
+				}), h("textarea", {
+					id: c,
+					ref: l,
 					class: "field",
 					rows: 4,
 					dir: "auto",
@@ -617,32 +628,32 @@ function no({ model: e, message: t, onClose: n }) {
 					value: m,
 					onBeforeInput: (e) => e.preventDefault(),
 					onInput: ({ currentTarget: e }) => e.value = m,
-					onSelect: h,
-					onKeyUp: h,
-					onClick: h
+					onSelect: g,
+					onKeyUp: g,
+					onClick: g
 				})]
 			}),
-			S("div", {
+			h("div", {
 				class: "labelled",
-				children: [S("span", {
+				children: [h("span", {
 					class: "label",
-					children: H("redact.result")
-				}), S("p", {
+					children: z("redact.result")
+				}), h("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: lt(i, g)
+					children: n(a, v)
 				})]
 			}),
-			r.length > 1 && !t.field && S("p", { children: H("redact.versions") }),
-			S("p", {
+			i.length > 1 && !t.field && h("p", { children: z("redact.versions") }),
+			h("p", {
 				class: "soft",
-				children: H("redact.warning")
+				children: z("redact.warning")
 			})
 		]
 	});
 }
 // src/channels/redaction/targets.ts
-function ro(e, { edits: t = [], caption: n, file: r } = {}) {
+function co(e, { edits: t = [], caption: n, file: r } = {}) {
 	let i = (t, n) => n ? {
 		versions: [e.seq],
 		text: n,
@@ -660,7 +671,7 @@ function ro(e, { edits: t = [], caption: n, file: r } = {}) {
 		field: "name"
 	} : i("name", e.name) : e.type === "notice" ? e.kind === "url" ? i("url", e.url) : e.kind === "file" ? i("name", e.name) : null : null;
 }
-function io(e) {
+function lo(e) {
 	let t = (e, t, n = {}) => Object.entries(n).map(([n, r]) => ({
 		versions: [e],
 		text: r,
@@ -672,51 +683,51 @@ function io(e) {
 	}).filter(({ text: e }) => /[^*]/.test(e));
 }
 // src/channels/redaction/RedactDataMenu.tsx
-function ao({ model: e }) {
-	let t = p(null);
-	if (!da(e)) return null;
-	let n = io(e.events.value);
-	return S(E, { children: [n.length > 0 && S(et, {
-		label: H("redact.data"),
-		icon: D,
-		children: S("div", {
+function uo({ model: e }) {
+	let n = C(null);
+	if (!io(e)) return null;
+	let r = lo(e.events.value);
+	return h(t, { children: [r.length > 0 && h(rt, {
+		label: z("redact.data"),
+		icon: k,
+		children: h("div", {
 			class: "redact-values",
-			children: n.map((e) => S(g, {
+			children: r.map((e) => h(A, {
 				bare: !0,
-				onClick: () => t.value = e,
-				children: S("span", {
+				onClick: () => n.value = e,
+				children: h("span", {
 					class: "cut",
 					children: [
 						e.field.replace(/^\w+\./, ""),
 						": ",
-						S("bdi", { children: e.text })
+						h("bdi", { children: e.text })
 					]
 				})
 			}, `${e.versions} ${e.field}`))
 		})
-	}), t.value && S(no, {
+	}), n.value && h(so, {
 		model: e,
 		message: {
-			...t.value,
+			...n.value,
 			selected: null
 		},
-		onClose: () => t.value = null
+		onClose: () => n.value = null
 	})] });
 }
 // src/channels/session.ts
-var oo = ([e]) => e?.type === "created" && e.channel || "", J = (e) => u("GET /v1/sessions/{session}/channel", { path: { session: e } }), so = [
+var es = ([e]) => e?.type === "created" && e.channel || "", q = (e) => E("GET /v1/sessions/{session}/channel", { path: { session: e } }), ts = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function co({ session: e, events: t, outbox: n }) {
-	let r = oo(t.value), i = t.value.findLast((e) => w(e) !== null || so.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
-	return y(async () => r ? J(e) : null, `${e} ${r}`, o).data.value;
+function ns({ session: e, events: t, outbox: n }) {
+	let r = es(t.value), i = t.value.findLast((e) => O(e) !== null || ts.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), s = r && `${i?.seq} ${a?.n}`;
+	return o(async () => r ? q(e) : null, `${e} ${r}`, s).data.value;
 }
-var lo = (e) => M(() => s(() => or(e, st.value)), [e]).value;
+var rs = (e) => d(() => f(() => ei(e, m.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function uo(e) {
+function is(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -740,28 +751,28 @@ function uo(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: es(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: as(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function es(e, { by: t, emoji: n }) {
+function as(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
 // src/channels/timeline/delivery.ts
-var Y = [
+var J = [
 	void 0,
 	"sent",
 	"delivered",
 	"read"
-], X = (e, t) => e && Y.indexOf(e) > Y.indexOf(t) ? e : t;
-function ts(e) {
+], Y = (e, t) => e && J.indexOf(e) > J.indexOf(t) ? e : t;
+function os(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ns(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ss(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -769,26 +780,34 @@ function ts(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, rs(e, r)), r.type === "delivery_status" && is(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, cs(e, r)), r.type === "delivery_status" && ls(t, r);
 	}
+	let r = [...t.values()].find(({ status: e }) => e === "retrying");
+	for (let e of t.values()) r && e.status === "sending" && e.position > r.position && (e.isBlocked = !0);
 	return t;
 }
-function ns(e, t) {
+function ss(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function rs(e, t) {
+function cs(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
 		fallback: e.fallback || t.fallback
-	}, s = n === "sent" ? X(e.reached, "sent") : e.reached;
+	}, s = n === "sent" ? Y(e.reached, "sent") : e.reached;
 	if (e.status === "failed") return {
 		...o,
 		reached: s
 	};
-	let c = {
-		sent: r ? "sending" : X(s, "sent"),
+	let c = s !== void 0 || o.duplicated || e.reason === "timeout";
+	if (n === "skipped" && c) return {
+		...o,
+		status: "skipped",
+		reason: "timeout"
+	};
+	let l = {
+		sent: r ? "sending" : Y(s, "sent"),
 		unknown: "sending",
 		retrying: "retrying",
 		failed: "failed",
@@ -796,13 +815,13 @@ function rs(e, t) {
 	};
 	return {
 		...o,
-		status: c[n] ?? e.status,
+		status: l[n] ?? e.status,
 		reached: s,
 		reason: i,
 		code: a
 	};
 }
-function is(e, t) {
+function ls(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -811,12 +830,12 @@ function is(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, as(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, as(n, r));
+		else if (e.set(n, us(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, us(n, r));
 	}
 }
-function as(e, t) {
-	let n = X(e.reached, t);
-	return (e.status === "failed" ? !e.reached : Y.some((t) => t === e.status)) ? {
+function us(e, t) {
+	let n = Y(e.reached, t);
+	return (e.status === "failed" || e.status === "skipped" ? !e.reached : J.some((t) => t === e.status)) ? {
 		...e,
 		status: n,
 		reached: n,
@@ -828,28 +847,41 @@ function as(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var os = new WeakMap();
-function Z(e) {
-	let t = os.get(e) ?? s(() => {
+var ds = new WeakMap();
+function X(e) {
+	let t = ds.get(e) ?? f(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...uo(t),
-			channel: oo(t),
+			...is(t),
+			channel: es(t),
 			service: n,
-			deliveries: ts(t)
+			deliveries: os(t)
 		};
 	});
-	return os.set(e, t), t;
+	return ds.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-function ss(e, t) {
+var ec = [
+	"referral_title",
+	"referral_text",
+	"referral_ref",
+	"intent",
+	"group",
+	"referral_type",
+	"referral_id"
+];
+function tc(e, t) {
 	switch (e.type) {
-		case "message_deleted": return H("message.unsent");
-		case "attachment_pending": return e.name || H("file.unnamed");
-		case "opt_out_changed": return H(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "message_deleted": return z("message.unsent");
+		case "attachment_pending": return e.name || z("file.unnamed");
+		case "data": {
+			let t = ec.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
+			return t.length > 0 ? z("event.entry", { entry: t.map(u).join(" · ") }) : void 0;
+		}
+		case "opt_out_changed": return z(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? H("event.emailed") : e.outcome === "failed" ? H("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? z("event.emailed") : e.outcome === "failed" ? z("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -863,64 +895,64 @@ function ss(e, t) {
 		default: e.type;
 	}
 }
-var cs = new Map([
+var nc = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function Q(e, t) {
-	if (!("external" in e && e.external)) return ln(e, t);
-	let n = cs.get(_(Z(t).peek().channel)?.kind);
-	return n ? H("message.fromApp", { app: n }) : H("message.fromOtherApp");
+function Z(e, t) {
+	if (!("external" in e && e.external)) return tr(e, t);
+	let n = nc.get(j(X(t).peek().channel)?.kind);
+	return n ? z("message.fromApp", { app: n }) : z("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function ls({ model: e, seq: t }) {
-	let { bySeq: n, amendments: r } = Z(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
-	return S("blockquote", {
+function rc({ model: e, seq: t }) {
+	let { bySeq: n, amendments: r } = X(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
+	return h("blockquote", {
 		class: "quote",
 		children: [
-			S("span", {
+			h("span", {
 				class: "unseen",
-				children: [H("quote.label"), " "]
+				children: [z("quote.label"), " "]
 			}),
-			o?.nick && S("b", { children: sn(o) }),
-			S("span", {
+			o?.nick && h("b", { children: dn(o) }),
+			h("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (w(a) ?? ss(a, e))) ?? H("quote.missing")
+				children: (a && (O(a) ?? tc(a, e))) ?? z("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function us({ event: e, failure: t }) {
-	let n = t && (`file.failed.${t}` in V ? t : "unavailable");
-	return S(E, { children: [S("p", {
+function ic({ event: e, failure: n }) {
+	let i = n && (`file.failed.${n}` in R ? n : "unavailable");
+	return h(t, { children: [h("p", {
 		class: "row",
 		children: [
-			S(dt, { size: "large" }),
-			S("span", {
+			h(ut, { size: "large" }),
+			h("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || H("file.unnamed")
+				children: e.name || z("file.unnamed")
 			}),
-			e.bytes !== void 0 && S("span", {
+			e.bytes !== void 0 && h("span", {
 				class: "soft",
-				children: nn(e.bytes)
+				children: r(e.bytes)
 			})
 		]
-	}), S("p", {
-		class: `small-text ${n ? "trouble" : "soft"}`,
-		children: H(n ? `file.failed.${n}` : "file.pending")
+	}), h("p", {
+		class: `small-text ${i ? "trouble" : "soft"}`,
+		children: z(i ? `file.failed.${i}` : "file.pending")
 	})] });
 }
-function ds({ model: e, seq: t, name: n }) {
-	let r = p(""), i = p(!1), a = o(null), s = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return d(() => void s(!1), [t]), i.value ? S("p", {
+function ac({ model: e, seq: t, name: n }) {
+	let r = C(""), i = C(!1), a = _(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return S(() => void o(!1), [t]), i.value ? h("p", {
 		class: "small-text soft",
-		children: H("file.unplayable")
-	}) : r.value ? S("audio", {
+		children: z("file.unplayable")
+	}) : r.value ? h("audio", {
 		controls: !0,
 		preload: "metadata",
 		src: r.value,
@@ -929,7 +961,7 @@ function ds({ model: e, seq: t, name: n }) {
 			i.value = a.current !== null, a.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, i.value || s(!0);
+			}, i.value || o(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
 			let t = a.current;
@@ -938,106 +970,112 @@ function ds({ model: e, seq: t, name: n }) {
 	}) : null;
 }
 // src/channels/timeline/Status.tsx
-var ec = {
-	sending: T,
-	retrying: T,
-	sent: oe,
-	delivered: a,
-	read: a,
-	skipped: l,
-	failed: h
+var oc = {
+	sending: x,
+	retrying: x,
+	sent: de,
+	delivered: le,
+	read: le,
+	skipped: e,
+	failed: b
 };
-function tc({ delivery: e, lacksReceipts: t, onResend: n }) {
-	let { status: r, reached: i, reason: a, code: o, duplicated: s, fallback: c } = e, l = ec[r], u = r === "sent" && t, d = r === "failed", f = a && `reason.${a}` in V ? H(`reason.${a}`) : "";
-	return S(E, { children: [
-		c && S("span", { children: H("status.fallback") }),
-		s && i && S("span", { children: [
-			S(le, { size: "small" }),
+function sc({ delivery: e, lacksReceipts: n, onResend: r, onCancel: i }) {
+	let { status: a, reached: o, reason: s, code: c, duplicated: l, fallback: u, isBlocked: d } = e, f = oc[a], p = a === "sent" && n, m = a === "failed", g = s && `reason.${s}` in R ? z(`reason.${s}`) : "";
+	return h(t, { children: [
+		u && h("span", { children: z("status.fallback") }),
+		l && o && h("span", { children: [
+			h(nt, { size: "small" }),
 			" ",
-			H("status.duplicated")
+			z("status.duplicated")
 		] }),
-		d && i && i !== "sent" && S("span", { children: H(`status.${i}`) }),
-		S("span", {
-			class: `delivery ${r}`,
-			title: u ? H("status.final") : o && H("status.code", { code: o }),
+		m && o && o !== "sent" && h("span", { children: z(`status.${o}`) }),
+		h("span", {
+			class: `delivery ${a}`,
+			title: p ? z("status.final") : c && z("status.code", { code: c }),
 			children: [
-				S(l, { size: "small" }),
+				h(f, { size: "small" }),
 				" ",
-				H(`status.${r}`),
-				f && `${r === "retrying" ? "." : ":"} ${f}`,
-				u && S("span", {
+				z(`status.${a}`),
+				g && `${a === "retrying" ? "." : ":"} ${g}`,
+				p && h("span", {
 					class: "unseen",
-					children: [". ", H("status.final")]
+					children: [". ", z("status.final")]
 				})
 			]
 		}),
-		d && n && S(g, {
+		m && r && h(A, {
 			small: !0,
-			onClick: n,
-			children: H("status.resend")
+			onClick: r,
+			children: z("status.resend")
+		}),
+		(a === "retrying" || d) && i && h(A, {
+			small: !0,
+			onClick: i,
+			children: z("status.cancel")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var nc = ue({});
-function rc(e) {
-	let { row: t, model: n } = e, r = ie(nc), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !i && !(r.onRedact && ro(t.event))) return S(P, { ...e });
-	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Z(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", h = [
+var Q = en({});
+function cc(e) {
+	let { row: t, model: n } = e, r = ct(Q), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !i && !(r.onRedact && co(t.event))) return h(N, { ...e });
+	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = X(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", g = [
 		"entry",
 		f ? "inbound" : "outbound",
 		m && "on-channel",
 		u.isRetracted && "retracted"
 	];
-	return S("div", {
-		class: h.filter(Boolean).join(" "),
+	return h("div", {
+		class: g.filter(Boolean).join(" "),
 		"data-status": d?.status,
 		children: [
-			"reply_to" in a && a.reply_to !== void 0 && S(ls, {
+			"reply_to" in a && a.reply_to !== void 0 && h(rc, {
 				model: n,
 				seq: a.reply_to
 			}),
-			S("div", {
+			h("div", {
 				class: "entry-row",
 				children: [
-					p ? S(ic, {
+					p ? h(lc, {
 						file: p,
 						model: n,
 						isGone: u.isGone === !0
-					}) : i ? S(oc, {
+					}) : i ? h(dc, {
 						event: a,
 						model: n,
 						amendment: u
-					}) : S(P, { ...e }),
-					r.onQuote && m && !l && S(g, {
+					}) : h(N, { ...e }),
+					r.onQuote && m && !l && h(A, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: ot,
-						iconLabel: H("message.reply"),
+						icon: rn,
+						iconLabel: z("message.reply"),
 						onClick: () => r.onQuote?.(a.seq)
 					}),
-					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && S(lc, {
+					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && h(nl, {
 						event: a,
 						model: n
 					}),
-					r.onRedact && S(cc, {
+					r.onRedact && h(tl, {
 						event: a,
 						amendment: u,
 						onRedact: r.onRedact
 					})
 				]
 			}),
-			u.caption && S(ac, { text: u.caption }),
-			S("div", {
+			u.caption && h(uc, { text: u.caption }),
+			h("div", {
 				class: "entry-notes",
-				children: [S(sc, {
+				children: [h(el, {
 					event: a,
 					amendment: u
-				}), d && S(tc, {
+				}), d && h(sc, {
 					delivery: d,
 					lacksReceipts: r.lacksReceipts === !0,
-					onResend: r.canWrite ? () => $(n, "resend", a.seq) : void 0
+					onResend: r.canWrite ? () => $(n, "resend", a.seq) : void 0,
+					onCancel: r.canWrite ? () => $(n, "retract", a.seq) : void 0
 				})]
 			})
 		]
@@ -1050,98 +1088,98 @@ function $(e, t, n) {
 		seq: n
 	}));
 }
-function ic({ file: e, model: t, isGone: n }) {
-	return S(un, {
+function lc({ file: e, model: t, isGone: n }) {
+	return h(nr, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
-		author: Q(e, t),
-		whisper: F(e, t),
-		children: !n && e.mime.startsWith("audio/") && S(ds, {
+		author: Z(e, t),
+		whisper: P(e, t),
+		children: !n && e.mime.startsWith("audio/") && h(ac, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function ac({ text: e }) {
-	return S("div", {
+function uc({ text: e }) {
+	return h("div", {
 		class: "entry-row",
-		children: S("div", {
+		children: h("div", {
 			class: "message theirs customer",
-			children: S("div", {
+			children: h("div", {
 				class: "what",
-				children: S("p", {
+				children: h("p", {
 					class: "text",
 					dir: "auto",
-					children: S(an, { text: e })
+					children: h(ln, { text: e })
 				})
 			})
 		})
 	});
 }
-function oc({ event: e, model: t, amendment: n }) {
-	return S("div", {
-		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
+function dc({ event: e, model: n, amendment: r }) {
+	return h("div", {
+		class: `message placeholder last theirs ${n.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [S("div", {
+		children: [h("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? S(E, { children: [S("p", {
+			children: e.type === "attachment_pending" ? h(t, { children: [h("p", {
 				class: "author",
-				children: Q(e, t)
-			}), S(us, {
+				children: Z(e, n)
+			}), h(ic, {
 				event: e,
-				failure: n.failure
-			})] }) : S("p", {
+				failure: r.failure
+			})] }) : h("p", {
 				class: "text soft",
-				children: H("message.unsent")
+				children: z("message.unsent")
 			})
-		}), S("span", {
+		}), h("span", {
 			class: "at",
-			children: S("time", {
+			children: h("time", {
 				dateTime: e.at,
-				title: j(e.at),
+				title: T(e.at),
 				children: te(e.at)
 			})
 		})]
 	});
 }
-function sc({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return S(E, { children: [
-		[...t ?? []].map(([e, t]) => S("span", {
+function el({ event: e, amendment: { reactions: n, isEdited: r, isRetracted: i } }) {
+	return h(t, { children: [
+		[...n ?? []].map(([e, t]) => h("span", {
 			class: "reaction",
-			children: [S("span", {
+			children: [h("span", {
 				class: "unseen",
-				children: [H("message.reaction"), " "]
+				children: [z("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && S("span", { children: H("message.edited") }),
-		r && S("span", { children: H("message.retracted") }),
-		e.type === "message" && e.template && S("span", { children: H("message.template", { name: O(e.template.key) }) })
+		r && h("span", { children: z("message.edited") }),
+		i && h("span", { children: z("message.retracted") }),
+		e.type === "message" && e.template && h("span", { children: z("message.template", { name: D(e.template.key) }) })
 	] });
 }
-function cc({ event: e, amendment: t, onRedact: n }) {
-	let r = ro(e, t);
-	return r ? S(g, {
+function tl({ event: e, amendment: t, onRedact: n }) {
+	let r = co(e, t);
+	return r ? h(A, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: D,
-		iconLabel: H("message.redact"),
+		icon: k,
+		iconLabel: z("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
 		onClick: ({ currentTarget: e }) => n({
 			...r,
-			selected: eo(e.closest(".entry"))
+			selected: ao(e.closest(".entry"))
 		})
 	}) : null;
 }
-function lc({ event: e, model: t }) {
-	let n = p(!1), r = p(0), i = ae(Z(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - tt.now() : 0;
-	return d(() => {
+function nl({ event: e, model: t }) {
+	let n = C(!1), r = C(0), i = lt(X(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - tt.now() : 0;
+	return S(() => {
 		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
 		return () => clearTimeout(e);
-	}, [a]), o <= 0 ? null : S(g, {
+	}, [a]), o <= 0 ? null : h(A, {
 		bare: !n.value,
 		small: !0,
 		class: "entry-action",
@@ -1149,41 +1187,41 @@ function lc({ event: e, model: t }) {
 			n.value && $(t, "retract", e.seq), n.value = !n.value;
 		},
 		onBlur: () => n.value = !1,
-		children: H(n.value ? "message.retractSure" : "message.retract")
+		children: z(n.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function uc({ model: t, describe: n = dn, canWrite: r, onQuote: i, ...a }) {
-	let { session: o } = t, { channel: c } = Z(t).value, l = M(() => s(() => Z(t).value.events), [t]), u = e((e, t) => {
-		let r = ss(e, t);
-		return r === void 0 ? n(e, t) : r;
-	}, [n]), { data: d } = y(async () => c ? J(o) : null, `${o} ${c}`), f = d.value?.capabilities != null && !d.value.receipts, m = p(null), h = da(t) ? (e) => m.value = {
-		model: t,
-		message: e
+function rl({ model: e, describe: t = rr, canWrite: n, onQuote: r, ...i }) {
+	let { session: a } = e, { channel: s } = X(e).value, c = d(() => f(() => X(e).value.events), [e]), l = y((e, n) => {
+		let r = tc(e, n);
+		return r === void 0 ? t(e, n) : r;
+	}, [t]), { data: u } = o(async () => s ? q(a) : null, `${a} ${s}`), p = u.value?.capabilities != null && !u.value.receipts, m = C(null), g = io(e) ? (t) => m.value = {
+		model: e,
+		message: t
 	} : void 0;
-	return S(nc.Provider, {
+	return h(Q.Provider, {
 		value: {
-			canWrite: r,
-			onQuote: i,
-			lacksReceipts: f,
-			onRedact: h
+			canWrite: n,
+			onQuote: r,
+			lacksReceipts: p,
+			onRedact: g
 		},
-		children: [S(on, {
-			...a,
-			model: t,
-			events: l,
-			Row: rc,
-			describe: u,
-			author: Q,
-			whisper: (e, t) => F(e.event, t),
-			original: cn
-		}), m.value && S(no, {
+		children: [h(un, {
+			...i,
+			model: e,
+			events: c,
+			Row: cc,
+			describe: l,
+			author: Z,
+			whisper: (e, t) => P(e.event, t),
+			original: er
+		}), m.value && h(so, {
 			...m.value,
 			onClose: () => m.value = null
 		})]
 	});
 }
-function dc({ frame: e }) {
-	return e.template ? H("message.template", { name: O(e.template) }) : e.op === "resend" ? H("status.resend") : e.op === "retract" ? H("message.retract") : void 0;
+function il({ frame: e }) {
+	return e.template ? z("message.template", { name: D(e.template) }) : e.op === "resend" ? z("status.resend") : e.op === "retract" ? z("message.retract") : void 0;
 }
-export { ti as _, J as a, tr as b, ao as c, ia as d, K as f, dr as g, ur as h, uo as i, ua as l, si as m, dc as n, lo as o, ui as p, ls as r, co as s, uc as t, na as u, H as v, I as x, R as y };
+export { F as C, ar as S, ai as _, q as a, z as b, uo as c, la as d, G as f, H as g, U as h, is as i, ro as l, ea as m, il as n, rs as o, ra as p, rc as r, ns as s, rl as t, sa as u, oi as v, L as x, ci as y };

@@ -1,33 +1,33 @@
-import { $ as e, Bt as t, D as n, Dt as r, E as i, F as a, Hn as o, Ht as s, J as c, Jt as l, Kn as u, Lt as d, Mn as f, Mt as p, N as m, Nt as h, Ot as g, P as _, Q as ee, Qt as v, S as y, T as b, Tt as x, Xt as S, Yt as C, _ as w, at as T, b as E, bn as te, cn as D, ht as O, jt as k, kn as A, lt as ne, nn as re, nt as ie, pn as ae, qn as j, u as oe, w as M, x as N, xn as P, y as F, yn as se, zn as ce } from "./shared.js";
-import { b as I, n as le, x as ue } from "./talk.js";
-import { i as L, n as R, r as z, t as B } from "./labels.js";
-import { b as de, x as et } from "./channels.js";
+import { $ as e, $n as t, At as n, B as r, C as i, D as a, Dn as o, E as s, En as c, Fn as l, Gn as u, Ht as d, It as f, Jn as p, Jt as m, Kt as h, Lt as g, Mt as _, Nt as v, O as y, Qn as b, R as x, Rn as S, Rt as ee, S as C, T as w, Tn as T, b as E, bt as D, cn as te, en as O, g as k, in as A, it as ne, mn as j, mt as re, nn as ie, rt as ae, st as oe, tn as se, u as ce, ut as le, x as M, yn as N, z as P } from "./shared.js";
+import { b as F, n as ue, x as de } from "./talk.js";
+import { i as I, n as L, r as R, t as z } from "./labels.js";
+import { C as et, S as tt } from "./channels.js";
 // src/contacts/profile.ts
-var tt = (e, t = {}) => ({
+var nt = (e, t = {}) => ({
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
 });
-function V(e, t, n) {
+function B(e, t, n) {
 	let r = e === "mail" ? "email" : e, i = t.replace("(0)", "").replace(/\D/g, "").replace(/^0+/, ""), a = t.trim().normalize("NFKC").toLowerCase();
 	return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
 }
-var H = ({ record: e }) => e !== void 0 && e.ended === null;
-function nt(e, t = "") {
+var V = ({ record: e }) => e !== void 0 && e.ended === null;
+function rt(e, t = "") {
 	let n = e.filter(({ record: e }) => e?.session !== t);
-	return [...n.filter(H), ...n.filter((e) => !H(e))];
+	return [...n.filter(V), ...n.filter((e) => !V(e))];
 }
 // src/contacts/dialogs/EditDialog.tsx
-var U = [
+var H = [
 	"email",
 	"phone",
 	"customer"
-], rt = ({ key: e, value: t }) => ({
+], it = ({ key: e, value: t }) => ({
 	kind: e,
 	value: t.trim()
-}), W = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(rt);
-function it({ attributes: e, conversation_attributes: t, identifiers: n }) {
-	let r = new Map(Object.entries(t).filter(([e, t]) => !V(e, t, n))), i = new Map(Object.entries(e));
+}), U = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(it);
+function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
+	let r = new Map(Object.entries(t).filter(([e, t]) => !B(e, t, n))), i = new Map(Object.entries(e));
 	return [...new Set([
 		"name",
 		...i.keys(),
@@ -39,12 +39,12 @@ function it({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function at({ contact: e, profile: t, onClose: n }) {
-	let { current: r } = o(t), i = r.identifiers.filter(({ kind: e }) => U.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function ot({ contact: e, profile: t, onClose: n }) {
+	let { current: r } = p(t), i = r.identifiers.filter(({ kind: e }) => H.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), a = f(i), s = f(it(r)), { busy: c, error: l, run: u } = N(), d = async () => {
+	})), a = S(i), o = S(at(r)), { busy: c, error: l, run: u } = C(), d = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -52,184 +52,184 @@ function at({ contact: e, profile: t, onClose: n }) {
 					set: Object.fromEntries([...n].filter(([t, n]) => e[t] !== n)),
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
-			}(r.attributes, s.value),
-			add_identifiers: W(a.value, i),
-			remove_identifiers: W(i, a.value)
+			}(r.attributes, o.value),
+			add_identifiers: U(a.value, i),
+			remove_identifiers: U(i, a.value)
 		};
 		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && n();
 	};
-	return k(b, {
-		title: L("edit.title"),
-		action: L("save"),
+	return f(s, {
+		title: I("edit.title"),
+		action: I("save"),
 		disabled: c.value,
 		error: l.value,
 		onSubmit: () => void d(),
 		onClose: n,
-		children: [k(G, {
+		children: [f(W, {
 			kind: "attribute",
-			rows: s.value,
-			onChange: (e) => s.value = e
-		}), k(G, {
+			rows: o.value,
+			onChange: (e) => o.value = e
+		}), f(W, {
 			kind: "identifier",
 			rows: a.value,
 			onChange: (e) => a.value = e
 		})]
 	});
 }
-function G({ kind: e, rows: t, onChange: n }) {
-	let r = o(null), i = (e, r) => n(t.map((t, n) => n === e ? {
-		...t,
-		...r
-	} : t));
-	return k("fieldset", {
-		ref: r,
+function W({ kind: t, rows: n, onChange: r }) {
+	let i = p(null), a = (e, t) => r(n.map((n, r) => r === e ? {
+		...n,
+		...t
+	} : n));
+	return f("fieldset", {
+		ref: i,
 		class: "options",
 		children: [
-			k("legend", { children: L(`edit.${e}s`) }),
-			t.map((r, a) => k("div", {
+			f("legend", { children: I(`edit.${t}s`) }),
+			n.map((i, o) => f("div", {
 				class: "contact-row",
 				children: [
-					k(ot, {
-						kind: e,
-						row: r,
-						onChange: (e) => i(a, { key: e })
+					f(st, {
+						kind: t,
+						row: i,
+						onChange: (e) => a(o, { key: e })
 					}),
-					k("input", {
+					f("input", {
 						class: "field",
 						dir: "auto",
-						"aria-label": r.isStored ? z(r.key) : L(`edit.${e}Value`),
-						value: r.value,
-						placeholder: r.inherited,
-						onInput: ({ currentTarget: e }) => i(a, { value: e.value })
+						"aria-label": i.isStored ? R(i.key) : I(`edit.${t}Value`),
+						value: i.value,
+						placeholder: i.inherited,
+						onInput: ({ currentTarget: e }) => a(o, { value: e.value })
 					}),
-					k(_, {
+					f(P, {
 						bare: !0,
 						small: !0,
-						icon: c,
-						iconLabel: L("edit.remove", { name: r.value || z(r.key) }),
-						onClick: () => n(t.filter((e) => e !== r))
+						icon: e,
+						iconLabel: I("edit.remove", { name: i.value || R(i.key) }),
+						onClick: () => r(n.filter((e) => e !== i))
 					})
 				]
-			}, a)),
-			k(_, {
+			}, o)),
+			f(P, {
 				bare: !0,
 				small: !0,
-				icon: O,
+				icon: D,
 				onClick: () => {
-					n([...t, {
-						key: e === "identifier" ? U[0] : "",
+					r([...n, {
+						key: t === "identifier" ? H[0] : "",
 						value: ""
-					}]), setTimeout(() => r.current?.querySelector(".contact-row:last-of-type .field")?.focus());
+					}]), setTimeout(() => i.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
-				children: L(`edit.${e}Add`)
+				children: I(`edit.${t}Add`)
 			})
 		]
 	});
 }
-function ot({ kind: e, row: t, onChange: n }) {
-	if (t.isStored) return k("span", {
+function st({ kind: e, row: t, onChange: n }) {
+	if (t.isStored) return f("span", {
 		class: "cut soft",
-		children: z(t.key)
+		children: R(t.key)
 	});
 	let r = {
 		class: "field",
-		"aria-label": L(`edit.${e}Key`),
+		"aria-label": I(`edit.${e}Key`),
 		value: t.key
 	};
-	return e === "attribute" ? k("input", {
+	return e === "attribute" ? f("input", {
 		...r,
 		required: t.value !== "",
 		onInput: ({ currentTarget: e }) => n(e.value)
-	}) : k("select", {
+	}) : f("select", {
 		...r,
 		onChange: ({ currentTarget: e }) => n(e.value),
-		children: U.map((e) => k("option", {
+		children: H.map((e) => f("option", {
 			value: e,
-			children: z(e)
+			children: R(e)
 		}, e))
 	});
 }
 // src/contacts/search.ts
-var st = 250, ct = 2, K = {
+var ct = 250, lt = 2, G = {
 	contacts: [],
 	error: "",
 	isDone: !1
 };
-function q(e) {
-	let t = e.trim(), n = f({
+function K(e) {
+	let t = e.trim(), n = S({
 		q: "",
-		...K
+		...G
 	});
-	return u(() => {
-		if (t.length < ct) return;
+	return b(() => {
+		if (t.length < lt) return;
 		let e = !0, r = setTimeout(async () => {
-			let r = await l("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
+			let r = await O("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: E(e)
+				error: M(e)
 			}));
 			e && (n.value = {
 				q: t,
 				...r,
 				isDone: !0
 			});
-		}, st);
+		}, ct);
 		return () => {
 			e = !1, clearTimeout(r);
 		};
-	}, [t]), n.value.q === t ? n.value : K;
+	}, [t]), n.value.q === t ? n.value : G;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function lt({ title: e, hint: t, action: n, except: r, onSelect: o, onClose: s }) {
-	let c = f(""), l = f(""), { busy: u, error: d, run: p } = N(), m = q(c.value), h = m.contacts.filter(({ contact_id: e }) => e !== r), g = h.find(({ contact_id: e }) => e === l.value);
-	return k(b, {
+function ut({ title: e, hint: t, action: n, except: i, onSelect: o, onClose: c }) {
+	let l = S(""), u = S(""), { busy: d, error: p, run: m } = C(), h = K(l.value), g = h.contacts.filter(({ contact_id: e }) => e !== i), _ = g.find(({ contact_id: e }) => e === u.value);
+	return f(s, {
 		title: e,
 		action: n,
-		disabled: !g || u.value,
-		error: d.value || m.error,
-		onSubmit: () => g && void p(() => o(g)),
-		onClose: s,
+		disabled: !_ || d.value,
+		error: p.value || h.error,
+		onSubmit: () => _ && void m(() => o(_)),
+		onClose: c,
 		children: [
-			t && k("p", {
+			t && f("p", {
 				class: "soft",
 				children: t
 			}),
-			k(a, {
-				label: L("find.label"),
+			f(r, {
+				label: I("find.label"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => c.value = e.value
+				onInput: ({ currentTarget: e }) => l.value = e.value
 			}),
-			k("fieldset", {
+			f("fieldset", {
 				class: "options",
-				hidden: h.length === 0,
-				children: [k("legend", {
+				hidden: g.length === 0,
+				children: [f("legend", {
 					class: "unseen",
-					children: L("find.results")
-				}), k("div", {
+					children: I("find.results")
+				}), f("div", {
 					class: "scrolls",
-					children: h.map((e) => k(i, {
+					children: g.map((e) => f(a, {
 						name: "contact",
 						value: e.contact_id,
-						checked: e === g,
-						detail: B(e),
-						onSelect: () => l.value = e.contact_id,
-						children: R(e)
+						checked: e === _,
+						detail: z(e),
+						onSelect: () => u.value = e.contact_id,
+						children: L(e)
 					}, e.contact_id))
 				})]
 			}),
-			k("p", {
+			f("p", {
 				class: "soft",
 				role: "status",
-				children: m.isDone && !m.error && L(h.length ? "find.count" : "find.none", { count: h.length })
+				children: h.isDone && !h.error && I(g.length ? "find.count" : "find.none", { count: g.length })
 			})
 		]
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function ut({ contact: e, profile: t, other: n, onClose: r }) {
-	let a = f(!1), o = f(new Map()), { busy: s, error: c, run: l } = N(), [u, d] = a.value ? [n, t] : [t, n], p = function(e, t) {
+function dt({ contact: e, profile: t, other: n, onClose: r }) {
+	let i = S(!1), o = S(new Map()), { busy: c, error: l, run: u } = C(), [d, p] = i.value ? [n, t] : [t, n], m = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -240,38 +240,38 @@ function ut({ contact: e, profile: t, other: n, onClose: r }) {
 	}(t.attributes, n.attributes ?? {}).map(({ key: e, values: t }) => ({
 		key: e,
 		values: t,
-		kept: o.value.get(e) ?? t[+!!a.value]
-	})), m = async () => {
-		let t = Object.fromEntries(p.map(({ key: e, kept: t }) => [e, t]));
-		await l(() => e.merge(u.contact_id, d.contact_id, t)) && r();
+		kept: o.value.get(e) ?? t[+!!i.value]
+	})), h = async () => {
+		let t = Object.fromEntries(m.map(({ key: e, kept: t }) => [e, t]));
+		await u(() => e.merge(d.contact_id, p.contact_id, t)) && r();
 	};
-	return k(b, {
-		title: L("merge.title"),
-		action: L("merge.go"),
-		disabled: s.value,
-		error: c.value,
-		onSubmit: () => void m(),
+	return f(s, {
+		title: I("merge.title"),
+		action: I("merge.go"),
+		disabled: c.value,
+		error: l.value,
+		onSubmit: () => void h(),
 		onClose: r,
 		children: [
-			k("p", {
+			f("p", {
 				class: "soft",
-				children: L("merge.hint")
+				children: I("merge.hint")
 			}),
-			k("fieldset", {
+			f("fieldset", {
 				class: "options",
-				children: [k("legend", { children: L("merge.survivor") }), [t, n].map((e) => k(i, {
+				children: [f("legend", { children: I("merge.survivor") }), [t, n].map((e) => f(a, {
 					name: "survivor",
 					value: e.contact_id,
-					checked: e === u,
-					detail: B(e),
-					status: e === t && L("merge.current"),
-					onSelect: () => a.value = e === n,
-					children: R(e)
+					checked: e === d,
+					detail: z(e),
+					status: e === t && I("merge.current"),
+					onSelect: () => i.value = e === n,
+					children: L(e)
 				}, e.contact_id))]
 			}),
-			p.map(({ key: e, values: t, kept: n }) => k("fieldset", {
+			m.map(({ key: e, values: t, kept: n }) => f("fieldset", {
 				class: "options",
-				children: [k("legend", { children: L("merge.value", { name: z(e) }) }), t.map((t) => k(i, {
+				children: [f("legend", { children: I("merge.value", { name: R(e) }) }), t.map((t) => f(a, {
 					name: `value.${e}`,
 					value: t,
 					checked: t === n,
@@ -283,14 +283,14 @@ function ut({ contact: e, profile: t, other: n, onClose: r }) {
 	});
 }
 // src/contacts/model.ts
-var dt = 25, en = class {
+var en = 25, tn = class {
 	constructor(e, t = "") {
 		this.requestedId = e, this.through = t;
 		let n = {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new F(() => l("GET /v1/contacts/{contact}", n)), this.history = new F(() => this.readHistory(e, "")), this.notes = new F(() => l("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new E(() => O("GET /v1/contacts/{contact}", n)), this.history = new E(() => this.readHistory(e, "")), this.notes = new E(() => O("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -321,11 +321,11 @@ var dt = 25, en = class {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await v("PATCH /v1/contacts/{contact}", {
+			await A("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: D(),
+					id: j(),
 					...e
 				}
 			});
@@ -338,20 +338,20 @@ var dt = 25, en = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof re && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof te && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await v("POST /v1/contacts/{contact}/notes", {
+		await A("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: D(),
+				id: j(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await v("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await A("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -364,20 +364,20 @@ var dt = 25, en = class {
 			...this.target(),
 			path: { contact: e }
 		};
-		await v("POST /v1/contacts/{contact}/merge", {
+		await A("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: D(),
+				id: j(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await v("POST /v1/contacts/{contact}/split", {
+		await A("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: D(),
+				id: j(),
 				member: e
 			}
 		}), await this.load();
@@ -392,334 +392,334 @@ var dt = 25, en = class {
 		let n = {
 			through: this.through,
 			cursor: t,
-			limit: dt
+			limit: en
 		};
-		return l("GET /v1/contacts/{contact}/history", {
+		return O("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
-function J(e, t = "", n = null) {
-	let r = ce(() => new en(e, t), [e, t]);
-	return u(() => (r.load(), () => r.cancel()), [r, n]), r;
+function q(e, t = "", n = null) {
+	let r = u(() => new tn(e, t), [e, t]);
+	return b(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-async function Y(e, t) {
-	await v("POST /v1/sessions/{session}/identify", {
+async function J(e, t) {
+	await A("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: D(),
+			id: j(),
 			contact_id: t
 		}
 	});
 }
 // src/contacts/PrivacyMenu.tsx
-var tn = [
+var nn = [
 	"holds",
 	"export",
 	"erasure"
 ];
-function X({ of: e }) {
-	if (!C.value || !d()) return null;
-	let { href: t, target: n } = oe("", "admin");
-	return k(w, {
-		label: L("privacy.menu"),
-		icon: r,
+function Y({ of: e }) {
+	if (!se.value || !d()) return null;
+	let { href: t, target: n } = ce("", "admin");
+	return f(k, {
+		label: I("privacy.menu"),
+		icon: _,
 		worded: !0,
-		children: tn.map((r) => k(_, {
+		children: nn.map((r) => f(P, {
 			bare: !0,
 			onClick: () => open(`${t}?${new URLSearchParams({
 				page: "privacy",
 				tab: r,
 				...e
 			})}`, n),
-			children: L(`privacy.${r}`)
+			children: I(`privacy.${r}`)
 		}, r))
 	});
 }
 // src/contacts/sections/Facts.tsx
-function Z({ label: e, children: t }) {
-	return k("div", { children: [k("dt", { children: e }), k("dd", { children: t })] });
+function X({ label: e, children: t }) {
+	return f("div", { children: [f("dt", { children: e }), f("dd", { children: t })] });
 }
-function Q({ name: e, value: t }) {
-	return k("div", { children: [k("dt", { children: z(e) }), k("dd", {
+function Z({ name: e, value: t }) {
+	return e === "system.deferred" ? null : f("div", { children: [f("dt", { children: R(e) }), f("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
 		title: t,
-		children: /(^|\.)language$/.test(e) ? te(t) : k(I, { text: t })
+		children: /(^|\.)language$/.test(e) ? c(t) : f(F, { text: t })
 	})] });
 }
-function $({ identifiers: e }) {
-	return k(j, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => k(Z, {
-		label: z(e),
-		children: k("span", {
+function Q({ identifiers: e }) {
+	return f(t, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => f(X, {
+		label: R(e),
+		children: f("span", {
 			class: "row",
-			children: [k("span", {
+			children: [f("span", {
 				class: "cut grow",
 				dir: "auto",
 				title: n ? `${t} (${n})` : t,
 				children: t
-			}), k(nn, { verified: r })]
+			}), f(rn, { verified: r })]
 		})
 	}, `${e} ${n} ${t}`)) });
 }
-function nn({ verified: e }) {
-	let t = L(e ? "verified" : "unverified");
-	return k("span", {
+function rn({ verified: e }) {
+	let t = I(e ? "verified" : "unverified");
+	return f("span", {
 		class: "row",
 		role: "img",
 		"aria-label": t,
 		title: t,
-		children: e ? k(r, {
+		children: e ? f(_, {
 			size: "small",
 			class: "proved"
-		}) : k(x, {
+		}) : f(n, {
 			size: "small",
 			class: "soft"
 		})
 	});
 }
 // src/contacts/sections/History.tsx
-var rn = 4;
-function an({ contact: e, session: t, selected: n, onOpen: r }) {
-	let i = f(!1), { busy: a, error: o, run: s } = N(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = nt(c, t);
+var an = 4;
+function on({ contact: e, session: t, selected: n, onOpen: r }) {
+	let i = S(!1), { busy: a, error: o, run: s } = C(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = rt(c, t);
 	if (u.length === 0 && !l) return null;
-	let d = i.value ? u : u.slice(0, rn);
-	return k("section", {
+	let d = i.value ? u : u.slice(0, an);
+	return f("section", {
 		class: "contact-section contact-history",
 		children: [
-			k("h2", { children: [L("history.title"), k("span", {
+			f("h2", { children: [I("history.title"), f("span", {
 				class: "small-text soft",
 				children: l ? `${u.length}+` : u.length
 			})] }),
-			k("ul", {
+			f("ul", {
 				class: "past",
-				children: d.map((e) => k("li", { children: [e.record && k(on, {
+				children: d.map((e) => f("li", { children: [e.record && f(sn, {
 					entry: e,
 					record: e.record,
 					selected: n,
 					onOpen: r
-				}), e.item && k(cn, {
+				}), e.item && f(ln, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(d.length < u.length || l) && k(_, {
+			(d.length < u.length || l) && f(P, {
 				bare: !0,
 				small: !0,
 				disabled: a.value,
 				onClick: () => {
 					d.length === u.length && s(() => e.loadOlder()), i.value = !0;
 				},
-				children: L("showMore")
+				children: I("showMore")
 			}),
-			k(M, { text: o.value })
+			f(w, { text: o.value })
 		]
 	});
 }
-function on({ entry: e, record: n, selected: r, onOpen: i }) {
-	let { session: a, service: o, disposition: c, last_agent: l, channel: u } = n, d = [
-		s(o),
-		c && t(c),
-		l && p(l)
+function sn({ entry: e, record: t, selected: n, onOpen: r }) {
+	let { session: i, service: a, disposition: o, last_agent: s, channel: c } = t, l = [
+		m(a),
+		o && h(o),
+		s && g(s)
 	].filter(Boolean).join(", ");
-	return k("button", {
+	return f("button", {
 		type: "button",
-		"aria-current": r === a ? "true" : void 0,
-		title: d,
-		onClick: () => i(n),
+		"aria-current": n === i ? "true" : void 0,
+		title: l,
+		onClick: () => r(t),
 		children: [
-			k(et, {
-				channel: u,
+			f(et, {
+				channel: c,
 				size: "small"
 			}),
-			k("span", {
+			f("span", {
 				class: "cut",
 				children: [
-					H(e) && k("b", { children: [L("history.open"), " "] }),
-					k(de, {
-						channel: u,
+					V(e) && f("b", { children: [I("history.open"), " "] }),
+					f(tt, {
+						channel: c,
 						bare: !0
 					}),
 					" ",
-					d
+					l
 				]
 			}),
-			k(ln, { at: e.at })
+			f(un, { at: e.at })
 		]
 	});
 }
-var sn = new Map([["call", T], ["email", ne]]);
-function cn({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
-	let a = f(!1), o = sn.get(t) ?? ie;
-	return k(j, { children: [k("button", {
+var cn = new Map([["call", le], ["email", re]]);
+function ln({ at: e, item: { kind: n, title: r, text: i, url: a } }) {
+	let o = S(!1), s = cn.get(n) ?? oe;
+	return f(t, { children: [f("button", {
 		type: "button",
-		"aria-expanded": a.value,
-		onClick: () => a.value = !a.value,
+		"aria-expanded": o.value,
+		onClick: () => o.value = !o.value,
 		children: [
-			k(o, { size: "small" }),
-			k("span", {
+			f(s, { size: "small" }),
+			f("span", {
 				class: "cut",
 				dir: "auto",
-				children: n
+				children: r
 			}),
-			k(ln, { at: e })
+			f(un, { at: e })
 		]
-	}), a.value && k("p", {
+	}), o.value && f("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: k(I, { text: [
-			`${z(t)}: ${n}`,
-			r,
-			i
+		children: f(F, { text: [
+			`${R(n)}: ${r}`,
+			i,
+			a
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var ln = ({ at: e }) => k("time", {
+var un = ({ at: e }) => f("time", {
 	dateTime: e,
-	title: se(e),
-	children: P(e)
+	title: T(e),
+	children: o(e)
 });
 // src/contacts/sections/Links.tsx
-function un({ session: t, revision: n }) {
-	let { data: r } = y(() => l("GET /v1/sessions/{session}/links", { path: { session: t } }), t, n);
-	return r.value?.links.length ? k("div", {
+function dn({ session: e, revision: t }) {
+	let { data: n } = i(() => O("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
+	return n.value?.links.length ? f("div", {
 		class: "contact-links",
-		children: [r.value.links.map(({ name: t, title: n, url: r }) => k("a", {
+		children: [n.value.links.map(({ name: e, title: t, url: n }) => f("a", {
 			class: "button low",
-			href: r,
+			href: n,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [k(e, { size: "small" }), k("span", {
+			children: [f(ne, { size: "small" }), f("span", {
 				class: "cut",
-				children: n
+				children: t
 			})]
-		}, t)), !r.value.verified && k("p", {
+		}, e)), !n.value.verified && f("p", {
 			class: "row small-text",
-			children: [k(g, { size: "small" }), L("links.unverified")]
+			children: [f(v, { size: "small" }), I("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
-var dn = 2;
-function er({ contact: e, readOnly: t }) {
-	let n = f(!1), r = f(!1), { busy: i, error: a, run: o } = N(), s = e.notes.data.value?.notes;
+var er = 2;
+function tr({ contact: e, readOnly: t }) {
+	let n = S(!1), r = S(!1), { busy: i, error: a, run: o } = C(), s = e.notes.data.value?.notes;
 	if (!s || t && s.length === 0) return null;
-	let c = r.value ? s : s.slice(0, dn);
-	return k("section", {
+	let c = r.value ? s : s.slice(0, er);
+	return f("section", {
 		class: "contact-section contact-notes",
 		children: [
-			k("h2", { children: [L("notes.title"), !t && !n.value && k(_, {
+			f("h2", { children: [I("notes.title"), !t && !n.value && f(P, {
 				bare: !0,
 				small: !0,
-				icon: O,
-				"aria-label": L("notes.addLong"),
+				icon: D,
+				"aria-label": I("notes.addLong"),
 				onClick: () => n.value = !0,
-				children: L("notes.add")
+				children: I("notes.add")
 			})] }),
-			n.value && k(nr, {
+			n.value && f(rr, {
 				busy: i.value,
 				onSave: async (t) => {
 					(!t || await o(() => e.addNote(t))) && (n.value = !1);
 				},
 				onCancel: () => n.value = !1
 			}),
-			k(M, { text: a.value }),
-			c.map((n) => k(tr, {
+			f(w, { text: a.value }),
+			c.map((n) => f(nr, {
 				note: n,
 				onDelete: n.deletable && !t ? () => void o(() => e.deleteNote(n.note_id)) : null
 			}, n.note_id)),
-			c.length < s.length && k(_, {
+			c.length < s.length && f(P, {
 				bare: !0,
 				small: !0,
 				onClick: () => r.value = !0,
-				children: L("showMore")
+				children: I("showMore")
 			})
 		]
 	});
 }
-function tr({ note: { text: e, author: t, at: n }, onDelete: r }) {
-	let i = f(!1), a = t.startsWith("agent:") ? p(t.slice(6)) : t.replace(/^key:/, "");
-	return k("div", {
+function nr({ note: { text: t, author: n, at: r }, onDelete: i }) {
+	let a = S(!1), s = n.startsWith("agent:") ? g(n.slice(6)) : n.replace(/^key:/, "");
+	return f("div", {
 		class: "saved-note",
-		children: [k(ue, {
-			text: e,
+		children: [f(de, {
+			text: t,
 			markdown: !0
-		}), k("div", {
+		}), f("div", {
 			class: "row",
-			children: [k("span", {
+			children: [f("span", {
 				class: "small-text soft grow",
 				children: [
-					a,
+					s,
 					", ",
-					P(n)
+					o(r)
 				]
-			}), r && k(_, {
+			}), i && f(P, {
 				small: !0,
-				...i.value ? {} : {
+				...a.value ? {} : {
 					bare: !0,
-					icon: c,
-					iconLabel: L("notes.delete")
+					icon: e,
+					iconLabel: I("notes.delete")
 				},
-				onClick: i.value ? r : () => i.value = !0,
-				onBlur: () => i.value = !1,
-				children: i.value && L("notes.confirm")
+				onClick: a.value ? i : () => a.value = !0,
+				onBlur: () => a.value = !1,
+				children: a.value && I("notes.confirm")
 			})]
 		})]
 	});
 }
-function nr({ busy: e, onSave: t, onCancel: n }) {
-	let r = o(null);
-	return u(() => r.current?.focus(), []), k("form", {
+function rr({ busy: e, onSave: t, onCancel: n }) {
+	let r = p(null);
+	return b(() => r.current?.focus(), []), f("form", {
 		class: "new-note",
 		onSubmit: (e) => {
 			e.preventDefault(), t(r.current?.value.trim() ?? "");
 		},
-		children: [k("textarea", {
+		children: [f("textarea", {
 			ref: r,
 			class: "field",
 			rows: 2,
 			dir: "auto",
-			"aria-label": L("notes.text")
-		}), k("div", {
+			"aria-label": I("notes.text")
+		}), f("div", {
 			class: "row",
-			children: [k(_, {
+			children: [f(P, {
 				type: "submit",
 				small: !0,
 				disabled: e,
-				children: L("save")
-			}), k(_, {
+				children: I("save")
+			}), f(P, {
 				bare: !0,
 				small: !0,
 				onClick: n,
-				children: ae("form.cancel")
+				children: N("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
-function rr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
-	return t.length === 0 ? null : k("section", {
+function ir({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
+	return t.length === 0 ? null : f("section", {
 		class: "contact-section",
-		children: [k("h2", { children: e }), k("ul", {
+		children: [f("h2", { children: e }), f("ul", {
 			class: "contact-list",
 			"aria-label": e,
-			children: t.map((e) => k("li", {
+			children: t.map((e) => f("li", {
 				class: "row",
-				children: [k("div", {
+				children: [f("div", {
 					class: "grow",
-					children: [k("p", {
+					children: [f("p", {
 						class: "cut",
 						dir: "auto",
-						children: R(e)
-					}), k("p", {
+						children: L(e)
+					}), f("p", {
 						class: "cut small-text soft",
-						children: B(e)
+						children: z(e)
 					})]
-				}), r && k(_, {
+				}), r && f(P, {
 					small: !0,
 					disabled: i,
-					"aria-label": `${n}: ${R(e)}`,
+					"aria-label": `${n}: ${L(e)}`,
 					onClick: () => r(e),
 					children: n
 				})]
@@ -728,169 +728,169 @@ function rr({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 	});
 }
 // src/contacts/ContactPanel.tsx
-function ir({ contact: e, conversation: t, status: n, actions: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
-	let c = f(null), { busy: l, error: u, run: d } = N(), { value: p } = e.profile.data, { value: g } = e.profile.problem, v = p?.identifiers ?? [], y = p ? tt(p, t?.attributes) : t?.attributes ?? {}, b = p?.attributes.name ?? t?.name ?? (p ? R(p) : ""), x = Object.entries(y).filter(([e, t]) => (e !== "name" || t !== b) && !V(e, t, v)), S = !p && g?.code === "not_allowed" && g.details.field === "through", C = p !== null && !i, T = (e) => () => c.value = e;
-	return k(j, { children: [
-		k("section", {
+function $({ contact: e, conversation: n, status: r, actions: i, readOnly: a = !1, selected: o, onOpen: s, children: c }) {
+	let l = S(null), { busy: u, error: d, run: p } = C(), { value: m } = e.profile.data, { value: h } = e.profile.problem, g = m?.identifiers ?? [], _ = m ? nt(m, n?.attributes) : n?.attributes ?? {}, v = m?.attributes.name ?? n?.name ?? (m ? L(m) : ""), y = Object.entries(_).filter(([e, t]) => (e !== "name" || t !== v) && !B(e, t, g)), b = !m && h?.code === "not_allowed" && h.details.field === "through", T = m !== null && !a, E = (e) => () => l.value = e;
+	return f(t, { children: [
+		f("section", {
 			class: "contact-section contact-profile",
-			"data-contact": p?.contact_id,
+			"data-contact": m?.contact_id,
 			children: [
-				k("div", {
+				f("div", {
 					class: "row who",
 					children: [
-						k(m, {
-							name: b,
+						f(x, {
+							name: v,
 							class: "big"
 						}),
-						k("div", {
+						f("div", {
 							class: "grow",
-							children: [k("h2", {
+							children: [f("h2", {
 								dir: "auto",
-								children: b
-							}), n]
+								children: v
+							}), r]
 						}),
-						C && k(w, {
-							label: L("menu"),
-							icon: ee,
+						T && f(k, {
+							label: I("menu"),
+							icon: ae,
 							children: [
-								k(_, {
+								f(P, {
 									bare: !0,
-									onClick: T("edit"),
-									children: L("edit.title")
+									onClick: E("edit"),
+									children: I("edit.title")
 								}),
-								k(_, {
+								f(P, {
 									bare: !0,
-									onClick: T("find"),
-									children: L("merge.find")
+									onClick: E("find"),
+									children: I("merge.find")
 								}),
-								t && k(_, {
+								n && f(P, {
 									bare: !0,
-									onClick: T("link"),
-									children: L("link.title")
+									onClick: E("link"),
+									children: I("link.title")
 								})
 							]
 						})
 					]
 				}),
-				k("div", {
+				f("div", {
 					class: "contact-actions",
-					children: [r, p && k(X, { of: { contact: p.contact_id } })]
+					children: [i, m && f(Y, { of: { contact: m.contact_id } })]
 				}),
-				k("dl", {
+				f("dl", {
 					class: "facts",
 					children: [
-						k($, { identifiers: v }),
-						x.map(([e, t]) => k(Q, {
+						f(Q, { identifiers: g }),
+						y.map(([e, t]) => f(Z, {
 							name: e,
 							value: t
 						}, e)),
-						s
+						c
 					]
 				}),
-				k(le, {
-					label: L("tags.title"),
-					addLabel: L("tags.add"),
-					tags: p?.tags ?? [],
-					available: h(t?.unit),
-					onChange: C ? (t) => void d(() => e.changeTags(t)) : void 0
+				f(ue, {
+					label: I("tags.title"),
+					addLabel: I("tags.add"),
+					tags: m?.tags ?? [],
+					available: ee(n?.unit),
+					onChange: T ? (t) => void p(() => e.changeTags(t)) : void 0
 				}),
-				t && k(un, {
-					session: t.session,
-					revision: t.revision
+				n && f(dn, {
+					session: n.session,
+					revision: n.revision
 				}),
-				S && !i && k("p", {
+				b && !a && f("p", {
 					class: "small-text soft",
-					children: L("notRouted")
+					children: I("notRouted")
 				}),
-				k(M, { text: u.value || (g && !i && !S ? E(g) : "") })
+				f(w, { text: d.value || (h && !a && !b ? M(h) : "") })
 			]
 		}),
-		k(rr, {
-			title: L("duplicates.title"),
-			contacts: p?.duplicates ?? [],
-			action: L("merge.go"),
-			onSelect: C ? (e) => c.value = { merge: e } : null
+		f(ir, {
+			title: I("duplicates.title"),
+			contacts: m?.duplicates ?? [],
+			action: I("merge.go"),
+			onSelect: T ? (e) => l.value = { merge: e } : null
 		}),
-		k(rr, {
-			title: L("members.title"),
-			contacts: p?.members ?? [],
-			action: L("members.split"),
-			disabled: l.value,
-			onSelect: C ? (t) => void d(() => e.split(t.contact_id)) : null
+		f(ir, {
+			title: I("members.title"),
+			contacts: m?.members ?? [],
+			action: I("members.split"),
+			disabled: u.value,
+			onSelect: T ? (t) => void p(() => e.split(t.contact_id)) : null
 		}),
-		k(an, {
+		f(on, {
 			contact: e,
-			session: t?.session,
-			selected: a,
-			onOpen: o
+			session: n?.session,
+			selected: o,
+			onOpen: s
 		}),
-		k(er, {
+		f(tr, {
 			contact: e,
-			readOnly: i
+			readOnly: a
 		}),
-		k(ar, {
+		f(ar, {
 			contact: e,
-			conversation: t,
-			open: c.value,
-			onChange: (e) => c.value = e
+			conversation: n,
+			open: l.value,
+			onChange: (e) => l.value = e
 		})
 	] });
 }
 function ar({ contact: e, conversation: t, open: n, onChange: r }) {
 	let { value: i } = e.profile.data, a = () => r(null);
 	if (!n || !i) return null;
-	if (n === "edit") return k(at, {
+	if (n === "edit") return f(ot, {
 		contact: e,
 		profile: i,
 		onClose: a
 	});
-	if (typeof n == "object") return k(ut, {
+	if (typeof n == "object") return f(dt, {
 		contact: e,
 		profile: i,
 		other: n.merge,
 		onClose: a
 	});
 	let o = async ({ contact_id: e }) => {
-		t && await Y(t.session, e), t?.onLinked?.(e), a();
+		t && await J(t.session, e), t?.onLinked?.(e), a();
 	}, s = n === "link";
-	return k(lt, {
-		title: L(s ? "link.title" : "merge.find"),
-		hint: s ? L("link.hint") : "",
-		action: L(s ? "link.go" : "merge.next"),
+	return f(ut, {
+		title: I(s ? "link.title" : "merge.find"),
+		hint: s ? I("link.hint") : "",
+		action: I(s ? "link.go" : "merge.next"),
 		except: i.contact_id,
 		onSelect: s ? o : async (e) => r({ merge: e }),
 		onClose: a
 	});
 }
 // src/contacts/dialogs/ContactDialog.tsx
-function or({ summary: e, conversation: t, actions: r, onOpen: i, onClose: a }) {
-	let { busy: o, error: s, run: c } = N(), l = async (t) => {
-		await c(() => Y(t, e.contact_id)) && a();
+function or({ summary: e, conversation: t, actions: n, onOpen: r, onClose: i }) {
+	let { busy: a, error: o, run: s } = C(), c = async (t) => {
+		await s(() => J(t, e.contact_id)) && i();
 	};
-	return k(n, {
-		label: R(e),
+	return f(y, {
+		label: L(e),
 		class: "form-dialog contact-dialog",
-		onClose: a,
-		children: [S.value ? k(sr, {
+		onClose: i,
+		children: [ie.value ? f(sr, {
 			id: e.contact_id,
-			actions: r,
-			onOpen: i
-		}) : k(cr, {
+			actions: n,
+			onOpen: r
+		}) : f(cr, {
 			summary: e,
-			actions: r
-		}), k("div", {
+			actions: n
+		}), f("div", {
 			class: "contact-section",
-			children: [k(M, { text: s.value }), k("div", {
+			children: [f(w, { text: o.value }), f("div", {
 				class: "row actions",
-				children: [k(_, {
-					onClick: a,
-					children: ae("form.close")
-				}), t && k(_, {
-					disabled: o.value,
-					onClick: () => void l(t.session),
-					children: k("span", {
+				children: [f(P, {
+					onClick: i,
+					children: N("form.close")
+				}), t && f(P, {
+					disabled: a.value,
+					onClick: () => void c(t.session),
+					children: f("span", {
 						class: "cut",
-						children: L("link.named", { name: A(t.name) })
+						children: I("link.named", { name: l(t.name) })
 					})
 				})]
 			})]
@@ -898,46 +898,46 @@ function or({ summary: e, conversation: t, actions: r, onOpen: i, onClose: a }) 
 	});
 }
 function sr({ id: e, actions: t, onOpen: n }) {
-	return k(ir, {
-		contact: J(e),
+	return f($, {
+		contact: q(e),
 		actions: t,
 		onOpen: n
 	});
 }
 function cr({ summary: e, actions: t }) {
-	let n = R(e);
-	return k("section", {
+	let n = L(e);
+	return f("section", {
 		class: "contact-section",
 		children: [
-			k("div", {
+			f("div", {
 				class: "row who",
-				children: [k(m, {
+				children: [f(x, {
 					name: n,
 					class: "big"
-				}), k("div", {
+				}), f("div", {
 					class: "grow",
-					children: [k("h2", {
+					children: [f("h2", {
 						dir: "auto",
 						children: n
-					}), k("p", {
+					}), f("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(A).join(", ")
+						children: e.names.slice(1).map(l).join(", ")
 					})]
 				})]
 			}),
-			k("div", {
+			f("div", {
 				class: "contact-actions",
 				children: t
 			}),
-			k("dl", {
+			f("dl", {
 				class: "facts",
-				children: k($, { identifiers: e.identifiers })
+				children: f(Q, { identifiers: e.identifiers })
 			}),
-			k("p", {
+			f("p", {
 				class: "small-text soft",
-				children: L("summaryOnly")
+				children: I("summaryOnly")
 			})
 		]
 	});
 }
-export { X as a, Z as i, ir as n, J as o, Q as r, q as s, or as t };
+export { Y as a, X as i, $ as n, q as o, Z as r, K as s, or as t };

@@ -1,10 +1,10 @@
-import { $t as e, A as t, At as n, B as r, Bn as i, Bt as a, C as o, Ct as s, D as c, Dn as l, Dt as u, E as d, En as f, Et as p, F as m, Fn as h, H as g, Hn as _, Ht as v, I as y, In as b, It as x, J as S, Jn as C, Jt as w, Kn as T, Kt as E, L as ee, Ln as D, Lt as O, M as k, Mn as A, Mt as j, N as te, Nn as ne, Nt as re, O as ie, On as ae, Ot as oe, P as M, Pn as se, Qt as ce, R as le, Rn as N, Rt as ue, S as de, Sn as fe, St as pe, T as me, Tt as he, Un as ge, Ut as _e, V as et, Vt as tt, W as nt, X as rt, Zt as P, _ as it, _n as at, _t as ot, a as st, an as ct, b as lt, bt as ut, c as dt, cn as ft, ct as pt, d as mt, dt as ht, fn as gt, ft as _t, gn as F, h as en, hn as tn, ht as nn, j as I, jn as rn, jt as L, k as an, kn as R, kt as on, l as sn, m as cn, mn as ln, nn as un, nt as dn, o as fn, p as pn, pn as mn, q as z, qn as B, qt as hn, s as gn, tn as _n, tt as er, ut as tr, v as nr, vn as V, vt as rr, wt as ir, x as ar, xn as or, y as sr, yt as cr, zn as H, zt as U } from "./shared.js";
-import { _ as lr, a as ur, b as W, d as dr, f as fr, g as pr, h as mr, m as hr, n as gr, o as _r, p as ei, r as ti, s as ni, t as ri, u as ii, v as ai, x as oi, y as si } from "./channels.js";
-import { i as ci, n as li, o as ui, r as di, s as fi, t as pi } from "./contacts.js";
-import { n as mi, t as hi } from "./labels.js";
-import { C as gi, D as _i, E as ea, S as ta, T as na, _ as ra, a as ia, c as aa, g as oa, i as sa, m as ca, n as la, r as ua, s as da, t as fa, v as pa, w as ma, x as ha, y as ga } from "./talk.js";
+import { $ as e, $n as t, $t as n, A as r, At as i, B as a, Bn as o, C as s, Cn as c, Ct as l, D as u, Dn as d, Dt as f, E as p, F as m, Fn as h, Ft as g, G as _, Gn as v, Gt as y, H as b, Hn as x, Ht as S, I as C, It as w, Jn as T, Jt as E, K as D, Kn as O, Kt as k, L as A, Ln as ee, Lt as j, Mn as te, Mt as ne, N as re, Nn as ie, Nt as ae, O as oe, On as se, Ot as ce, P as le, Pn as ue, Pt as de, Q as M, Qn as N, Qt as fe, R as pe, Rn as P, Rt as me, S as he, Sn as F, St as ge, Tt as _e, U as et, Un as I, Ut as tt, V as nt, Vn as rt, Vt as L, Wn as R, Wt as it, Y as at, Yn as ot, Yt as st, _ as ct, _t as lt, a as ut, an as dt, b as ft, bn as pt, bt as mt, c as ht, cn as gt, d as _t, dn as en, en as z, er as tn, g as nn, gn as rn, gt as an, h as on, ht as sn, in as cn, j as ln, jt as un, k as dn, kt as B, l as fn, m as pn, mn as V, mt as mn, o as hn, ot as gn, pt as _n, q as er, qt as tr, rn as H, s as nr, sn as rr, st as ir, tt as ar, v as U, vn as or, w as W, wn as G, wt as sr, x as cr, xn as lr, yn as ur, z as K, zn as dr } from "./shared.js";
+import { C as fr, S as q, _ as pr, a as mr, b as hr, d as gr, f as _r, g as ei, h as ti, m as ni, n as ri, o as ii, p as ai, r as oi, s as si, t as ci, u as li, v as ui, x as di, y as fi } from "./channels.js";
+import { i as pi, n as mi, o as hi, r as gi, s as _i, t as ea } from "./contacts.js";
+import { n as ta, t as na } from "./labels.js";
+import { D as ra, E as ia, O as aa, T as oa, _ as sa, a as ca, c as la, g as ua, i as da, k as fa, m as pa, n as ma, r as ha, s as ga, t as _a, v as eo, w as to, x as no, y as ro } from "./talk.js";
 // src/desk/i18n.ts
-var G = ae({
+var J = ue({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -12,7 +12,6 @@ var G = ae({
 		other: "({count}) Holdfast Desk"
 	},
 	"notify.offer": "{name} is waiting for you",
-	"customer.unknown": "Customer",
 	"own.ready": "Available",
 	"own.notReady": "Unavailable",
 	"own.unsure": "{state} (not confirmed)",
@@ -60,6 +59,8 @@ var G = ae({
 		other: "Back to list, {count} waiting"
 	},
 	"sheet.closes": "This chat is inactive and will close in {time} unless a message is sent.",
+	"sheet.leftMessage": "Left a message",
+	"sheet.awayEmail": "{name} is away and will get your reply by email, at {email}.",
 	"sheet.away": "{name} is away and will see your messages on return.",
 	"lost.since": "Offline since {time}.",
 	"lost.writeOn": "You can keep typing. Messages are sent when the connection is restored.",
@@ -135,6 +136,10 @@ var G = ae({
 	"embedded.notYours": "This conversation appears here when it is offered or assigned to you.",
 	"empty.title": "No open conversations",
 	"empty.nobody": "No customers waiting",
+	"empty.queued": {
+		one: "{count} customer waiting",
+		other: "{count} customers waiting"
+	},
 	"empty.offer": "Select Accept or press {key}.",
 	"empty.some": "No conversation selected",
 	"empty.ready": "You are available. A sound plays when a conversation is offered to you.",
@@ -238,6 +243,25 @@ var G = ae({
 	"park.note": "Note for the next agent",
 	"park.send": "Send and park",
 	"done.parked": "Parked until {due}.",
+	"followUp.title": "Needs follow-up",
+	"followUp.order": "oldest first",
+	"followUp.unanswered": "Not answered",
+	"followUp.undelivered": "Not delivered",
+	"followUp.text": "Your reply",
+	"followUp.send": "Send reply",
+	"followUp.dismiss": "Dismiss",
+	"followUp.close": "Close",
+	"followUp.gone": "A colleague has already replied to this conversation or dismissed it.",
+	"followUp.channel": "Your reply starts a new conversation on the customer's channel.",
+	"followUp.email": "The customer gets your reply by email and in the chat window.",
+	"followUp.template": "The reply window has closed. You can only send an approved template.",
+	"followUp.no_email_address": "There is no email address to write to. The customer sees your reply only if they return to the chat.",
+	"followUp.no_mail_server": "Email is not set up. The customer sees your reply only if they return to the chat.",
+	"followUp.session_open": "A later conversation with this customer is open. A reply there resolves this entry.",
+	"followUp.unconfigured": "The customer cannot be reached: this service or channel no longer exists.",
+	"followUp.opted_out": "The customer cannot be reached: they have opted out of messages on this channel.",
+	"followUp.blocked": "The customer cannot be reached while they are blocked.",
+	"followUp.reply_window_closed": "The customer cannot be reached: the reply window has closed, and the channel has no template.",
 	"workbin.order": "due first",
 	"workbin.more": "Show more",
 	"workbin.unread": "New",
@@ -251,7 +275,7 @@ var G = ae({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => l(() => import("./desk-de.js"), [], import.meta.url) }), K = (e) => e || G("customer.unknown"), q = {
+}, { de: () => ie(() => import("./de8.js"), [], import.meta.url) }), io = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -270,174 +294,176 @@ var G = ae({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, _a = [
+}, ao = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], eo = new _n("localStorage", "holdfast.desk."), to = N(eo.get("keys") ?? {}), J = (e) => to.value[e] ?? q[e];
-function no(e, t) {
-	let n = Object.keys(q);
-	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
-	let { [e]: r, ...i } = to.value;
-	return to.value = t && t !== q[e] ? {
+], oo = new rr("localStorage", "holdfast.desk."), so = R(oo.get("keys") ?? {}), Y = (e) => so.value[e] ?? io[e];
+function co(e, t) {
+	let n = Object.keys(io);
+	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
+	let { [e]: r, ...i } = so.value;
+	return so.value = t && t !== io[e] ? {
 		...i,
 		[e]: t
-	} : i, eo.set("keys", to.value), !0;
+	} : i, oo.set("keys", so.value), !0;
 }
-var ro = {
+var lo = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function io({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function uo({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ro[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = lo[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function ao(e) {
-	let t = io(e);
+function fo(e) {
+	let t = uo(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(q).find((e) => J(e) === t);
+	let r = Object.keys(io).find((e) => Y(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function oo({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return G("why.preferred");
-	let i = _e(r);
+function po({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return J("why.preferred");
+	let i = st(r);
 	return [
-		t > 1 ? G("why.first", {
+		t > 1 ? J("why.first", {
 			count: t,
-			idle: V(n)
-		}) : G("why.only"),
-		i && G("why.skills", { skills: i }),
-		e > 1 && G("why.expanded", { tier: e })
+			idle: G(n)
+		}) : J("why.only"),
+		i && J("why.skills", { skills: i }),
+		e > 1 && J("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function Y({ mode: e, from: t, nick: n }, r) {
-	return e ? G(`offer.${e}`, { name: t ? R(j(t)) : G("offer.colleague") }) : G(r, { name: r === "title.offer" ? K(n) : R(K(n)) });
+function mo({ mode: e, from: t, nick: n, session: r }, i) {
+	if (e) return J(`offer.${e}`, { name: t ? h(j(t)) : J("offer.colleague") });
+	let a = U(n, r);
+	return J(i, { name: i === "title.offer" ? a : h(a) });
 }
-function so({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: l = [], deadline: u, heard: d, mode: f, reasons: p, channel: m } = e, h = e.note || e.summary || e.first, g = Date.parse(u), _ = Math.max(0, Math.ceil((g - I.value) / 1e3)), y = K(i), b = [a && v(a), U(o)].filter((e, t, n) => e && n.indexOf(e) === t), x = l.map(j).join(", "), C = L("span", {
+function ho({ offer: t, rings: n, onAccept: r, onDecline: i }) {
+	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m, channel: g } = t, _ = t.note || t.summary || t.first, v = Date.parse(d), b = Math.max(0, Math.ceil((v - C.value) / 1e3)), x = U(a, t.session), S = [o && E(o), y(s)].filter((e, t, n) => e && n.indexOf(e) === t), T = u.map(j).join(", "), D = w("span", {
 		class: "left",
-		children: [_, L("span", {
+		children: [b, w("span", {
 			class: "unseen",
-			children: [" ", G("offer.left")]
+			children: [" ", J("offer.left")]
 		})]
-	}), w = L("div", {
+	}), O = w("div", {
 		class: "tide",
-		style: { "--t": (g - I.value) / Math.max(1, g - d) }
+		style: { "--t": (v - C.value) / Math.max(1, v - f) }
 	});
-	return t ? L("li", {
-		class: `offer rings ${f || p ? "explained" : ""}`,
-		"data-reservation": e.reservation,
+	return n ? w("li", {
+		class: `offer rings ${p || m ? "explained" : ""}`,
+		"data-reservation": t.reservation,
 		children: [
-			L("div", {
+			w("div", {
 				class: "row",
-				children: [L("div", {
+				children: [w("div", {
 					class: "grow",
-					children: [L("b", {
+					children: [w("b", {
 						dir: "auto",
-						children: y
-					}), L("p", {
+						children: x
+					}), w("p", {
 						class: "row small-text soft",
-						children: [m ? L(W, { channel: m }) : L(on, { size: "small" }), L("span", {
+						children: [g ? w(q, { channel: g }) : w(de, { size: "small" }), w("span", {
 							class: "cut",
-							children: b.join(", ")
+							children: S.join(", ")
 						})]
 					})]
-				}), C]
+				}), D]
 			}),
-			f && L("b", { children: Y(e, "title.offer") }),
-			h && L("p", {
+			p && w("b", { children: mo(t, "title.offer") }),
+			_ && w("p", {
 				class: "first",
 				dir: "auto",
-				title: h,
-				children: h
+				title: _,
+				children: _
 			}),
-			c && L("p", {
+			l && w("p", {
 				class: "small-text",
-				children: G("offer.afterwards")
+				children: J("offer.afterwards")
 			}),
-			!c && !f && (s || x) && L("p", {
+			!l && !p && (c || T) && w("p", {
 				class: "small-text soft",
 				children: [
-					s && G("offer.waits", { time: V(k(s)) }),
+					c && J("offer.waits", { time: G(A(c)) }),
 					" ",
-					x && G("offer.before", { names: R(x) })
+					T && J("offer.before", { names: h(T) })
 				]
 			}),
-			p && !f && L("p", {
+			m && !p && w("p", {
 				class: "small-text soft why-me",
 				children: [
-					L("b", { children: G("why.title") }),
+					w("b", { children: J("why.title") }),
 					" ",
-					oo(p)
+					po(m)
 				]
 			}),
-			L("div", {
+			w("div", {
 				class: "row",
-				children: [L(M, {
+				children: [w(K, {
 					primary: !0,
 					class: "grow",
-					onClick: n,
-					children: [
-						G("offer.accept"),
-						" ",
-						L("kbd", { children: J("accept") })
-					]
-				}), L(M, {
 					onClick: r,
-					children: G("offer.decline")
+					children: [
+						J("offer.accept"),
+						" ",
+						w("kbd", { children: Y("accept") })
+					]
+				}), w(K, {
+					onClick: i,
+					children: J("offer.decline")
 				})]
 			}),
-			w
+			O
 		]
-	}) : L("li", {
+	}) : w("li", {
 		class: "offer brief",
-		"data-reservation": e.reservation,
+		"data-reservation": t.reservation,
 		children: [
-			L("b", {
+			w("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [b.join(", "), h].filter(Boolean).join("\n"),
-				children: f ? `${G(`invite.${f}`)}: ${y}` : y
+				title: [S.join(", "), _].filter(Boolean).join("\n"),
+				children: p ? `${J(`invite.${p}`)}: ${x}` : x
 			}),
-			L(W, {
-				channel: m,
+			w(q, {
+				channel: g,
 				bare: !0
 			}),
-			C,
-			L(M, {
+			D,
+			w(K, {
 				small: !0,
-				"aria-label": G("offer.acceptWhom", { name: y }),
-				onClick: n,
-				children: G("offer.accept")
+				"aria-label": J("offer.acceptWhom", { name: x }),
+				onClick: r,
+				children: J("offer.accept")
 			}),
-			L(M, {
+			w(K, {
 				bare: !0,
 				small: !0,
-				iconLabel: G("offer.declineWhom", { name: y }),
-				icon: S,
-				onClick: r
+				iconLabel: J("offer.declineWhom", { name: x }),
+				icon: e,
+				onClick: i
 			}),
-			w
+			O
 		]
 	});
 }
-function co(e, t, n) {
+function go(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -463,11 +489,12 @@ function co(e, t, n) {
 		};
 		case "unparked": return { parked: null };
 		case "tags_changed": return t.of === "contact" ? {} : { tags: [...new Set([...e.tags, ...t.added])].filter((e) => !t.removed.includes(e)) };
+		case "follow_up_resolved": return {};
 		case "reply_deadline_missed": return { overdue: t.kind };
 	}
 }
 // src/desk/state/facts.ts
-var lo = {
+var _o = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -486,6 +513,7 @@ var lo = {
 	nick: "",
 	contact: {},
 	data: {},
+	email: null,
 	identity: "",
 	me: 0,
 	audience: "all",
@@ -497,13 +525,13 @@ var lo = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, uo = (e) => e.overdue !== null && X(e);
-function fo(e, t, n) {
+}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, es = (e) => e.overdue !== null && X(e);
+function ts(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...lo,
+				..._o,
 				service: e,
 				channel: n,
 				unit: o,
@@ -514,23 +542,23 @@ function fo(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return es(e, t.party, n);
-		case "left": return ts(e, t, n);
+		case "joined": return ss(e, t.party, n);
+		case "left": return cs(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: as(e.here, t.party, { away: t.type === "away" })
+			here: fs(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return ns(e, t);
-		case "notice": return is(e, t);
-		case "attachment_pending": return ns(e, {
+		case "message": return ls(e, t);
+		case "notice": return ds(e, t);
+		case "attachment_pending": return ls(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return mo(e, t.of, t.text, t.seq);
-		case "message_deleted": return mo(e, t.of, "");
-		case "message_redacted": return t.field ? e : ho(e, t);
+		case "message_edited": return rs(e, t.of, t.text, t.seq);
+		case "message_deleted": return rs(e, t.of, "");
+		case "message_redacted": return t.field ? e : is(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -542,8 +570,19 @@ function fo(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: os(e.data, t.set, t.removed)
+			data: ps(e.data, t.set, t.removed)
 		};
+		case "delivery_target_added": return t.kind === "email" ? {
+			...e,
+			email: {
+				target: t.target,
+				address: t.address ?? ""
+			}
+		} : e;
+		case "delivery_target_removed": return t.target === e.email?.target ? {
+			...e,
+			email: null
+		} : e;
 		case "note": return {
 			...e,
 			notes: [...e.notes, t]
@@ -556,7 +595,7 @@ function fo(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return go(e, t, n);
+		case "assigned": return as(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -578,9 +617,9 @@ function fo(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? po(r, t.at) : r;
+			return t.agent === n ? ns(r, t.at) : r;
 		}
-		case "stopped": return po(e, t.at);
+		case "stopped": return ns(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -590,17 +629,18 @@ function fo(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return _o(e, t, n);
+		case "follow_up_resolved":
+		case "reply_deadline_missed": return os(e, t, n);
 		default: return t.type, e;
 	}
 }
-var po = (e, t) => e.phase === "done" ? e : {
+var ns = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, mo = (e, t, n, r) => e.last && e.last.seq === t ? {
+}, rs = (e, t, n, r) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
@@ -608,21 +648,21 @@ var po = (e, t) => e.phase === "done" ? e : {
 		...r && { edit: r }
 	}
 } : e;
-function ho(e, { of: t, ranges: n }) {
-	let r = e.notes.map((e) => e.seq === t ? {
+function is(e, { of: t, ranges: n }) {
+	let i = e.notes.map((e) => e.seq === t ? {
 		...e,
-		text: cn(e.text, n)
-	} : e), { last: i } = e, a = i && (i.edit ?? i.seq) === t;
+		text: r(e.text, n)
+	} : e), { last: a } = e, o = a && (a.edit ?? a.seq) === t;
 	return {
 		...e,
-		notes: r,
-		last: a ? {
-			...i,
-			text: cn(i.text, n)
-		} : i
+		notes: i,
+		last: o ? {
+			...a,
+			text: r(a.text, n)
+		} : a
 	};
 }
-function go(e, t, n) {
+function as(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -632,10 +672,10 @@ function go(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function _o(e, t, n) {
+function os(e, t, n) {
 	let r = {
 		...e,
-		...co(e, t, n)
+		...go(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -644,9 +684,9 @@ function _o(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? po(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? ns(r, t.at) : r;
 }
-function es(e, t, n) {
+function ss(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -664,17 +704,17 @@ function es(e, t, n) {
 		here: r
 	};
 }
-function ts(e, { party: t, reason: n, at: r }, i) {
+function cs(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? po(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? ns(o, r) : o;
 }
-function ns(e, t) {
-	let n = rs(e, t);
+function ls(e, t) {
+	let n = us(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -692,7 +732,7 @@ function ns(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function rs(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
+function us(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
 	if (a !== void 0 && a !== "all") return e;
 	let s = e.here.get(n), c = {
 		...e,
@@ -713,37 +753,37 @@ function rs(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) 
 		overdue: null
 	} : e;
 }
-function is(e, t) {
+function ds(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : mo(e, t.attachment, t.name);
-	if (t.kind === "file") return ns(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : rs(e, t.attachment, t.name);
+	if (t.kind === "file") return ls(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return en(t) ? {
+	if (t.kind !== "nick") return ln(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = as(e.here, n, { nick: r });
+	let { nick: r } = t, i = fs(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function as(e, t, n) {
+function fs(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function os(e, t = {}, n = []) {
+function ps(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -752,51 +792,51 @@ function os(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var ss = N(document.hasFocus()), cs = () => {
-	ss.value = document.hasFocus();
+var ms = R(document.hasFocus()), hs = () => {
+	ms.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, cs);
-document.addEventListener("visibilitychange", cs);
+for (let e of ["focus", "blur"]) window.addEventListener(e, hs);
+document.addEventListener("visibilitychange", hs);
 // src/desk/alarm/bell.ts
-var ls = 3, us = 120, ds = [[659, 0], [880, .16]], fs = N(!1), Z = null;
-function ps() {
+var gs = 3, _s = 120, ec = [[659, 0], [880, .16]], tc = R(!1), Z = null;
+function nc() {
 	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
 	let { state: e } = Z;
 	Z.resume().then(() => {
-		fs.value = !1;
-	}), fs.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+		tc.value = !1;
+	}), tc.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function ms(e, t, n) {
+function rc(e, t, n) {
 	if (!Z) return null;
 	let r = Z.createOscillator(), i = Z.createGain();
 	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
 }
-function hs(e, t) {
-	ps();
+function ic(e, t) {
+	nc();
 	let n = Z?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), us); i += ls) for (let [e, a] of ds) r.push(ms(n + i + a, e, t));
+	for (let i = 0; i < Math.min(Math.max(e, 1), _s); i += gs) for (let [e, a] of ec) r.push(rc(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function gs(e) {
-	ps(), ms(Z?.currentTime ?? 0, 587, e / 2);
+function ac(e) {
+	nc(), rc(Z?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var _s = (e, t, r = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${n}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${r}</svg>`)}`, ec = {
-	calm: _s("#0b5f74", "#fff"),
-	unread: _s("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: _s("#d23a2b", "#fff")
+var oc = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${g}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, sc = {
+	calm: oc("#0b5f74", "#fff"),
+	unread: oc("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: oc("#d23a2b", "#fff")
 };
-function tc(e, t) {
+function cc(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== ec[e] && (n.href = ec[e]);
+	n && n.href !== sc[e] && (n.href = sc[e]);
 }
 // src/desk/alarm/tabs.ts
-var nc = class {
+var lc = class {
 	constructor(e) {
-		this.isFirst = !navigator.locks, this.id = ft(), this.looked = new Set(), this.ended = new AbortController();
+		this.isFirst = !navigator.locks, this.id = V(), this.looked = new Set(), this.ended = new AbortController();
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -818,36 +858,36 @@ var nc = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, rc = 1e4, ic = new _n("localStorage", "holdfast.desk."), Q = {
+}, uc = 1e4, dc = new rr("localStorage", "holdfast.desk."), fc = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = N(ic.get("loudness") ?? "full");
-function ac() {
+}, Q = R(dc.get("loudness") ?? "full");
+function pc() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function oc(e) {
-	let t = new nc(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ps, { signal: r.signal });
+function mc(e) {
+	let t = new lc(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, nc, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? hs(r, Q[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? sc(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ic(r, fc[Q.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? hc(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = D(() => {
+	}, a = I(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = b(() => [...e.conversations.value.values()].filter((t) => !ss.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = D(() => {
+	}), o = x(() => [...e.conversations.value.values()].filter((t) => !ms.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = I(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > rc && (c = Date.now(), gs(Q[$.peek()])), s = n;
-	}), u = b(() => [...e.conversations.value.values()].filter(({ facts: e }) => uo(e.value)).length), d = u.peek(), f = D(() => {
-		u.value > d && e.isSettled && t.isFirst && gs(Q[$.peek()]), d = u.value;
-	}), p = D(() => {
+		n > s && e.isSettled && t.isFirst && Date.now() - c > uc && (c = Date.now(), ac(fc[Q.peek()])), s = n;
+	}), u = x(() => [...e.conversations.value.values()].filter(({ facts: e }) => es(e.value)).length), d = u.peek(), f = I(() => {
+		u.value > d && e.isSettled && t.isFirst && ac(fc[Q.peek()]), d = u.value;
+	}), p = I(() => {
 		let [t] = e.offers.value;
-		if (t) return tc("rings", Y(t, "title.offer"));
+		if (t) return cc("rings", mo(t, "title.offer"));
 		let n = o.value;
-		tc(n ? "unread" : "calm", n ? G("title.unread", { count: n }) : G("title.calm"));
+		cc(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -860,10 +900,10 @@ function oc(e) {
 		r.abort(), t.stop();
 	};
 }
-function sc(e) {
+function hc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = Y(e, "notify.offer");
+	let i = mo(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -875,13 +915,13 @@ function sc(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var cc = [
+var gc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function lc(e) {
+function _c(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -889,89 +929,89 @@ function lc(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? G(t[e]) : e;
+	return Object.hasOwn(t, e) ? J(t[e]) : e;
 }
-var uc = () => x.value?.reasons.length ? x.value.reasons : cc;
-function dc({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? G("own.ready") : G("own.notReady")}${!i && n?.reason && !r ? `: ${lc(n.reason)}` : ""}`;
-	return L("header", { children: [
-		L("span", {
+var el = () => L.value?.reasons.length ? L.value.reasons : gc;
+function tl({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!i && n?.reason && !r ? `: ${_c(n.reason)}` : ""}`;
+	return w("header", { children: [
+		w("span", {
 			class: "own",
-			children: [L(M, {
+			children: [w(K, {
 				id: "ready",
 				small: !0,
 				"aria-pressed": i,
-				title: G(i ? "own.rest" : "own.go"),
+				title: J(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					ac(), e.go(i ? "not_ready" : "ready");
+					pc(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [L("span", { class: `dot ${i && a ? "on" : ""}` }), L("span", {
+				children: [w("span", { class: `dot ${i && a ? "on" : ""}` }), w("span", {
 					class: "cut",
-					children: a || !n ? L("b", { children: o }) : G("own.unsure", { state: o })
+					children: a || !n ? w("b", { children: o }) : J("own.unsure", { state: o })
 				})]
-			}), L(it, {
-				label: G("own.menu"),
-				icon: rt,
-				children: [L(M, {
+			}), w(nn, {
+				label: J("own.menu"),
+				icon: ar,
+				children: [w(K, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: G("own.ready")
-				}), uc().map((t) => L(M, {
+					children: J("own.ready")
+				}), el().map((t) => w(K, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						G("own.notReady"),
+						J("own.notReady"),
 						": ",
-						lc(t)
+						_c(t)
 					]
 				}, t))]
 			})]
 		}),
-		L("span", { class: "grow" }),
-		L(M, {
+		w("span", { class: "grow" }),
+		w(K, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: rr,
+			icon: l,
 			onClick: t,
-			children: [L("span", {
+			children: [w("span", {
 				class: "unseen",
-				children: G("commands.title")
-			}), L("kbd", { children: J("commands") })]
+				children: J("commands.title")
+			}), w("kbd", { children: Y("commands") })]
 		})
 	] });
 }
-function fc({ desk: e }) {
+function nl({ desk: e }) {
 	let { state: t, reason: n } = e.own.value ?? {};
-	return t !== "not_ready" || n !== "no_answer" ? null : L("div", {
+	return t !== "not_ready" || n !== "no_answer" ? null : w("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [L("p", { children: G("own.noAnswer") }), L(M, {
+		children: [w("p", { children: J("own.noAnswer") }), w(K, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
-			children: G("own.go")
+			children: J("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var pc = "agent ", mc = "queue ", hc = "step ";
-function gc(e) {
-	let { value: t } = x;
+var rl = "agent ", il = "queue ", al = "step ";
+function ol(e) {
+	let { value: t } = L;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: mc + e,
-		label: U(e),
-		group: G("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== P.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: pc + e,
+		value: il + e,
+		label: y(e),
+		group: J("transfer.queue")
+	})), r = t.agents.filter(({ agent: e }) => e !== H.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: rl + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(U).join(", ")].filter(Boolean).join(" · "),
-		group: G("transfer.colleague")
-	})), i = (tt(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: hc + e,
+		hint: [t && t !== e && e, n.map(y).join(", ")].filter(Boolean).join(" · "),
+		group: J("transfer.colleague")
+	})), i = (tr(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: al + e,
 		label: t,
-		group: G("transfer.step")
+		group: J("transfer.step")
 	}));
 	return [
 		...n,
@@ -979,23 +1019,23 @@ function gc(e) {
 		...r
 	];
 }
-var _c = "transfer";
-function el({ one: e }) {
-	let t = A(""), n = A(""), r = e.draft("transfer"), i = A(!0), a = gc(e.facts.value.service), o = a.some(({ value: e }) => e.startsWith(hc)), c = (o) => {
-		let s = new FormData(o), c = String(s.get("target") ?? "").trim(), l = ia(a, c) ?? a.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
-		if (a.length && !l) {
-			let e = a.map(({ label: e }) => R(e)).slice(0, 8);
-			n.value = G("transfer.unknown", {
-				name: R(c),
+var sl = "transfer";
+function cl({ one: e }) {
+	let t = P(""), n = P(""), r = e.draft("transfer"), i = P(!0), o = ol(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(al)), c = (a) => {
+		let s = new FormData(a), c = String(s.get("target") ?? "").trim(), l = ca(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+		if (o.length && !l) {
+			let e = o.map(({ label: e }) => h(e)).slice(0, 8);
+			n.value = J("transfer.unknown", {
+				name: h(c),
 				names: e.join(", ")
 			});
 			return;
 		}
 		let u = function(e, t) {
-			return e.startsWith(hc) ? {
+			return e.startsWith(al) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(pc) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+			} : e.startsWith(rl) ? { agent: e.slice(6) } : { queue: e.slice(6) };
 		}(l?.value ?? `${s.get("kind")} ${c}`, i.value);
 		e.forget("transfer"), r.value.trim() && e.model.thread.post({
 			op: "note",
@@ -1003,79 +1043,79 @@ function el({ one: e }) {
 		}), e.model.thread.post({
 			op: "transfer",
 			...u
-		}), r.value = "", t.value = "", n.value = "", o.closest("[popover]")?.hidePopover();
+		}), r.value = "", t.value = "", n.value = "", a.closest("[popover]")?.hidePopover();
 	};
-	return L(it, {
-		id: _c,
-		label: G("transfer.go"),
-		icon: s,
+	return w(nn, {
+		id: sl,
+		label: J("transfer.go"),
+		icon: ce,
 		worded: !0,
 		form: !0,
-		children: L("form", {
+		children: w("form", {
 			class: "transfer",
 			onSubmit: (e) => {
 				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				!x.value && L(m, {
-					label: G("transfer.kind"),
+				!L.value && w(a, {
+					label: J("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: G("transfer.queue")
+						label: J("transfer.queue")
 					}, {
 						value: "agent",
-						label: G("transfer.colleague")
+						label: J("transfer.colleague")
 					}]
 				}),
-				L(ua, {
+				w(ha, {
 					name: "target",
-					label: G(o ? "transfer.toOrStep" : x.value ? "transfer.to" : "transfer.name"),
-					choices: a,
+					label: J(s ? "transfer.toOrStep" : L.value ? "transfer.to" : "transfer.name"),
+					choices: o,
 					text: t.value,
 					onText: (e) => {
 						t.value = e, n.value = "";
 					},
 					trouble: n.value
 				}),
-				ia(a, t.value)?.value.startsWith(hc) && L("label", {
+				ca(o, t.value)?.value.startsWith(al) && w("label", {
 					class: "row",
-					children: [L("input", {
+					children: [w("input", {
 						type: "checkbox",
 						checked: i.value,
 						onChange: ({ currentTarget: e }) => i.value = e.checked
-					}), G("transfer.return")]
+					}), J("transfer.return")]
 				}),
-				L(m, {
-					label: G("transfer.note"),
+				w(a, {
+					label: J("transfer.note"),
 					name: "word",
 					lines: 2,
 					value: r.value,
 					onInput: ({ currentTarget: e }) => r.value = e.value
 				}),
-				L(M, {
+				w(K, {
 					type: "submit",
 					primary: !0,
-					children: G("transfer.go")
+					children: J("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var tl = "finish";
-function nl({ one: e, hidden: t }) {
-	let { service: n, disposition: r } = e.facts.value, i = A(""), o = function(e) {
-		return (x.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var ll = "finish";
+function ul({ one: e, hidden: t }) {
+	let { service: n, disposition: r } = e.facts.value, i = P(""), o = function(e) {
+		return (L.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: a(e)
+			label: k(e)
 		}));
 	}(n), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ia(o, n);
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ca(o, n);
 		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => R(e)).slice(0, 8);
-			i.value = G("finish.unknown", {
-				name: R(n),
+			let e = o.map(({ label: e }) => h(e)).slice(0, 8);
+			i.value = J("finish.unknown", {
+				name: h(n),
 				names: e.join(", ")
 			});
 			return;
@@ -1088,41 +1128,41 @@ function nl({ one: e, hidden: t }) {
 			...s ? { note: s } : {}
 		});
 	};
-	return L("section", {
+	return w("section", {
 		hidden: t,
-		children: [L("h2", { children: G("finish.title") }), L("form", {
-			id: tl,
+		children: [w("h2", { children: J("finish.title") }), w("form", {
+			id: ll,
 			class: "conclude",
 			onSubmit: (e) => {
 				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				L(ua, {
+				w(ha, {
 					name: "disposition",
-					label: G("finish.result"),
+					label: J("finish.result"),
 					choices: o,
 					text: s.value,
-					hint: r && a(r),
+					hint: r && k(r),
 					onText: (e) => {
 						s.value = e, i.value = "";
 					},
 					trouble: i.value
 				}),
-				L(m, {
-					label: G("finish.note"),
+				w(a, {
+					label: J("finish.note"),
 					name: "note",
 					lines: 2,
 					value: c.value,
 					onInput: ({ currentTarget: e }) => c.value = e.value
 				}),
-				L(M, {
+				w(K, {
 					type: "submit",
-					icon: nt,
+					icon: at,
 					disabled: l,
 					children: [
-						l ? f("talk.sending") : G("finish.go"),
+						l ? te("talk.sending") : J("finish.go"),
 						" ",
-						L("kbd", { children: J("finish") })
+						w("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -1130,10 +1170,10 @@ function nl({ one: e, hidden: t }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function rl(e, { consult: t, mode: n, agent: r }) {
+function dl(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: G(`colleague.${e}Whom`, { name: j(r) }),
+		label: J(`colleague.${e}Whom`, { name: j(r) }),
 		run: t
 	});
 	return [
@@ -1152,237 +1192,237 @@ function rl(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function il({ one: e, consult: t }) {
+function fl({ one: e, consult: t }) {
 	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return L("div", {
+	return w("div", {
 		class: "colleague-actions",
 		role: "group",
 		"aria-label": j(t.agent),
-		children: rl(e, t).map(({ name: e, label: t, run: r }) => L(M, {
+		children: dl(e, t).map(({ name: e, label: t, run: r }) => w(K, {
 			small: !0,
 			title: t,
 			disabled: n,
 			onClick: r,
-			children: G(`colleague.${e}`)
+			children: J(`colleague.${e}`)
 		}, e))
 	});
 }
-function al({ one: e, consult: { consult: t, mode: n, target: r } }) {
-	let i = aa(r);
-	return L("li", { children: [
-		L(te, { icon: z }),
-		L("span", {
+function pl({ one: e, consult: { consult: t, mode: n, target: r } }) {
+	let i = la(r);
+	return w("li", { children: [
+		w(pe, { icon: M }),
+		w("span", {
 			class: "grow cut",
 			children: i
 		}),
-		L("span", {
+		w("span", {
 			class: "small-text soft",
-			children: G(`people.invited.${n}`)
+			children: J(`people.invited.${n}`)
 		}),
-		X(e.facts.value) && L(M, {
+		X(e.facts.value) && w(K, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("colleague.cancelWhom", { name: i }),
+			"aria-label": J("colleague.cancelWhom", { name: i }),
 			onClick: () => e.request({
 				op: "end_consult",
 				consult: t
 			}),
-			children: G("notes.later")
+			children: J("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var ol = 10;
-function sl(e) {
-	let t = x.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var ml = 10;
+function hl(e) {
+	let t = L.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function cl({ desk: e }) {
-	let t = sl(e);
-	return L(B, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = G("pull.title", { queue: U(n) });
-		return L("section", {
+function gl({ desk: e }) {
+	let n = hl(e);
+	return w(t, { children: [...new Set(n.map(({ queue: e }) => e ?? ""))].sort().map((t) => {
+		let r = n.filter((e) => e.queue === t), i = J("pull.title", { queue: y(t) });
+		return w("section", {
 			"aria-label": i,
-			children: [L("h2", { children: [
-				L("b", { children: i }),
+			children: [w("h2", { children: [
+				w("b", { children: i }),
 				" ",
 				r.length,
 				" ",
-				r.length > 1 && L("span", { children: G("list.longest") })
-			] }), L("ul", { children: r.slice(0, ol).map((t) => L(ll, {
+				r.length > 1 && w("span", { children: J("list.longest") })
+			] }), w("ul", { children: r.slice(0, ml).map((t) => w(_l, {
 				desk: e,
 				row: t
 			}, t.session)) })]
-		}, n);
+		}, t);
 	}) });
 }
-function ll({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
-	let o = K(n);
-	return L("li", {
+function _l({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
+	let o = U(n, t);
+	return w("li", {
 		class: "takeable",
-		children: [L("div", {
+		children: [w("div", {
 			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				L(z, {}),
-				L("span", {
+				w(M, {}),
+				w("span", {
 					class: "name",
 					children: [
-						L("b", {
+						w("b", {
 							class: "cut",
 							dir: "auto",
 							children: o
 						}),
-						L(W, {
+						w(q, {
 							channel: a,
 							bare: !0
 						}),
-						i && L("span", {
+						i && w("span", {
 							class: "overdue",
-							children: G("line.overdue")
+							children: J("line.overdue")
 						})
 					]
 				}),
-				L("span", {
+				w("span", {
 					class: "time",
-					children: V(k(r))
+					children: G(A(r))
 				})
 			]
-		}), L(M, {
+		}), w(K, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("pull.takeWhom", { name: o }),
+			"aria-label": J("pull.takeWhom", { name: o }),
 			disabled: e.pulling.value.has(t),
 			onClick: () => void e.pull(t),
-			children: G("pull.take")
+			children: J("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var ul = ({ state: e }) => e === "signed_out";
-function dl(e, { unit: t, here: n }, r) {
+var eu = ({ state: e }) => e === "signed_out";
+function tu(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !ul(e)).map(fl),
+		...a.filter((e) => !eu(e)).map(nu),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: U(e),
-				hint: G("transfer.queue"),
+				label: y(e),
+				hint: J("transfer.queue"),
 				target: { queue: e },
-				status: G("invite.available", { count: n }),
+				status: J("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(ul).map(fl)
+		...a.filter(eu).map(nu)
 	];
 }
-function fl(e) {
+function nu(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [_e(r), i.map(U).join(", ")].filter(Boolean).join(" · "),
+		hint: [st(r), i.map(y).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: pl(e),
-		disabled: ul(e)
+		status: ru(e),
+		disabled: eu(e)
 	};
 }
-function pl({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? G("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${G(e === "ready" ? "own.ready" : "own.notReady")} · ${G("invite.load", {
+function ru({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? J("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${J(e === "ready" ? "own.ready" : "own.notReady")} · ${J("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function ml(e) {
-	return e.code === "not_signed_in" ? G("invite.notSignedIn") : e.code === "at_capacity" ? G("invite.atCapacity") : o(e);
+function iu(e) {
+	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : W(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var hl = ["consult", "conference"], gl = 50, _l = 3e3;
-function eu({ one: e, onClose: t }) {
-	let n = A(""), r = A(""), i = A("consult"), a = e.draft("invite"), { busy: o, error: s, run: c } = ar(ml);
-	T(() => {
-		ue();
-		let e = setInterval(ue, _l);
+var au = ["consult", "conference"], ou = 50, su = 3e3;
+function cu({ one: e, onClose: t }) {
+	let n = P(""), r = P(""), i = P("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = he(iu);
+	N(() => {
+		tt();
+		let e = setInterval(tt, su);
 		return () => clearInterval(e);
 	}, []);
-	let l = e.facts.value, u = sa(dl(x.value, l, P.value?.agent ?? ""), n.value).slice(0, gl), f = u.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? f[0] : void 0), h = async ({ target: n }) => {
+	let d = e.facts.value, f = da(tu(L.value, d, H.value?.agent ?? ""), n.value).slice(0, ou), m = f.filter(({ disabled: e }) => !e), g = m.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? m[0] : void 0), _ = async ({ target: n }) => {
 		let r = {
-			id: ft(),
+			id: V(),
 			...n,
 			mode: i.value,
-			...a.value.trim() ? { note: a.value.trim() } : {}
+			...o.value.trim() ? { note: o.value.trim() } : {}
 		};
-		await c(() => ce("POST /v1/sessions/{session}/consults", {
+		await l(() => cn("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
-		})) && (a.value = "", t());
+		})) && (o.value = "", t());
 	};
-	return L(me, {
-		title: G("invite.long"),
-		action: G("invite.go"),
-		disabled: !p || o.value,
-		error: s.value,
-		onSubmit: () => p && void h(p),
+	return w(p, {
+		title: J("invite.long"),
+		action: J("invite.go"),
+		disabled: !g || s.value,
+		error: c.value,
+		onSubmit: () => g && void _(g),
 		onClose: t,
 		children: [
-			L(m, {
-				label: G("invite.find"),
+			w(a, {
+				label: J("invite.find"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => n.value = e.value
 			}),
-			L("fieldset", {
+			w("fieldset", {
 				class: "options",
-				children: [L("legend", {
+				children: [w("legend", {
 					class: "unseen",
-					children: G("invite.whom")
-				}), L("div", {
+					children: J("invite.whom")
+				}), w("div", {
 					class: "scrolls",
-					children: [u.map((e) => L(d, {
+					children: [f.map((e) => w(u, {
 						name: "invitee",
 						value: e.value,
-						checked: e === p,
+						checked: e === g,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
 						onSelect: () => r.value = e.value,
 						children: e.label
-					}, e.value)), u.length === 0 && L("p", {
+					}, e.value)), f.length === 0 && w("p", {
 						class: "soft",
-						children: mn("choose.none")
+						children: ur("choose.none")
 					})]
 				})]
 			}),
-			L("fieldset", {
+			w("fieldset", {
 				class: "options",
-				children: [L("legend", { children: G("invite.mode") }), hl.map((e) => L(d, {
+				children: [w("legend", { children: J("invite.mode") }), au.map((t) => w(u, {
 					name: "mode",
-					value: e,
-					checked: i.value === e,
-					detail: G(`invite.${e}Hint`, { name: R(K(l.nick)) }),
-					onSelect: () => i.value = e,
-					children: G(`invite.${e}`)
-				}, e))]
+					value: t,
+					checked: i.value === t,
+					detail: J(`invite.${t}Hint`, { name: h(e.name) }),
+					onSelect: () => i.value = t,
+					children: J(`invite.${t}`)
+				}, t))]
 			}),
-			L(m, {
-				label: G("invite.note"),
+			w(a, {
+				label: J("invite.note"),
 				lines: 2,
-				value: a.value,
-				onInput: ({ currentTarget: e }) => a.value = e.value
+				value: o.value,
+				onInput: ({ currentTarget: e }) => o.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/presets.ts
-var tu = 36e5, nu = 8, ru = 720 * tu;
-function iu(e) {
-	let t = new Date(e + 2 * tu - 1).setMinutes(0, 0, 0), n = (t) => {
+var lu = 36e5, uu = 8, du = 720 * lu;
+function fu(e) {
+	let t = new Date(e + 2 * lu - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(nu, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(uu, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -1390,101 +1430,101 @@ function iu(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var au = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var pu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function ou({ one: e }) {
+function mu({ one: e }) {
 	let t = e.isPending("park");
-	return L("section", {
+	return w("section", {
 		class: "park",
-		"aria-label": G("park.go"),
-		children: [L("p", {
+		"aria-label": J("park.go"),
+		children: [w("p", {
 			class: "small-text soft",
-			children: G("park.hint")
-		}), L("div", {
+			children: J("park.hint")
+		}), w("div", {
 			class: "row",
-			children: [iu(I.value).slice(0, 2).map((n, r) => L(M, {
+			children: [fu(C.value).slice(0, 2).map((n, r) => w(K, {
 				small: !0,
 				class: "grow",
 				disabled: t,
-				"aria-label": G("park.until", { due: F(n, I.value) }),
+				"aria-label": J("park.until", { due: F(n, C.value) }),
 				onClick: () => e.park({ due: new Date(n).toISOString() }),
-				children: F(n, I.value)
-			}, r)), L(M, {
+				children: F(n, C.value)
+			}, r)), w(K, {
 				small: !0,
-				icon: g,
-				iconLabel: G("park.options"),
+				icon: er,
+				iconLabel: J("park.options"),
 				onClick: () => e.dialog.value = "park"
 			})]
 		})]
 	});
 }
-function su({ one: e, onClose: t }) {
-	let n = H(() => ct.now(), []), r = (tt(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, i = A(au(n + r)), a = e.draft("park"), o = hn.value.map(({ workbin: e }) => ({
+function hu({ one: e, onClose: t }) {
+	let r = v(() => en.now(), []), i = (tr(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, o = P(pu(r + i)), s = e.draft("park"), c = n.value.map(({ workbin: e }) => ({
 		value: e,
-		label: E(e)
+		label: fe(e)
 	}));
-	return L(me, {
-		title: G("park.long"),
-		action: G("park.go"),
+	return w(p, {
+		title: J("park.long"),
+		action: J("park.go"),
 		onSubmit: (n) => {
-			let [r, o] = [String(n.get("workbin") ?? ""), a.value.trim()];
+			let [r, i] = [String(n.get("workbin") ?? ""), s.value.trim()];
 			e.park({
-				due: new Date(i.value).toISOString(),
+				due: new Date(o.value).toISOString(),
 				on_due: n.get("on_due"),
 				...r ? { workbin: r } : {},
-				...o ? { note: o } : {}
+				...i ? { note: i } : {}
 			}), t();
 		},
 		onClose: t,
 		children: [
-			L(m, {
-				label: G("park.due"),
+			w(a, {
+				label: J("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: au(n + 6e4),
-				max: au(n + ru),
-				value: i.value,
-				onInput: ({ currentTarget: e }) => i.value = e.value
+				min: pu(r + 6e4),
+				max: pu(r + du),
+				value: o.value,
+				onInput: ({ currentTarget: e }) => o.value = e.value
 			}),
-			L("div", {
+			w("div", {
 				class: "row presets",
-				children: iu(n).map((e, t) => L(M, {
+				children: fu(r).map((e, t) => w(K, {
 					small: !0,
-					onClick: () => i.value = au(e),
-					children: F(e, n)
+					onClick: () => o.value = pu(e),
+					children: F(e, r)
 				}, t))
 			}),
-			o.length > 0 && L(m, {
-				label: G("park.workbin"),
+			c.length > 0 && w(a, {
+				label: J("park.workbin"),
 				name: "workbin",
-				choices: o
+				choices: c
 			}),
-			L(m, {
-				label: G("park.onDue"),
+			w(a, {
+				label: J("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: G("park.route")
+					label: J("park.route")
 				}, {
 					value: "close",
-					label: G("park.close")
+					label: J("park.close")
 				}]
 			}),
-			L(m, {
-				label: G("park.note"),
+			w(a, {
+				label: J("park.note"),
 				lines: 2,
-				value: a.value,
-				onInput: ({ currentTarget: e }) => a.value = e.value
+				value: s.value,
+				onInput: ({ currentTarget: e }) => s.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/Thread.tsx
-var cu = 5;
-async function lu(e, t) {
+var gu = 5;
+async function _u(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < cu && (i === 0 || r); i += 1) {
-		let i = await w("GET /v1/threads/{thread}", {
+	for (let i = 0; i < gu && (i === 0 || r); i += 1) {
+		let i = await z("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1496,178 +1536,178 @@ async function lu(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function uu({ one: e, thread: t }) {
-	let { data: n } = de(() => lu(t, e.session), e.session);
-	return n.value?.length ? L("nav", {
+function ed({ one: e, thread: t }) {
+	let { data: n } = s(() => _u(t, e.session), e.session);
+	return n.value?.length ? w("nav", {
 		class: "thread row",
-		"aria-label": G("thread.title"),
-		children: [L("span", {
+		"aria-label": J("thread.title"),
+		children: [w("span", {
 			class: "small-text soft",
-			children: G("thread.title")
-		}), n.value.map((t) => L(M, {
+			children: J("thread.title")
+		}), n.value.map((t) => w(K, {
 			bare: !0,
 			small: !0,
 			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 			onClick: () => e.past.value = t,
 			children: [
-				or(t.started),
+				d(t.started),
 				" ",
-				fe(t.started)
+				se(t.started)
 			]
 		}, t.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function du({ desk: e, one: t, name: n, onFinish: r }) {
+function td({ desk: e, one: t, name: n, onFinish: r }) {
 	let { phase: i } = t.facts.value;
-	return i === "taking" ? L("p", {
+	return i === "taking" ? w("p", {
 		class: "done",
-		children: G("done.taking", { name: R(n) })
-	}) : i === "wrap-up" ? L("div", {
+		children: J("done.taking", { name: h(n) })
+	}) : i === "wrap-up" ? w("div", {
 		class: "done row",
-		children: [L("span", {
+		children: [w("span", {
 			class: "grow",
-			children: G("done.file")
-		}), L(M, {
+			children: J("done.file")
+		}), w(K, {
 			primary: !0,
 			class: "fold",
 			onClick: r,
-			children: G("finish.go")
+			children: J("finish.go")
 		})]
-	}) : L(fu, {
+	}) : w(nd, {
 		desk: e,
 		one: t
 	});
 }
-function fu({ desk: e, one: { session: t, facts: n } }) {
-	let { disposition: r, parked: i, nick: o } = n.value, s = e.workbins.find(t)?.unread, c = r ? G("done.as", { result: R(a(r)) }) : G("done.done"), l = _(null);
-	T(() => {
-		document.activeElement === document.body && l.current?.querySelector("button")?.focus();
+function nd({ desk: e, one: { session: t, facts: n } }) {
+	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? J("done.as", { result: h(k(r)) }) : J("done.done"), c = T(null);
+	N(() => {
+		document.activeElement === document.body && c.current?.querySelector("button")?.focus();
 	}, []);
-	let u = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return L("div", {
-		ref: l,
+	let l = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return w("div", {
+		ref: c,
 		class: "done row",
 		children: [
-			L("span", {
+			w("span", {
 				class: "grow",
-				children: i ? G("done.parked", { due: F(i.due) }) : s ? G("workbin.wrote", { name: R(K(o)) }) : c
+				children: i ? J("done.parked", { due: F(i.due) }) : o ? J("workbin.wrote", { name: h(U(a, t)) }) : s
 			}),
-			u && L(M, {
+			l && w(K, {
 				primary: !0,
-				onClick: () => e.choose(u.session),
-				children: G("done.next", { name: R(K(u.facts.value.nick)) })
+				onClick: () => e.choose(l.session),
+				children: J("done.next", { name: h(l.name) })
 			}),
-			L(M, {
+			w(K, {
 				onClick: () => e.close(t),
-				children: G("done.close")
+				children: J("done.close")
 			}),
-			(i || s) && L(M, {
+			(i || o) && w(K, {
 				disabled: e.pulling.value.has(t),
 				onClick: () => void e.pull(t),
-				children: G("workbin.resume")
+				children: J("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var pu = (e, t) => {
+var rd = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : da(e, t);
-		case "concluded": return e.agent === P.value?.agent ? null : da(e, t);
-		case "disposition": return da({
+		case "joined": return e.party.role === "customer" ? null : ga(e, t);
+		case "concluded": return e.agent === H.value?.agent ? null : ga(e, t);
+		case "disposition": return ga({
 			...e,
-			code: a(e.code)
+			code: k(e.code)
 		}, t);
-		default: return da(e, t);
+		default: return ga(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function mu({ one: e, isServing: t }) {
-	return L(it, {
-		label: G("more.title"),
-		icon: tr,
-		children: [t && L(M, {
+function id({ one: e, isServing: t }) {
+	return w(nn, {
+		label: J("more.title"),
+		icon: sn,
+		children: [t && w(K, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: G("more.close")
-		}), L(M, {
+			children: J("more.close")
+		}), w(K, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: G(t ? "more.leave" : "more.leaveCoaching")
+			children: J(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function hu({ one: e, past: t }) {
-	return L(B, { children: [L("p", {
+function ad({ one: e, past: n }) {
+	return w(t, { children: [w("p", {
 		class: "notice quiet",
-		children: [L("span", {
+		children: [w("span", {
 			class: "grow",
-			children: G("past.title", {
-				service: v(t.service),
-				day: tn(t.started)
+			children: J("past.title", {
+				service: E(n.service),
+				day: lr(n.started)
 			})
-		}), L(M, {
+		}), w(K, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: G("past.back")
+			children: J("past.back")
 		})]
-	}), L(gu, {
-		session: t.session,
+	}), w(od, {
+		session: n.session,
 		through: e.session
-	}, t.session)] });
+	}, n.session)] });
 }
-function gu({ session: e, through: t }) {
-	let n = A(null), r = A("");
-	return T(() => (fa(e, t).then((e) => n.value = e, (e) => r.value = e instanceof un ? o(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? L(ri, {
+function od({ session: e, through: t }) {
+	let n = P(null), r = P("");
+	return N(() => (_a(e, t).then((e) => n.value = e, (e) => r.value = e instanceof gt ? W(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? w(ci, {
 		model: n.value,
-		describe: pu
-	}) : L("p", {
+		describe: rd
+	}) : w("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || G("past.loads")
+		children: r.value || J("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var _u = (e) => JSON.parse(e);
-function ed({ name: e }) {
-	return L("p", {
+var sd = (e) => JSON.parse(e);
+function cd({ name: e }) {
+	return w("p", {
 		class: "row grow",
-		children: [L(dn, {}), L("span", {
+		children: [w(ir, {}), w("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function td({ file: e }) {
-	return e.value ? L("div", {
+function ld({ file: t }) {
+	return t.value ? w("div", {
 		class: "row attached",
-		children: [L(ed, { name: _u(e.value)[1] }), L(M, {
+		children: [w(cd, { name: sd(t.value)[1] }), w(K, {
 			bare: !0,
 			small: !0,
-			iconLabel: G("responses.noFile"),
-			icon: S,
-			onClick: () => e.value = ""
+			iconLabel: J("responses.noFile"),
+			icon: e,
+			onClick: () => t.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var nd = {
+var ud = {
 	choices: 5,
 	letters: 24
 };
-function rd(e, t) {
+function dd(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= nd.choices && n.every((e) => e.length <= nd.letters) ? "quick_replies" : "list",
+		type: n.length <= ud.choices && n.every((e) => e.length <= ud.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1675,51 +1715,51 @@ function rd(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function id({ shown: e, lines: t, isOpen: n }) {
-	let r = rd(e.value, t.value);
-	return !r && !n.value ? null : L("div", {
+function fd({ shown: t, lines: n, isOpen: r }) {
+	let i = dd(t.value, n.value);
+	return !i && !r.value ? null : w("div", {
 		class: "beside",
-		children: [e.value && r ? L(ga, { content: r }) : L("textarea", {
+		children: [t.value && i ? w(ro, { content: i }) : w("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": G("choices.lines"),
-			placeholder: G("choices.lines"),
-			value: t.value,
+			"aria-label": J("choices.lines"),
+			placeholder: J("choices.lines"),
+			value: n.value,
 			ref: (e) => {
-				e && !t.peek() && e.focus();
+				e && !n.peek() && e.focus();
 			},
 			onInput: ({ currentTarget: e }) => {
-				t.value = e.value;
+				n.value = e.value;
 			}
-		}), L(M, {
+		}), w(K, {
 			bare: !0,
 			small: !0,
-			iconLabel: G("choices.drop"),
-			icon: S,
+			iconLabel: J("choices.drop"),
+			icon: e,
 			onClick: () => {
-				e.value = "", t.value = "", n.value = !1;
+				t.value = "", n.value = "", r.value = !1;
 			}
 		})]
 	});
 }
 // src/desk/responses/Responses.tsx
-var ad = "responses";
-function od({ finder: e, customer: t, channel: n, onTake: r }) {
-	let i = _(null), a = e.found.value, o = e.at.value;
-	if (T(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
+var pd = "responses";
+function md({ finder: e, customer: t, channel: n, onTake: r }) {
+	let i = T(null), a = e.found.value, o = e.at.value;
+	if (N(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
 	let s = a[o];
-	return L("div", {
+	return w("div", {
 		class: "responses",
-		children: [L("div", {
-			id: ad,
+		children: [w("div", {
+			id: pd,
 			ref: i,
 			role: "listbox",
-			"aria-label": G("responses.title"),
+			"aria-label": J("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => L("div", {
-				id: `${ad}-${n}`,
+			children: [a.map((t, n) => w("div", {
+				id: `${pd}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
@@ -1727,76 +1767,76 @@ function od({ finder: e, customer: t, channel: n, onTake: r }) {
 				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: r,
-				children: [L("b", {
+				children: [w("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), L("span", {
+				}), w("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && L("p", {
+			}, t.name)), !a.length && w("p", {
 				class: "soft",
-				children: G("responses.none")
+				children: J("responses.none")
 			})]
-		}), s && L(sd, {
+		}), s && w(hd, {
 			one: s,
 			customer: t,
 			channel: n
 		})]
 	});
 }
-function sd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
-	let a = i?.capabilities && si(e, t, i.capabilities);
-	return L("div", {
+function hd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+	let a = i?.capabilities && di(e, t, i.capabilities);
+	return w("div", {
 		class: "preview",
 		children: [
-			L("p", {
+			w("p", {
 				class: "small-text soft",
-				children: G("responses.seen", { name: r })
+				children: J("responses.seen", { name: r })
 			}),
-			!a && L("div", {
+			!a && w("div", {
 				class: "message mine last",
-				children: L("div", {
+				children: w("div", {
 					class: "what",
 					children: [
-						L(ha, {
-							text: t ? ea(e, t) : e,
+						w(no, {
+							text: t ? aa(e, t) : e,
 							markdown: !i
 						}),
-						t && L(ga, { content: t }),
-						n && L(ed, { name: n })
+						t && w(ro, { content: t }),
+						n && w(cd, { name: n })
 					]
 				})
 			}),
-			i && L(lr, {
+			i && w(fi, {
 				channel: i,
 				text: e,
 				content: t,
 				hasFile: !!n
 			}),
-			L("p", {
+			w("p", {
 				class: "small-text soft how",
 				children: [
-					L("kbd", { children: "↑" }),
+					w("kbd", { children: "↑" }),
 					" ",
-					L("kbd", { children: "↓" }),
+					w("kbd", { children: "↓" }),
 					" ",
-					G("commands.choose"),
+					J("commands.choose"),
 					" ",
-					L("kbd", { children: "Enter" }),
+					w("kbd", { children: "Enter" }),
 					" ",
-					G("responses.take")
+					J("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var cd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ld = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ud = class {
+var gd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, _d = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ef = class {
 	constructor(e) {
-		this.found = N(null), this.at = N(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
+		this.found = R(null), this.at = R(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1809,7 +1849,7 @@ var cd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ld = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await w("GET /v1/responses", { query: {
+		let { responses: t } = await z("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1817,26 +1857,26 @@ var cd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ld = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function dd(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = H(() => new ud(e), [e]), o = i ? cd(t.value) : null;
-	return T(() => a.look(o), [a, o]), H(() => {
+function tf(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = v(() => new ef(e), [e]), o = i ? gd(t.value) : null;
+	return N(() => a.look(o), [a, o]), v(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(cd(t.peek()));
+			e = !0, a.look(gd(t.peek()));
 			let i = await a.take();
-			i && (t.value = ld(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = _d(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || cd(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || gd(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (na(n)) e ? o = !0 : s();
+				else if (ra(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1850,215 +1890,215 @@ function dd(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function fd({ desk: e, one: t, name: n, channel: r }) {
-	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = R(n), l = A(!1), u = t.draft(o), [d, p, m] = [
-		t.draft("content"),
-		t.draft("choices"),
-		t.draft("file")
-	], { finder: h, take: g, onKey: v } = dd(t.session, {
-		text: u,
-		shown: d,
-		file: m,
-		isOn: !s
-	}), y = h.found.value, b = t.draft("quote"), x = _r(r), C = s ? null : x, w = r?.templates.length && !s ? () => t.dialog.value = "template" : void 0, T = s ? void 0 : rd(d.value, p.value), E = t.canPark && !s && !C, ee = _(!1), D = () => {
-		ee.current = !0, document.querySelector("#write")?.form?.requestSubmit(), ee.current = !1;
+function nf({ desk: n, one: r, name: i, channel: a }) {
+	let { audience: o } = r.facts.value, s = o !== "all", c = s ? "staff" : r.to.value, l = c === "staff", u = h(i), d = P(!1), f = r.draft(c), [p, m, g] = [
+		r.draft("content"),
+		r.draft("choices"),
+		r.draft("file")
+	], { finder: _, take: v, onKey: y } = tf(r.session, {
+		text: f,
+		shown: p,
+		file: g,
+		isOn: !l
+	}), b = _.found.value, x = r.draft("quote"), S = ii(a), C = l ? null : S, E = a?.templates.length && !l ? () => r.dialog.value = "template" : void 0, D = l ? void 0 : dd(p.value, m.value), O = r.canPark && !l && !C, k = T(!1), A = () => {
+		k.current = !0, document.querySelector("#write")?.form?.requestSubmit(), k.current = !1;
 	};
-	return ge(() => {
-		a && (t.to.value = t.draft("staff").value ? "staff" : "all");
-	}, [a, u.value]), L("div", {
+	return ot(() => {
+		s && (r.to.value = r.draft("staff").value ? "staff" : "all");
+	}, [s, f.value]), w("div", {
 		class: "writes",
 		children: [
-			C && L(mr, {
+			C && w(pr, {
 				obstacle: C,
-				onTemplate: w
+				onTemplate: E
 			}),
-			y && L(od, {
-				finder: h,
-				customer: c,
-				channel: r,
-				onTake: () => void g()
+			b && w(md, {
+				finder: _,
+				customer: u,
+				channel: a,
+				onTake: () => void v()
 			}),
-			L(ma, {
+			w(ia, {
 				id: "write",
-				class: s ? "whispers" : "",
-				draft: u,
-				onKey: (e) => v(e) ? !0 : C && na(e) ? (e.preventDefault(), !0) : !E || e.isComposing || ao(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), D(), !0),
-				list: y?.length ? {
-					id: ad,
-					row: `${ad}-${h.at.value}`
+				class: l ? "whispers" : "",
+				draft: f,
+				onKey: (e) => y(e) ? !0 : C && ra(e) ? (e.preventDefault(), !0) : !O || e.isComposing || fo(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), A(), !0),
+				list: b?.length ? {
+					id: pd,
+					row: `${pd}-${_.at.value}`
 				} : void 0,
 				disabled: C === "optedOut",
-				focus: e.wantsToWrite,
-				hint: s ? G("write.whisperHint", { name: c }) : f("write.hint"),
+				focus: n.wantsToWrite,
+				hint: l ? J("write.whisperHint", { name: u }) : te("write.hint"),
 				onSend: (e) => {
-					t.fresh.value = void 0;
-					let n = b.value && !s ? { reply_to: Number(b.value) } : {}, r = t.model.send(function(e, t) {
-						return !t || !["quick_replies", "list"].includes(t.type) || ea(e, t) !== e ? e : `${e}
-${_i(t.items.map(({ title: e = "" }) => e))}`;
-					}(e, T), {
-						audience: o,
-						...n,
-						...T ? { content: T } : {}
+					r.fresh.value = void 0;
+					let t = x.value && !l ? { reply_to: Number(x.value) } : {}, n = r.model.send(function(e, t) {
+						return !t || !["quick_replies", "list"].includes(t.type) || aa(e, t) !== e ? e : `${e}
+${fa(t.items.map(({ title: e = "" }) => e))}`;
+					}(e, D), {
+						audience: c,
+						...t,
+						...D ? { content: D } : {}
 					});
-					s || (m.value && t.model.files?.addFromResponse(..._u(m.value)), ee.current && t.parkAfter(r), b.value = "", m.value = "", d.value = "", p.value = "", l.value = !1);
+					l || (g.value && r.model.files?.addFromResponse(...sd(g.value)), k.current && r.parkAfter(n), x.value = "", g.value = "", p.value = "", m.value = "", d.value = !1);
 				},
-				onTyping: (n) => {
-					s || e.socket.send({
+				onTyping: (e) => {
+					l || n.socket.send({
 						op: "typing",
-						session: t.session,
-						on: n
+						session: r.session,
+						on: e
 					});
 				},
-				before: L(B, { children: [L("div", {
+				before: w(t, { children: [w("div", {
 					class: "row",
 					children: [
-						L("fieldset", {
+						w("fieldset", {
 							class: "switch",
 							children: [
-								L("legend", {
+								w("legend", {
 									class: "unseen",
-									children: G("write.to")
+									children: J("write.to")
 								}),
-								!a && L(pd, {
-									one: t,
+								!s && w(rf, {
+									one: r,
 									to: "all",
-									label: G("write.toCustomer", { name: c })
+									label: J("write.toCustomer", { name: u })
 								}),
-								L(pd, {
-									one: t,
+								w(rf, {
+									one: r,
 									to: "staff",
-									label: G("write.toColleagues"),
-									isOnly: a
+									label: J("write.toColleagues"),
+									isOnly: s
 								})
 							]
 						}),
-						L("span", { class: "grow" }),
-						s && L("span", {
+						w("span", { class: "grow" }),
+						l && w("span", {
 							class: "small-text soft cut",
-							children: G("write.unseen", { name: c })
+							children: J("write.unseen", { name: u })
 						})
 					]
-				}), b.value && !s && L("div", {
+				}), x.value && !l && w("div", {
 					class: "row quoting",
-					children: [L(ti, {
-						model: t.model,
-						seq: Number(b.value)
-					}), L(M, {
+					children: [w(oi, {
+						model: r.model,
+						seq: Number(x.value)
+					}), w(K, {
 						bare: !0,
 						small: !0,
-						icon: S,
-						iconLabel: ai("quote.drop"),
-						onClick: () => b.value = ""
+						icon: e,
+						iconLabel: hr("quote.drop"),
+						onClick: () => x.value = ""
 					})]
 				})] }),
-				after: L(B, { children: [
-					!s && L(id, {
-						shown: d,
-						lines: p,
-						isOpen: l
+				after: w(t, { children: [
+					!l && w(fd, {
+						shown: p,
+						lines: m,
+						isOpen: d
 					}),
-					!s && L(td, { file: m }),
-					r && !s && !C && L(B, { children: [L(lr, {
-						channel: r,
-						text: u.value,
-						content: T,
-						hasFile: m.value !== ""
-					}), L(pr, {
-						channel: r,
-						text: u.value,
-						content: T
+					!l && w(ld, { file: g }),
+					a && !l && !C && w(t, { children: [w(fi, {
+						channel: a,
+						text: f.value,
+						content: D,
+						hasFile: g.value !== ""
+					}), w(ui, {
+						channel: a,
+						text: f.value,
+						content: D
 					})] }),
-					L("div", {
+					w("div", {
 						class: "row",
 						children: [
-							!C && L(pa, {
-								model: t.model,
-								audience: o,
+							!C && w(eo, {
+								model: r.model,
+								audience: c,
 								low: !0
 							}),
-							!s && C !== "optedOut" && L(B, { children: [L(M, {
+							!l && C !== "optedOut" && w(t, { children: [w(K, {
 								bare: !0,
 								small: !0,
-								icon: ut,
+								icon: _e,
 								onClick: () => {
-									y || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									b || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: G("responses.open")
-							}), L(M, {
+								children: J("responses.open")
+							}), w(K, {
 								bare: !0,
 								small: !0,
-								iconLabel: G("choices.open"),
-								icon: pt,
-								"aria-pressed": l.value,
-								onClick: () => l.value = !l.value
+								iconLabel: J("choices.open"),
+								icon: _n,
+								"aria-pressed": d.value,
+								onClick: () => d.value = !d.value
 							})] }),
-							w && !C && L(M, {
+							E && !C && w(K, {
 								bare: !0,
 								small: !0,
-								icon: dn,
-								iconLabel: ai("template.title"),
-								onClick: w
+								icon: ir,
+								iconLabel: hr("template.title"),
+								onClick: E
 							}),
-							L("span", {
+							w("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !a && !E && !C && G(s ? "write.back" : "write.how", { key: J("whisper") })
+								children: !s && !O && !C && J(l ? "write.back" : "write.how", { key: Y("whisper") })
 							}),
-							E && L(M, {
+							O && w(K, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: J("sendAndPark"),
-								onClick: D,
-								children: L("span", {
+								title: Y("sendAndPark"),
+								onClick: A,
+								children: w("span", {
 									class: "cut",
-									children: G("park.send")
+									children: J("park.send")
 								})
 							}),
-							L(M, {
+							w(K, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
 								disabled: C !== null,
 								children: [
-									s ? G("write.whisper") : f("write.send"),
+									l ? J("write.whisper") : te("write.send"),
 									" ",
-									L(cr, { mirror: !0 })
+									w(sr, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			r && t.dialog.value === "template" && L(hr, {
-				templates: r.templates,
-				onSend: (e) => t.model.thread.post({
+			a && r.dialog.value === "template" && w(ni, {
+				templates: a.templates,
+				onSend: (e) => r.model.thread.post({
 					op: "send",
 					...e
 				}),
-				onClose: () => t.dialog.value = null
+				onClose: () => r.dialog.value = null
 			})
 		]
 	});
 }
-function pd({ one: e, to: t, label: n, isOnly: r }) {
-	return L("label", { children: [
-		L("input", {
+function rf({ one: e, to: t, label: n, isOnly: r }) {
+	return w("label", { children: [
+		w("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && L(er, { size: "small" }),
-		L("span", {
+		t === "staff" && w(gn, { size: "small" }),
+		w("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var md = {
+var af = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2069,413 +2109,420 @@ var md = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, hd = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ml(e) : o(e);
-function gd(e) {
-	let t = md[e.frame.op];
-	return gr(e) ?? (t ? G(t) : e.frame.op);
+}, of = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? iu(e) : W(e);
+function sf(e) {
+	let t = af[e.frame.op];
+	return ri(e) ?? (t ? J(t) : e.frame.op);
 }
-var _d = "conversation-tags";
-function ef({ desk: e, one: t, onList: n, onPerson: r }) {
-	let { model: i } = t, { nick: a, service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d } = t.facts.value, f = ni(i), p = c === "open" && d === "all", m = (e) => {
+var cf = "conversation-tags";
+function lf({ desk: e, one: t, onList: n, onPerson: r }) {
+	let { model: a } = t, { service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d, data: f } = t.facts.value, p = si(a), m = c === "open" && d === "all", h = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, h = K(a), g = X(t.facts.value), _ = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && v(o), s && U(s)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return L("section", {
+	}, { name: g } = t, _ = X(t.facts.value), v = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && E(o), s && y(s)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return w("section", {
 		class: "sheet",
-		"aria-label": G("sheet.title", { name: h }),
+		"aria-label": J("sheet.title", { name: g }),
 		children: [
-			L("header", { children: [
-				n && L(M, {
+			w("header", { children: [
+				n && w(K, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": G("sheet.back", { count: b }),
+					"aria-label": J("sheet.back", { count: b }),
 					onClick: n,
 					children: [
-						L(ot, { class: "back-arrow" }),
+						w(ge, { class: "back-arrow" }),
 						" ",
 						b || ""
 					]
 				}),
-				L("h2", {
+				w("h2", {
 					class: "cut",
 					dir: "auto",
-					children: h
+					children: g
 				}),
-				L(W, { channel: t.facts.value.channel }),
-				L("span", {
+				w(q, { channel: t.facts.value.channel }),
+				pn(f) && w("span", {
+					class: "left-message",
+					children: J("sheet.leftMessage")
+				}),
+				w("span", {
 					class: "soft cut grow",
 					children: x.join(", ")
 				}),
-				g && O() && L(M, {
+				_ && S() && w(K, {
 					bare: !0,
 					small: !0,
-					icon: y,
-					title: G("invite.long"),
+					icon: nt,
+					title: J("invite.long"),
 					onClick: () => t.dialog.value = "invite",
-					children: L("span", {
+					children: w("span", {
 						class: "word extra",
-						children: G("invite.go")
+						children: J("invite.go")
 					})
 				}),
-				g && L(el, { one: t }),
-				t.canPark && L(M, {
+				_ && w(cl, { one: t }),
+				t.canPark && w(K, {
 					bare: !0,
 					small: !0,
-					icon: ir,
-					title: G("park.long"),
+					icon: B,
+					title: J("park.long"),
 					onClick: () => t.dialog.value = "park",
-					children: L("span", {
+					children: w("span", {
 						class: "word extra",
-						children: G("park.go")
+						children: J("park.go")
 					})
 				}),
-				c === "open" && l && L(M, {
+				c === "open" && l && w(K, {
 					small: !0,
 					onClick: () => t.leave(),
-					children: G(`colleague.leave.${l}`)
+					children: J(`colleague.leave.${l}`)
 				}),
-				c === "open" && !l && L(mu, {
+				c === "open" && !l && w(id, {
 					one: t,
-					isServing: g
+					isServing: _
 				}),
-				L(M, {
+				w(K, {
 					small: !0,
 					class: "fold",
-					icon: he,
+					icon: i,
 					onClick: r,
-					children: G("person.title")
+					children: J("person.title")
 				})
 			] }),
-			L(tf, { one: t }),
-			u && L(uu, {
+			w(uf, { one: t }),
+			u && w(ed, {
 				one: t,
 				thread: u
 			}),
-			t.past.value ? L(hu, {
+			t.past.value ? w(ad, {
 				one: t,
 				past: t.past.value
-			}) : L(ri, {
-				model: i,
-				describe: pu,
-				canWrite: p,
-				onQuote: p && f?.capabilities?.quotes ? m : void 0,
+			}) : w(ci, {
+				model: a,
+				describe: rd,
+				canWrite: m,
+				onQuote: m && p?.capabilities?.quotes ? h : void 0,
 				unread: t.fresh.value,
 				children: [
-					L(ca, { model: i }),
-					L(oa, {
-						model: i,
-						explain: hd,
-						describeWrite: gd,
+					w(pa, { model: a }),
+					w(ua, {
+						model: a,
+						explain: of,
+						describeWrite: sf,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => L(rf, {
+						actions: (e) => w(ff, {
 							one: t,
 							entry: e
 						})
 					}),
-					L(ra, { model: i })
+					w(sa, { model: a })
 				]
 			}),
-			L(af, { one: t }),
-			c === "open" ? L(fd, {
+			w(pf, { one: t }),
+			c === "open" ? w(nf, {
 				desk: e,
 				one: t,
-				name: h,
-				channel: f
-			}) : L(du, {
+				name: g,
+				channel: p
+			}) : w(td, {
 				desk: e,
 				one: t,
-				name: h,
+				name: g,
 				onFinish: r
 			}),
-			g && t.dialog.value === "invite" && L(eu, {
+			_ && t.dialog.value === "invite" && w(cu, {
 				one: t,
-				onClose: _
+				onClose: v
 			}),
-			g && t.dialog.value === "park" && L(su, {
+			_ && t.dialog.value === "park" && w(hu, {
 				one: t,
-				onClose: _
+				onClose: v
 			})
 		]
 	});
 }
-function tf({ one: e }) {
+function uf({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return L(la, {
-		id: _d,
-		label: G("tags.title"),
-		addLabel: G("tags.add"),
+	return w(ma, {
+		id: cf,
+		label: J("tags.title"),
+		addLabel: J("tags.add"),
 		tags: t,
-		available: re(n),
+		available: me(n),
 		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var nf = [
+var df = [
 	410,
 	413,
 	422
 ];
-function rf({ one: e, entry: t }) {
+function ff({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !nf.includes(a?.status ?? 0) ? L(M, {
+	return i.op === "send" ? n === "refused" && !df.includes(a?.status ?? 0) ? w(K, {
 		small: !0,
 		onClick: () => e.model.resend(t),
-		children: G("pending.again")
-	}) : n !== "sending" || r ? null : L(M, {
+		children: J("pending.again")
+	}) : n !== "sending" || r ? null : w(K, {
 		bare: !0,
 		small: !0,
 		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: G("pending.back")
+		children: J("pending.back")
 	}) : null;
 }
-function af({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - I.value) / 1e3) : 0;
-	return an.value ? n === "open" ? uo(e.facts.value) ? L("p", {
+function pf({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: i, email: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - C.value) / 1e3) : 0;
+	return le.value ? n === "open" ? es(e.facts.value) ? w("p", {
 		class: "notice overdue",
-		children: [L(oe, {}), G("sheet.overdue", { name: R(K(a)) })]
-	}) : t ? L("p", {
+		children: [w(ae, {}), J("sheet.overdue", { name: h(e.name) })]
+	}) : t ? w("p", {
 		class: "notice",
-		children: G("sheet.closes", { time: V(o) })
-	}) : r.get(i)?.away ? L("p", {
+		children: J("sheet.closes", { time: G(o) })
+	}) : r.get(i)?.away ? w("p", {
 		class: "notice quiet",
-		children: [L(er, {}), G("sheet.away", { name: R(K(a)) })]
-	}) : null : null : L("p", {
+		children: [w(a ? mn : gn, {}), J(a ? "sheet.awayEmail" : "sheet.away", {
+			name: h(e.name),
+			email: h(a?.address ?? "")
+		})]
+	}) : null : null : w("p", {
 		class: "notice",
 		role: "status",
-		children: [L(ht, {}), L("span", { children: [
-			L("b", { children: G("lost.since", { time: ln(ie.value) }) }),
+		children: [w(an, {}), w("span", { children: [
+			w("b", { children: J("lost.since", { time: pt(re.value) }) }),
 			" ",
-			G("lost.writeOn")
+			J("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function of(e) {
-	let { value: t } = e.facts, n = X(t) && O(), r = (t.phase === "open" || t.phase === "wrap-up") && re(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function mf(e) {
+	let { value: t } = e.facts, n = X(t) && S(), r = (t.phase === "open" || t.phase === "wrap-up") && me(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: G("invite.long"),
-			icon: y,
+			label: J("invite.long"),
+			icon: nt,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: G("park.long"),
-			icon: ir,
+			label: J("park.long"),
+			icon: B,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: G("tags.add"),
-			icon: pe,
+			label: J("tags.add"),
+			icon: f,
 			key: "tag",
-			run: () => nr("conversation-tags")
+			run: () => ct("conversation-tags")
 		},
-		...i.flatMap((t) => rl(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => dl(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: _t
+			icon: lt
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function sf(e) {
+function hf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: G(t, { name: K(i) }),
+		label: J(t, { name: U(i, r) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", ir)), ...sl(e).map(n("pull.takeWhom", z))];
+	return [...t.map(n("workbin.resumeWhom", B)), ...hl(e).map(n("pull.takeWhom", M))];
 }
 // src/desk/commands/commands.ts
-var cf = () => document.getElementById("write")?.focus();
-function lf(e, t) {
+var gf = () => document.getElementById("write")?.focus();
+function _f(e, t) {
 	return [
-		...uf(e, t),
-		...df(e, t),
-		...ff(e),
+		...ep(e, t),
+		...tp(e, t),
+		...np(e),
 		...function(e) {
 			let t = {
 				name: "",
 				identifiers: []
 			};
-			return !O() || fr(x.value?.channels, t).length === 0 ? [] : [{
+			return !S() || _r(L.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: ai("new.title"),
-				icon: et,
+				label: hr("new.title"),
+				icon: D,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...sf(e)
+		...hf(e)
 	];
 }
-function uf(e, t) {
-	let { value: n } = e.current;
-	if (!n) return [];
-	let { phase: r } = n.facts.value, i = X(n.facts.value);
+function ep(t, n) {
+	let { value: r } = t.current;
+	if (!r) return [];
+	let { phase: a } = r.facts.value, o = X(r.facts.value);
 	return [
-		i && {
+		o && {
 			group: "here",
-			label: G("transfer.long"),
-			icon: s,
+			label: J("transfer.long"),
+			icon: ce,
 			key: "transfer",
-			run: () => nr("transfer")
+			run: () => ct("transfer")
 		},
-		i && {
+		o && {
 			group: "here",
-			label: G("write.toColleagues"),
-			icon: er,
+			label: J("write.toColleagues"),
+			icon: gn,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), cf();
-			}(e)
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), gf();
+			}(t)
 		},
-		(i || r === "wrap-up") && {
+		(o || a === "wrap-up") && {
 			group: "here",
-			label: G("finish.long"),
-			icon: nt,
+			label: J("finish.long"),
+			icon: at,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${tl} [name="disposition"]`), n = document.getElementById(tl)?.contains(document.activeElement);
-				n ? document.querySelector(`#${tl}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
-			}(t)
+				let t = document.querySelector(`#${ll} [name="disposition"]`), n = document.getElementById(ll)?.contains(document.activeElement);
+				n ? document.querySelector(`#${ll}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+			}(n)
 		},
-		...of(n),
-		i && {
+		...mf(r),
+		o && {
 			group: "here",
-			label: G("more.close"),
-			icon: S,
-			run: () => n.model.thread.post({ op: "close" })
+			label: J("more.close"),
+			icon: e,
+			run: () => r.model.thread.post({ op: "close" })
 		},
-		r === "open" && {
+		a === "open" && {
 			group: "here",
-			label: G(i ? "more.leave" : "more.leaveCoaching"),
-			icon: ee,
-			run: () => n.leave()
+			label: J(o ? "more.leave" : "more.leaveCoaching"),
+			icon: b,
+			run: () => r.leave()
 		},
 		{
 			group: "here",
-			label: G("person.long"),
-			icon: he,
+			label: J("person.long"),
+			icon: i,
 			key: "person",
-			run: () => t.showPerson()
+			run: () => n.showPerson()
 		},
-		r === "done" && {
+		a === "done" && {
 			group: "here",
-			label: G("done.close"),
-			icon: S,
-			run: () => e.close(n.session)
+			label: J("done.close"),
+			icon: e,
+			run: () => t.close(r.session)
 		}
 	].filter((e) => e !== !1);
 }
-function df(t, n) {
-	let [r] = t.offers.value, i = K(r?.nick);
+function tp(t, n) {
+	let [r] = t.offers.value, i = r ? U(r.nick, r.session) : "";
 	return [
 		r !== void 0 && {
 			group: "self",
-			label: G("offer.acceptWhom", { name: i }),
-			icon: nt,
+			label: J("offer.acceptWhom", { name: i }),
+			icon: at,
 			key: "accept",
 			run: () => t.accept(r)
 		},
 		r !== void 0 && {
 			group: "self",
-			label: G("offer.declineWhom", { name: i }),
-			icon: S,
+			label: J("offer.declineWhom", { name: i }),
+			icon: e,
 			key: "decline",
 			run: () => t.decline(r)
 		},
 		{
 			group: "self",
-			label: G("own.toggle"),
-			icon: z,
+			label: J("own.toggle"),
+			icon: M,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(t)
 		},
-		...uc().map((e) => ({
+		...el().map((e) => ({
 			group: "self",
-			label: `${G("own.notReady")}: ${lc(e)}`,
-			icon: z,
+			label: `${J("own.notReady")}: ${_c(e)}`,
+			icon: M,
 			run: () => void t.go("not_ready", e)
 		})),
-		...Object.keys(Q).filter((e) => e !== $.value).map((e) => ({
+		...Object.keys(fc).filter((e) => e !== Q.value).map((e) => ({
 			group: "self",
-			label: G(`sound.${e}`),
-			icon: le,
+			label: J(`sound.${e}`),
+			icon: et,
 			run: () => function(e) {
-				$.value = e, ic.set("loudness", e), gs(Q[e]);
+				Q.value = e, dc.set("loudness", e), ac(fc[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: G("keys.title"),
-			icon: pt,
+			label: J("keys.title"),
+			icon: _n,
 			key: "keys",
 			run: n.showKeys
 		},
 		{
 			group: "self",
-			label: G("own.signOut"),
-			icon: cr,
-			run: () => void e()
+			label: J("own.signOut"),
+			icon: sr,
+			run: () => void dt()
 		}
 	].filter((e) => e !== !1);
 }
-function ff(e) {
+function np(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
 	}, n = [...e.conversations.value.values()].map((t) => {
-		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
+		let { last: n } = t.facts.value, r = n ? `, ${n.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${K(n)}${i}`,
-			icon: on,
+			label: `${t.name}${r}`,
+			icon: de,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: G("keys.next"),
-			icon: rt,
+			label: J("keys.next"),
+			icon: ar,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: G("keys.previous"),
-			icon: p,
+			label: J("keys.previous"),
+			icon: un,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function pf({ name: e, nth: t }, n, r) {
+function rp({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: cf,
-		part: mf
+		write: gf,
+		part: ip
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = lf(n, r).find(({ key: t }) => t === e);
+	let a = _f(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function mf() {
+function ip() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2485,7 +2532,7 @@ function mf() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var hf = {
+var ap = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2505,11 +2552,11 @@ var hf = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function gf(e) {
-	return e === "park" || e === "sendAndPark" ? x.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? re().length > 0 : e !== "invite" || O();
+function op(e) {
+	return e === "park" || e === "sendAndPark" ? L.value?.services.some(it) ?? !1 : e === "tag" ? me().length > 0 : e !== "invite" || S();
 }
-function _f({ onClose: e }) {
-	let t = A(null), n = A(""), r = (e, r) => {
+function sp({ onClose: e }) {
+	let t = P(null), n = P(""), r = (e, r) => {
 		if (t.value !== r || [
 			"Control",
 			"Alt",
@@ -2518,84 +2565,84 @@ function _f({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : io(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && no(r, i) ? "" : G(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : uo(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		n.value = a && co(r, i) ? "" : J(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return L(c, {
-		label: G("keys.title"),
+	return w(oe, {
+		label: J("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			L("h2", { children: G("keys.title") }),
-			L("dl", { children: Object.keys(q).filter(gf).map((e) => L("div", { children: [L("dt", { children: G(hf[e]) }), L("dd", { children: _a.includes(e) ? L("kbd", { children: J(e) }) : L("button", {
+			w("h2", { children: J("keys.title") }),
+			w("dl", { children: Object.keys(io).filter(op).map((e) => w("div", { children: [w("dt", { children: J(ap[e]) }), w("dd", { children: ao.includes(e) ? w("kbd", { children: Y(e) }) : w("button", {
 				type: "button",
-				"aria-label": G("keys.change", {
-					command: G(hf[e]),
-					key: J(e)
+				"aria-label": J("keys.change", {
+					command: J(ap[e]),
+					key: Y(e)
 				}),
 				onClick: () => t.value = e,
 				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: L("kbd", { children: t.value === e ? G("keys.press") : J(e) })
+				children: w("kbd", { children: t.value === e ? J("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			L("p", {
+			w("p", {
 				class: "trouble",
 				role: "alert",
 				children: n.value
 			}),
-			L("div", {
+			w("div", {
 				class: "row",
-				children: [L("span", {
+				children: [w("span", {
 					class: "grow small-text soft",
-					children: G("keys.how")
-				}), L(M, {
+					children: J("keys.how")
+				}), w(K, {
 					onClick: e,
-					children: G("keys.close")
+					children: J("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var ep = [
+var cp = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], tp = {
+], lp = {
 	all: 8,
 	found: 12
 };
-function np(e, t) {
-	let n = mt(t).split(/\s+/).filter(Boolean);
+function up(e, t) {
+	let n = _t(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = mt(e).split(/[^\p{L}\p{N}]+/u);
+		let t = _t(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function rp({ all: e, customer: t, onContact: n, onClose: r }) {
-	let i = A(""), a = A(0), o = _(null), { contacts: s } = fi(O() ? i.value : ""), l = s.map((e) => ({
+function dp({ all: e, customer: t, onContact: n, onClose: r }) {
+	let i = P(""), a = P(0), o = T(null), { contacts: s } = _i(S() ? i.value : ""), c = s.map((e) => ({
 		group: "contacts",
-		label: mi(e),
-		detail: hi(e),
-		icon: _t,
+		label: ta(e),
+		detail: na(e),
+		icon: lt,
 		run: () => n(e)
-	})), u = [...np(e, i.value), ...l], d = G(O() ? "commands.findContacts" : "commands.find"), f = ep.map((e) => ({
+	})), u = [...up(e, i.value), ...c], d = J(S() ? "commands.findContacts" : "commands.find"), f = cp.map((e) => ({
 		group: e,
-		rows: u.filter((t) => t.group === e).slice(0, i.value ? tp.found : tp.all)
+		rows: u.filter((t) => t.group === e).slice(0, i.value ? lp.found : lp.all)
 	})).filter(({ rows: e }) => e.length), p = f.flatMap((e) => e.rows), m = (e) => {
 		e && (r(), setTimeout(e.run));
 	};
-	return T(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), L(c, {
-		label: G("commands.title"),
+	return N(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), w(oe, {
+		label: J("commands.title"),
 		class: "palette",
 		onClose: r,
 		children: [
-			L("div", {
+			w("div", {
 				class: "ask",
 				children: [
-					L(rr, {}),
-					L("input", {
+					w(l, {}),
+					w("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
@@ -2617,25 +2664,25 @@ function rp({ all: e, customer: t, onContact: n, onClose: r }) {
 							e.preventDefault();
 						}
 					}),
-					L("kbd", { children: "Esc" })
+					w("kbd", { children: "Esc" })
 				]
 			}),
-			L("div", {
+			w("div", {
 				id: "commands",
 				ref: o,
 				role: "listbox",
-				"aria-label": G("commands.title"),
+				"aria-label": J("commands.title"),
 				class: "found",
-				children: [f.map(({ group: e, rows: n }) => L("div", {
+				children: [f.map(({ group: e, rows: n }) => w("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [L("p", {
+					children: [w("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? G("commands.here", { name: t }) : G(`commands.${e}`)
+						children: e === "here" ? J("commands.here", { name: t }) : J(`commands.${e}`)
 					}), n.map((e) => {
 						let t = p.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
-						return L("div", {
+						return w("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
@@ -2644,251 +2691,251 @@ function rp({ all: e, customer: t, onContact: n, onClose: r }) {
 							onPointerMove: () => a.value = t,
 							onClick: () => m(e),
 							children: [
-								L(n, {}),
-								L("span", {
+								w(n, {}),
+								w("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										i,
 										" ",
-										o && L("span", {
+										o && w("span", {
 											class: "soft small-text",
 											children: o
 										})
 									]
 								}),
-								r && L("kbd", { children: J(r) })
+								r && w("kbd", { children: Y(r) })
 							]
 						}, t);
 					})]
-				}, e)), p.length === 0 && L("p", {
+				}, e)), p.length === 0 && w("p", {
 					class: "group",
-					children: G("commands.none")
+					children: J("commands.none")
 				})]
 			}),
-			L("p", {
+			w("p", {
 				class: "how",
-				children: [L("span", { children: [
-					L("kbd", { children: "↑" }),
+				children: [w("span", { children: [
+					w("kbd", { children: "↑" }),
 					" ",
-					L("kbd", { children: "↓" }),
+					w("kbd", { children: "↓" }),
 					" ",
-					G("commands.choose")
-				] }), L("span", { children: [
-					L("kbd", { children: "Enter" }),
+					J("commands.choose")
+				] }), w("span", { children: [
+					w("kbd", { children: "Enter" }),
 					" ",
-					G("commands.do")
+					J("commands.do")
 				] })]
 			})
 		]
 	});
 }
 // src/desk/sheet/NewMessage.tsx
-function ip({ desk: e }) {
+function fp({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? L(dr, {
+	return t ? w(gr, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function ap({ desk: e }) {
-	return e.trouble.value ? L("p", {
+function pp({ desk: t }) {
+	return t.trouble.value ? w("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, L(M, {
+		children: [t.trouble.value, w(K, {
 			bare: !0,
 			small: !0,
-			icon: S,
-			iconLabel: G("trouble.close"),
-			onClick: () => e.trouble.value = ""
+			icon: e,
+			iconLabel: J("trouble.close"),
+			onClick: () => t.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function op({ one: e }) {
-	let { nick: t, contact: n, data: r } = e.facts.value, i = K(t), a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return L("section", {
+function mp({ one: e }) {
+	let { nick: t, contact: n, data: r } = e.facts.value, { name: i } = e, a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return w("section", {
 		class: "contact-section",
-		children: [L("div", {
+		children: [w("div", {
 			class: "row who",
-			children: [L(te, {
+			children: [w(pe, {
 				name: i,
 				class: "big"
-			}), L("div", {
+			}), w("div", {
 				class: "grow",
-				children: [L("h2", {
+				children: [w("h2", {
 					dir: "auto",
 					children: i
-				}), L(sp, { facts: e.facts.value })]
+				}), w(hp, { facts: e.facts.value })]
 			})]
-		}), L("dl", {
+		}), w("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => L(di, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => w(gi, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function sp({ facts: { identity: e, link: t } }) {
+function hp({ facts: { identity: e, link: t } }) {
 	let n = e !== "" || t?.verified;
-	return L("p", {
+	return w("p", {
 		class: "small-text soft row",
-		children: [n ? L(u, {
+		children: [n ? w(ne, {
 			size: "small",
 			class: "proved"
-		}) : L(he, { size: "small" }), L("span", {
+		}) : w(i, { size: "small" }), w("span", {
 			class: "cut",
-			children: e ? G("person.proved", { identity: R(e) }) : G(n ? "person.verified" : "person.said")
+			children: e ? J("person.proved", { identity: h(e) }) : J(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function cp({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = ui(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = de(async () => h ? ur(d) : null, `${d} ${h}`), _ = g.value?.address, v = _ ? [{
+function gp({ desk: e, one: n }) {
+	let { link: r, nick: i, unit: a, contact: o, data: c, phase: l, channel: u, invitedAs: f, isClosed: p } = n.facts.value, { session: m } = n, h = hi(r?.contact_id ?? m, m, r?.seq), g = r?.previous, { value: _ } = h.profile.data, v = u !== "" && !_ && !!h.profile.problem.value, { data: y } = s(async () => v ? mr(m) : null, `${m} ${v}`), b = y.value?.address, x = b ? [{
 		kind: "channel",
-		scope: c,
-		value: _,
+		scope: u,
+		value: b,
 		verified: !1
-	}] : [], y = {
-		name: m?.attributes.name ?? r,
-		identifiers: m?.identifiers ?? v,
-		channel: c
+	}] : [], S = {
+		name: _?.attributes.name ?? i,
+		identifiers: _?.identifiers ?? x,
+		channel: u
 	};
-	return L(li, {
-		contact: f,
+	return w(mi, {
+		contact: h,
 		conversation: {
-			session: d,
-			name: K(r),
-			unit: i,
-			attributes: a,
+			session: m,
+			name: n.name,
+			unit: a,
+			attributes: o,
 			revision: JSON.stringify([
-				n?.seq,
-				f.profile.data.value?.version,
-				o
+				r?.seq,
+				h.profile.data.value?.version,
+				c
 			])
 		},
-		status: L(sp, { facts: t.facts.value }),
-		actions: L(B, { children: [L(ii, {
-			recipient: y,
+		status: w(hp, { facts: n.facts.value }),
+		actions: w(t, { children: [w(li, {
+			recipient: S,
 			onOpen: (t) => e.newMessage.value = t
-		}), !l && L(ei, {
-			session: d,
-			name: K(r),
-			isOnChannel: c !== "",
-			revision: u
+		}), !f && w(ai, {
+			session: m,
+			name: n.name,
+			isOnChannel: u !== "",
+			revision: p
 		})] }),
-		readOnly: s === "done",
-		selected: t.past.value?.session,
-		onOpen: (e) => t.past.value = e,
+		readOnly: l === "done",
+		selected: n.past.value?.session,
+		onOpen: (e) => n.past.value = e,
 		children: [
-			_ && L(di, {
+			b && w(gi, {
 				name: "channel",
-				value: _
+				value: b
 			}),
-			Object.entries(o).map(([e, t]) => L(di, {
+			Object.entries(c).map(([e, t]) => w(gi, {
 				name: e,
 				value: t
 			}, e)),
-			p && L(ci, {
-				label: G("person.previous"),
+			g && w(pi, {
+				label: J("person.previous"),
 				children: [
-					j(p.agent),
+					j(g.agent),
 					", ",
-					or(p.at)
+					d(g.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var lp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function up(e, t) {
-	let { records: n } = await w("GET /v1/records", { query: {
+var _p = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function em(e, t) {
+	let { records: n } = await z("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && lp(t, n));
+	return n.filter((n) => n.session !== e && _p(t, n));
 }
 // src/desk/side/Earlier.tsx
-var dp = 5;
-function fp({ one: e }) {
-	let t = A([]), n = A(!1), { session: r } = e;
-	if (ne(() => {
+var tm = 5;
+function nm({ one: e }) {
+	let t = P([]), n = P(!1), { session: r } = e;
+	if (dr(() => {
 		let { contact: n, identity: i } = e.facts.value;
-		!x.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || up(r, {
+		!L.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || em(r, {
 			contact: n,
 			identity: i
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, dp);
-	return L("section", { children: [
-		L("h2", { children: [
-			G("earlier.title"),
+	let i = n.value ? t.value : t.value.slice(0, tm);
+	return w("section", { children: [
+		w("h2", { children: [
+			J("earlier.title"),
 			" ",
-			L("span", {
+			w("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		L("ul", {
+		w("ul", {
 			class: "past",
-			children: i.map((t) => L("li", { children: L("button", {
+			children: i.map((t) => w("li", { children: w("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					L(on, { size: "small" }),
-					L("span", {
+					w(de, { size: "small" }),
+					w("span", {
 						class: "cut",
-						children: [v(t.service), t.disposition && a(t.disposition)].filter(Boolean).join(", ")
+						children: [E(t.service), t.disposition && k(t.disposition)].filter(Boolean).join(", ")
 					}),
-					L("time", {
+					w("time", {
 						dateTime: t.started,
-						children: tn(t.started)
+						children: lr(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && L(M, {
+		i.length < t.value.length && w(K, {
 			bare: !0,
 			small: !0,
 			onClick: () => n.value = !0,
-			children: G("earlier.all", { count: t.value.length })
+			children: J("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var pp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? G("people.you") : n.party(e)?.nick || (t ? j(t) : "");
-function mp({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = A(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : L("section", { children: [
-		L("h2", { children: [G("notes.title"), a && !r.value && L(M, {
+var rm = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? j(t) : "");
+function im({ one: e }) {
+	let { notes: t, phase: n } = e.facts.value, r = P(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : w("section", { children: [
+		w("h2", { children: [J("notes.title"), a && !r.value && w(K, {
 			bare: !0,
 			small: !0,
-			icon: nn,
+			icon: mt,
 			onClick: () => r.value = !0,
-			children: G("notes.add")
+			children: J("notes.add")
 		})] }),
-		t.map((t) => L("div", {
+		t.map((t) => w("div", {
 			class: "saved-note",
-			children: [L(ha, {
+			children: [w(no, {
 				text: t.text,
 				markdown: !0
-			}), L("span", {
+			}), w("span", {
 				class: "small-text soft",
 				children: [
-					pp(t, e),
+					rm(t, e),
 					" ",
-					fe(t.at)
+					se(t.at)
 				]
 			})]
 		}, t.seq)),
-		r.value && L("form", {
+		r.value && w("form", {
 			class: "new-note",
 			onSubmit: (t) => {
 				t.preventDefault(), i.value.trim() && e.model.thread.post({
@@ -2896,268 +2943,456 @@ function mp({ one: e }) {
 					text: i.value.trim()
 				}), i.value = "", r.value = !1;
 			},
-			children: [L("textarea", {
+			children: [w("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": G("notes.text"),
+				"aria-label": J("notes.text"),
 				value: i.value,
 				ref: (e) => e?.focus(),
 				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), L("div", {
+			}), w("div", {
 				class: "row",
-				children: [L(M, {
+				children: [w(K, {
 					type: "submit",
 					small: !0,
-					children: G("notes.save")
-				}), L(M, {
+					children: J("notes.save")
+				}), w(K, {
 					bare: !0,
 					small: !0,
 					onClick: () => r.value = !1,
-					children: G("notes.later")
+					children: J("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function hp({ one: e }) {
-	let { here: t, me: n, consults: i } = e.facts.value, a = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return a.length === 0 ? null : L("section", { children: [L("h2", { children: G("people.title") }), L("ul", {
+function am({ one: e }) {
+	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
+	if (i.length === 0) return null;
+	let a = ({ role: t, nick: n }) => t === "customer" ? U(n, e.session) : n ?? "";
+	return w("section", { children: [w("h2", { children: J("people.title") }), w("ul", {
 		class: "people",
-		children: [a.map((t) => L("li", {
-			class: gp(t) ? "unseen-by-customer" : "",
+		children: [i.map((t) => w("li", {
+			class: om(t) ? "unseen-by-customer" : "",
 			children: [
-				L(te, {
-					name: t.nick ?? "",
+				w(pe, {
+					name: a(t),
 					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: r } : {}
+					...t.role === "bot" ? { icon: _ } : {}
 				}),
-				L("span", {
+				w("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? G("people.you") : K(t.nick)
+					children: t.party === n ? J("people.you") : a(t)
 				}),
-				L("span", {
+				w("span", {
 					class: "small-text soft",
-					children: _p(t, e)
+					children: sm(t, e)
 				}),
-				X(e.facts.value) && i.filter(({ agent: e }) => e === t.agent).map((t) => L(il, {
+				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => w(fl, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), i.filter(({ agent: e }) => !e).map((t) => L(al, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => w(pl, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var gp = ({ audience: e = "all" }) => e !== "all";
-function _p(e, t) {
-	if (e.away) return G("people.away");
-	if (t.model.typists.value.has(e.party)) return G("people.writes");
+var om = ({ audience: e = "all" }) => e !== "all";
+function sm(e, t) {
+	if (e.away) return J("people.away");
+	if (t.model.typists.value.has(e.party)) return J("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? G(`people.${n.mode}`) : e.audience === "supervisors" ? G("people.watches") : gp(e) ? G("people.coaches") : e.role === "customer" ? G("people.customer") : e.party === t.facts.value.me ? G("people.youAnswer") : G(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : om(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function em({ desk: e, one: t, isOpen: n, onClose: r }) {
-	let { phase: i, audience: a, invitedAs: o } = t.facts.value;
-	return L("aside", {
-		class: `side ${n ? "open" : ""}`,
-		"aria-label": G("person.title"),
+function cm({ desk: n, one: r, isOpen: i, onClose: a }) {
+	let { phase: o, audience: s, invitedAs: c } = r.facts.value;
+	return w("aside", {
+		class: `side ${i ? "open" : ""}`,
+		"aria-label": J("person.title"),
 		children: [
-			L(M, {
+			w(K, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: S,
-				iconLabel: G("person.close"),
-				onClick: r
+				icon: e,
+				iconLabel: J("person.close"),
+				onClick: a
 			}),
-			O() && i !== "taking" ? L(cp, {
-				desk: e,
-				one: t
-			}) : L(B, { children: [L(op, { one: t }), !O() && L(fp, { one: t }, t.session)] }),
-			L(mp, { one: t }),
-			L(hp, { one: t }),
-			a === "all" && !o && L(nl, {
-				one: t,
-				hidden: i === "done" || i === "taking"
+			S() && o !== "taking" ? w(gp, {
+				desk: n,
+				one: r
+			}) : w(t, { children: [w(mp, { one: r }), !S() && w(nm, { one: r }, r.session)] }),
+			w(im, { one: r }),
+			w(am, { one: r }),
+			s === "all" && !c && w(ul, {
+				one: r,
+				hidden: o === "done" || o === "taking"
 			}),
-			t.canPark && L(ou, { one: t })
+			r.canPark && w(mu, { one: r })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var tm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, nm = N(tm());
-addEventListener("hashchange", () => nm.value = tm());
-function rm({ desk: e, session: n }) {
-	T(() => t(() => e.socket.lastReceivedAt), [e]);
-	let r = A(!1), { value: i } = e.current, a = e.offers.value.find((e) => e.session === n);
-	return L("div", {
+var lm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, um = R(lm());
+addEventListener("hashchange", () => um.value = lm());
+function dm({ desk: e, session: t }) {
+	N(() => m(() => e.socket.lastReceivedAt), [e]);
+	let n = P(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
+	return w("div", {
 		class: "staff desk embedded",
 		children: [
-			L("main", { children: [i && !a ? L("div", {
+			w("main", { children: [r && !i ? w("div", {
 				class: "panel",
-				"data-phase": i.facts.value.phase,
-				"data-session": n,
-				children: [L(ef, {
+				"data-phase": r.facts.value.phase,
+				"data-session": t,
+				children: [w(lf, {
 					desk: e,
-					one: i,
-					onPerson: () => r.value = !r.value
-				}), L(em, {
+					one: r,
+					onPerson: () => n.value = !n.value
+				}), w(cm, {
 					desk: e,
-					one: i,
-					isOpen: r.value,
-					onClose: () => r.value = !1
+					one: r,
+					isOpen: n.value,
+					onClose: () => n.value = !1
 				})]
-			}) : L("section", {
+			}) : w("section", {
 				class: "sheet wide",
-				"aria-label": G("empty.title"),
-				children: L("div", {
+				"aria-label": J("empty.title"),
+				children: w("div", {
 					class: "empty",
-					children: a ? L("ul", {
-						"aria-label": G("offer.title"),
-						children: L(so, {
-							offer: a,
+					children: i ? w("ul", {
+						"aria-label": J("offer.title"),
+						children: w(ho, {
+							offer: i,
 							rings: !0,
-							onAccept: () => e.accept(a),
-							onDecline: () => e.decline(a)
+							onAccept: () => e.accept(i),
+							onDecline: () => e.decline(i)
 						})
-					}) : L("p", {
+					}) : w("p", {
 						role: "status",
-						children: G("embedded.notYours")
+						children: J("embedded.notYours")
 					})
 				})
-			}), L(ap, { desk: e })] }),
-			L(ip, { desk: e }),
-			L("footer", {
-				class: `status ${an.value ? "" : "lost"}`,
+			}), w(pp, { desk: e })] }),
+			w(fp, { desk: e }),
+			w("footer", {
+				class: `status ${le.value ? "" : "lost"}`,
 				children: [
-					L("h1", {
+					w("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					L("span", { class: "grow" }),
-					L(gn, { state: e.socket.state.value })
+					w("span", { class: "grow" }),
+					w(nr, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
+// src/desk/followUps/FollowUpSheet.tsx
+function fm(e) {
+	return e.code === "follow_up_resolved" ? J("followUp.gone") : e.code === "session_open" ? J("followUp.session_open") : W(e);
+}
+function pm({ via: e, obstacle: t }) {
+	return J(e === "template" ? "followUp.template" : t ? `followUp.${t}` : e === "email" ? "followUp.email" : "followUp.channel");
+}
+function mm({ desk: e, entry: t }) {
+	let { session: n, head: r, service: i } = t, a = U(t.nick, t.session), o = s(() => z("GET /v1/follow-ups/{session}", { path: { session: n } }), n, e.followUps.count.value), { value: c } = o.problem, l = c ? void 0 : o.data.value?.reach, u = Object.entries({
+		...r.contact,
+		...o.data.value?.data
+	});
+	return w("section", {
+		class: "sheet wide preview-sheet follow-up",
+		"aria-label": J("sheet.title", { name: a }),
+		children: [
+			w("header", { children: [
+				w("h2", {
+					class: "cut",
+					dir: "auto",
+					children: a
+				}),
+				w(q, { channel: r.channel }),
+				w("span", {
+					class: "soft cut grow",
+					children: E(i)
+				}),
+				w("span", {
+					class: "soft",
+					children: J(`followUp.${t.reason}`)
+				})
+			] }),
+			u.length > 0 && w("dl", {
+				class: "entered",
+				tabIndex: 0,
+				children: u.map(([e, t]) => w("div", { children: [w("dt", {
+					class: "soft",
+					children: rn(e.replace(/^customer\./, ""))
+				}), w("dd", {
+					dir: "auto",
+					children: t
+				})] }, e))
+			}),
+			w(od, { session: n }),
+			w(hm, {
+				desk: e,
+				session: n,
+				reach: l,
+				status: c ? fm(c.details) : ""
+			})
+		]
+	});
+}
+function hm({ desk: e, session: t, reach: n, status: r }) {
+	let { busy: i, error: o, run: s } = he(fm), c = oa(e.store, `session.${t}.follow-up`), l = T({
+		body: "",
+		key: ""
+	}), u = () => e.choose(e.near(0) ?? null, !1), d = () => {
+		c.value = "", e.followUps.remove(t);
+	}, f = (n) => {
+		n.preventDefault();
+		let r = new FormData(n.currentTarget), i = r.has("template") ? ei(r) : { text: c.value.trim() };
+		l.current.body !== JSON.stringify(i) && (l.current = {
+			body: JSON.stringify(i),
+			key: V()
+		});
+		let a = { "Idempotency-Key": l.current.key };
+		s(async () => {
+			let n = await z("POST /v1/follow-ups/{session}/reply", {
+				path: { session: t },
+				header: a,
+				body: i
+			});
+			d(), e.showAssigned(n.session);
+		});
+	}, p = async () => {
+		await z("POST /v1/follow-ups/{session}/dismiss", { path: { session: t } }), d(), u();
+	}, m = !!n && n.via !== "none";
+	return w("form", {
+		class: "done",
+		onSubmit: f,
+		children: [
+			w("p", {
+				role: "status",
+				children: n ? pm(n) : r
+			}),
+			n?.via === "template" && w(ti, { templates: n.templates }),
+			m && n.via !== "template" && w(a, {
+				label: J("followUp.text"),
+				lines: 3,
+				dir: "auto",
+				required: !0,
+				value: c.value,
+				onInput: ({ currentTarget: e }) => c.value = e.value
+			}),
+			o.value && o.value !== r && w("p", {
+				class: "trouble",
+				role: "alert",
+				children: o.value
+			}),
+			w("div", {
+				class: "row",
+				children: [
+					m && w(K, {
+						type: "submit",
+						primary: !0,
+						disabled: i.value,
+						children: J("followUp.send")
+					}),
+					n && w(K, {
+						disabled: i.value,
+						onClick: () => void s(p),
+						children: J("followUp.dismiss")
+					}),
+					w("span", { class: "grow" }),
+					w(K, {
+						onClick: u,
+						children: J("followUp.close")
+					})
+				]
+			})
+		]
+	});
+}
+// src/desk/followUps/FollowUpList.tsx
+function gm({ desk: e }) {
+	let { entries: t, count: n, hasMore: r } = e.followUps;
+	return t.value.length === 0 && !r.value ? null : w("section", {
+		class: "workbin",
+		"aria-label": J("followUp.title"),
+		children: [
+			w("h2", { children: [
+				w("b", { children: J("followUp.title") }),
+				" ",
+				n.value,
+				" ",
+				n.value > 1 && w("span", { children: J("followUp.order") })
+			] }),
+			w("ul", { children: t.value.map((t) => w(_m, {
+				desk: e,
+				entry: t
+			}, t.session)) }),
+			r.value && w(K, {
+				bare: !0,
+				small: !0,
+				class: "more",
+				onClick: () => e.followUps.showMore(),
+				children: J("workbin.more")
+			})
+		]
+	});
+}
+function _m({ desk: e, entry: t }) {
+	let n = e.preview.value?.session === t.session;
+	return w("li", { children: w("button", {
+		type: "button",
+		class: `line brief ${n ? "here" : ""}`,
+		"aria-current": n ? "true" : void 0,
+		onClick: () => e.showPreview(t),
+		children: [
+			w(B, {}),
+			w("span", {
+				class: "name",
+				children: [
+					w("b", {
+						class: "cut",
+						dir: "auto",
+						children: U(t.nick, t.session)
+					}),
+					t.reason === "undelivered" && w("span", {
+						class: "count",
+						children: J("followUp.undelivered")
+					}),
+					w(q, {
+						channel: t.head.channel,
+						bare: !0
+					})
+				]
+			}),
+			w("span", {
+				class: "time",
+				children: F(t.since, C.value)
+			})
+		]
+	}) });
+}
 // src/desk/parking/WorkbinLists.tsx
-function im({ desk: e }) {
-	let t = hn.value.filter(({ personal: e, own: t }) => e && !t);
-	return L(B, { children: [e.workbins.listings.value.map((t) => L(am, {
+function eh({ desk: e }) {
+	let r = n.value.filter(({ personal: e, own: t }) => e && !t);
+	return w(t, { children: [e.workbins.listings.value.map((t) => w(th, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && L("select", {
+	}, t.workbin)), r.length > 0 && w("select", {
 		class: "field colleague-workbin",
-		"aria-label": G("workbin.colleague"),
+		"aria-label": J("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [L("option", {
+		children: [w("option", {
 			value: "",
-			children: G("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => L("option", {
+			children: J("workbin.colleague")
+		}), r.map(({ workbin: e, title: t }) => w("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function am({ desk: e, listing: t }) {
+function th({ desk: e, listing: t }) {
 	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
 	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
-	let a = E(n);
-	return L("section", {
+	let a = fe(n);
+	return w("section", {
 		class: "workbin",
 		"aria-label": a,
 		children: [
-			L("h2", { children: [
-				L("b", { children: a }),
+			w("h2", { children: [
+				w("b", { children: a }),
 				" ",
 				i.length,
 				r && "+",
 				" ",
-				L("span", { children: G("workbin.order") })
+				w("span", { children: J("workbin.order") })
 			] }),
-			L("ul", { children: i.map((t) => L(om, {
+			w("ul", { children: i.map((t) => w(nh, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			r && L(M, {
+			r && w(K, {
 				bare: !0,
 				small: !0,
 				class: "more",
 				onClick: () => e.workbins.showMore(n),
-				children: G("workbin.more")
+				children: J("workbin.more")
 			})
 		]
 	});
 }
-function om({ desk: e, entry: t }) {
-	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = K(r), c = e.preview.value?.session === n;
-	return L("li", {
+function nh({ desk: e, entry: t }) {
+	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = U(r, n), c = e.preview.value?.session === n;
+	return w("li", {
 		class: "takeable",
-		children: [L("button", {
+		children: [w("button", {
 			type: "button",
 			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
 			"aria-current": c ? "true" : void 0,
 			onClick: () => e.showPreview(t),
 			children: [
-				L(ir, {}),
-				L("span", {
+				w(B, {}),
+				w("span", {
 					class: "name",
 					children: [
-						L("b", {
+						w("b", {
 							class: "cut",
 							dir: "auto",
 							children: s
 						}),
-						a && L("span", {
+						a && w("span", {
 							class: "count",
-							children: G("workbin.unread")
+							children: J("workbin.unread")
 						}),
-						L(W, {
+						w(q, {
 							channel: o.channel,
 							bare: !0
 						})
 					]
 				}),
-				L("span", {
+				w("span", {
 					class: "time",
-					children: F(i, I.value)
+					children: F(i, C.value)
 				})
 			]
-		}), L(M, {
+		}), w(K, {
 			bare: !0,
 			small: !0,
-			"aria-label": G("workbin.resumeWhom", { name: s }),
+			"aria-label": J("workbin.resumeWhom", { name: s }),
 			disabled: e.pulling.value.has(n),
 			onClick: () => void e.pull(n),
-			children: G("workbin.resume")
+			children: J("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var sm = [
+var $ = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function cm({ phase: e, since: t }) {
+function rh({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var lm = {
-	waiting: (e, t) => um(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => um(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => um(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => um(t.doneAt, e.doneAt)
-}, um = (e, t) => e < t ? -1 : +(e > t);
-function dm(e) {
-	let t = (t) => e.filter(({ facts: e }) => cm(e) === t).sort((e, n) => lm[t](e.facts, n.facts)).map(({ session: e }) => e);
+var ih = {
+	waiting: (e, t) => ah(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => ah(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => ah(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => ah(t.doneAt, e.doneAt)
+}, ah = (e, t) => e < t ? -1 : +(e > t);
+function oh(e) {
+	let t = (t) => e.filter(({ facts: e }) => rh(e) === t).sort((e, n) => ih[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -3165,15 +3400,15 @@ function dm(e) {
 		finished: t("finished")
 	};
 }
-function fm(e) {
+function sh(e) {
 	let t;
-	return b(() => {
+	return x(() => {
 		let n = e();
-		return t = t && sm.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && $.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function pm(e, t) {
-	let n = new Set(sm.flatMap((e) => t[e])), r = new Set(sm.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+function ch(e, t) {
+	let n = new Set($.flatMap((e) => t[e])), r = new Set($.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3182,150 +3417,151 @@ function pm(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var mm = 300;
-function hm({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, f = K(i), p = e.model.typists.value.has(c), m = a?.by === e.facts.value.customer, h = H(() => !a || m ? a?.text ?? "" : ta(a.text), [a, m]), g = t || s === "done" ? "" : e.unsent, _ = g || (p ? G("line.writes") : s === "taking" ? G("line.taking") : h), v = L("span", {
-		class: `last cut ${p ? "writes" : ""}`,
+var lh = 300;
+function uh({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { last: i, since: a, phase: o, customer: s, invitedAs: c, channel: l } = e.facts.value, { value: u } = e.unread, { name: d } = e, f = e.model.typists.value.has(s), p = i?.by === e.facts.value.customer, m = v(() => !i || p ? i?.text ?? "" : to(i.text), [i, p]), h = t || o === "done" ? "" : e.unsent, g = h || (f ? J("line.writes") : o === "taking" ? J("line.taking") : m), _ = w("span", {
+		class: `last cut ${f ? "writes" : ""}`,
 		dir: "auto",
-		children: [g && L("b", {
+		children: [h && w("b", {
 			class: "draft",
-			children: [G("line.draft"), " "]
-		}), _]
-	}), y = o && !n ? k(o) : 0, b = uo(e.facts.value);
-	return L("li", { children: L("button", {
+			children: [J("line.draft"), " "]
+		}), g]
+	}), y = a && !n ? A(a) : 0, b = es(e.facts.value);
+	return w("li", { children: w("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${b || y >= mm ? "hot" : y >= mm * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${b || y >= lh ? "hot" : y >= lh * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": b ? 1 : y / mm },
+		style: { "--t": b ? 1 : y / lh },
 		onClick: () => r(e.session),
 		children: [
-			L(oi, { channel: u }),
-			L("span", {
+			w(fr, { channel: l }),
+			w("span", {
 				class: "name",
 				children: [
-					L("b", {
+					w("b", {
 						class: "cut",
 						dir: "auto",
-						children: f
+						children: d
 					}),
-					d > 0 && L("span", {
+					u > 0 && w("span", {
 						class: "count",
-						children: [d, L("span", {
+						children: [u, w("span", {
 							class: "unseen",
-							children: [" ", G("line.unread", { count: d })]
+							children: [" ", J("line.unread", { count: u })]
 						})]
 					}),
-					L(W, {
-						channel: u,
+					w(q, {
+						channel: l,
 						bare: !0
 					}),
-					b && L("span", {
+					b && w("span", {
 						class: "overdue",
-						children: G("line.overdue")
+						children: J("line.overdue")
 					}),
-					l && L("span", {
-						class: `invited ${l}`,
-						children: G(`invite.${l}`)
+					c && w("span", {
+						class: `invited ${c}`,
+						children: J(`invite.${c}`)
 					}),
-					n && v
+					n && _
 				]
 			}),
-			L("span", {
+			w("span", {
 				class: "time",
-				children: o && !n ? V(y) : a && L(gm, { at: a.at })
+				children: a && !n ? G(y) : i && w(dh, { at: i.at })
 			}),
-			!n && v
+			!n && _
 		]
 	}) });
 }
-function gm({ at: e }) {
-	let t = Math.floor(k(e) / 60);
-	return t < 1 ? L(B, { children: G("line.now") }) : t < 60 ? L(B, { children: G("line.minutes", { minutes: t }) }) : L(B, { children: at(e, I.value) === 0 ? fe(e) : tn(e, I.value) });
+function dh({ at: e }) {
+	let n = Math.floor(A(e) / 60);
+	return n < 1 ? w(t, { children: J("line.now") }) : n < 60 ? w(t, { children: J("line.minutes", { minutes: n }) }) : w(t, { children: c(e, C.value) === 0 ? se(e) : lr(e, C.value) });
 }
 // src/desk/list/Lines.tsx
-var _m = 8e3, eh = {
+var fh = 8e3, ph = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function th({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = ih(e), { value: o } = e.offers;
-	return L("aside", {
+function mh({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = _h(e), { value: o } = e.offers;
+	return w("aside", {
 		class: "lines",
-		"aria-label": G("list.title"),
+		"aria-label": J("list.title"),
 		children: [
-			L("h1", {
+			w("h1", {
 				class: "unseen",
-				children: G("list.title")
+				children: J("list.title")
 			}),
-			L(dc, {
+			w(tl, {
 				desk: e,
 				onCommands: t
 			}),
-			L("p", {
+			w("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && Y(o[0], "notify.offer")
+				children: o[0] && mo(o[0], "notify.offer")
 			}),
-			L(nh, { desk: e }),
-			L(fc, { desk: e }),
-			L("ul", {
+			w(hh, { desk: e }),
+			w(nl, { desk: e }),
+			w("ul", {
 				class: "offers",
-				"aria-label": G("offer.title"),
-				children: o.map((t, n) => L(so, {
+				"aria-label": J("offer.title"),
+				children: o.map((t, n) => w(ho, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			L("div", {
+			w("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
 				children: [
-					sm.map((t) => (t === "waiting" || r[t].length > 0) && L(rh, {
+					$.map((t) => (t === "waiting" || r[t].length > 0) && w(gh, {
 						part: t,
 						order: r,
 						desk: e,
 						onOpen: n
 					}, t)),
-					L(cl, { desk: e }),
-					L(im, { desk: e })
+					w(gl, { desk: e }),
+					w(gm, { desk: e }),
+					w(eh, { desk: e })
 				]
 			})
 		]
 	});
 }
-function nh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(uo).map(({ nick: e }) => G("sheet.overdue", { name: R(K(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => G("workbin.wrote", { name: R(K(e)) }))];
-	return L("p", {
+function hh({ desk: e }) {
+	let t = [...[...e.conversations.value.values()].filter(({ facts: e }) => es(e.value)).map(({ name: e }) => J("sheet.overdue", { name: h(e) })), ...e.workbins.unread.value.map(({ nick: e, session: t }) => J("workbin.wrote", { name: h(U(e, t)) }))];
+	return w("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function rh({ part: e, order: t, desk: n, onOpen: r }) {
+function gh({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return L("section", {
+	return w("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [L("h2", { children: [
-			L("b", {
+		children: [w("h2", { children: [
+			w("b", {
 				id: i,
-				children: G(`list.${e}`)
+				children: J(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && L("span", { children: G(eh[e]) })
-		] }), L("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && w("span", { children: J(ph[e]) })
+		] }), w("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? L(hm, {
+			return i ? w(uh, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -3334,91 +3570,91 @@ function rh({ part: e, order: t, desk: n, onOpen: r }) {
 		}) })]
 	});
 }
-function ih(e) {
-	let t = A(!1), n = _(e.order.peek()), r = _(void 0), { value: i } = e.order;
-	n.current = t.value ? pm(n.current, i) : i;
+function _h(e) {
+	let t = P(!1), n = T(e.order.peek()), r = T(void 0), { value: i } = e.order;
+	n.current = t.value ? ch(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return T(() => a, []), {
+	return N(() => a, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, _m), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, fh), t.value = !0;
 		},
 		onRest: a
 	};
 }
 // src/desk/list/Status.tsx
-var ah = 2, oh = ({ frame: e }) => e.op === "send" || e.op === "note";
-function sh({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${R(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(oh).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ah);
-	return L(B, { children: [
-		t && L("span", { children: [
-			L("b", { children: n }),
+var eg = 2, tg = ({ frame: e }) => e.op === "send" || e.op === "note";
+function ng({ desk: e }) {
+	let { value: n } = e.own, r = n?.load ?? n?.busy ?? 0, i = n?.work?.map(({ work: e, weight: t }) => `${h(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(tg).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, eg);
+	return w(t, { children: [
+		n && w("span", { children: [
+			w("b", { children: r }),
 			" ",
-			G(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			J(r === n.busy ? "status.room" : "status.load", { capacity: n.capacity ?? 0 })
 		] }),
-		r && L("span", {
+		i && w("span", {
 			class: "cut",
-			children: G("status.external", { names: r })
+			children: J("status.external", { names: i })
 		}),
-		a.map(({ queue: e, waiting: t, longest_since: n }) => L("span", { children: [
-			U(e),
+		o.map(({ queue: e, waiting: t, longest_since: n }) => w("span", { children: [
+			y(e),
 			":",
 			" ",
-			t ? G("status.line", {
+			t ? J("status.line", {
 				count: t,
-				time: n ? V(k(n)) : ""
-			}) : G("status.nobody")
+				time: n ? G(A(n)) : ""
+			}) : J("status.nobody")
 		] }, e)),
-		!an.value && L(B, { children: [i > 0 && L("span", { children: G("status.unsent", { count: i }) }), L("button", {
+		!le.value && w(t, { children: [a > 0 && w("span", { children: J("status.unsent", { count: a }) }), w("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: G("status.try")
+			children: J("status.try")
 		})] }),
-		fs.value && $.value !== "off" && L("span", {
+		tc.value && Q.value !== "off" && w("span", {
 			class: "mute",
-			children: G("status.mute")
+			children: J("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
-function ch({ desk: e, entry: t }) {
-	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = K(i), u = s ? G("workbin.wrote", { name: R(l) }) : G("done.parked", { due: F(o) });
-	return L("section", {
+function rg({ desk: e, entry: t }) {
+	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = U(i, r), u = s ? J("workbin.wrote", { name: h(l) }) : J("done.parked", { due: F(o) });
+	return w("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": G("sheet.title", { name: l }),
+		"aria-label": J("sheet.title", { name: l }),
 		children: [
-			L("header", { children: [
-				L("h2", {
+			w("header", { children: [
+				w("h2", {
 					class: "cut",
 					dir: "auto",
 					children: l
 				}),
-				L(W, { channel: c.channel }),
-				L("span", {
+				w(q, { channel: c.channel }),
+				w("span", {
 					class: "soft cut grow",
-					children: v(a)
+					children: E(a)
 				})
 			] }),
-			L(gu, { session: r }, c.last_activity),
-			L("div", {
+			w(od, { session: r }, c.last_activity),
+			w("div", {
 				class: "done row",
 				children: [
-					L("span", {
+					w("span", {
 						class: "grow",
-						children: n ? u : G("workbin.gone")
+						children: n ? u : J("workbin.gone")
 					}),
-					n && L(M, {
+					n && w(K, {
 						primary: !0,
 						disabled: e.pulling.value.has(r),
 						onClick: () => void e.pull(r),
-						children: G("workbin.resume")
+						children: J("workbin.resume")
 					}),
-					L(M, {
+					w(K, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: G("done.close")
+						children: J("done.close")
 					})
 				]
 			})
@@ -3426,73 +3662,109 @@ function ch({ desk: e, entry: t }) {
 	});
 }
 // src/desk/sheet/Empty.tsx
-function lh({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? sl(e)[0], [r] = e.offers.value;
-	return r ? L("section", {
+function ig({ desk: e }) {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? hl(e)[0], r = e.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [i] = e.offers.value;
+	return i ? w("section", {
 		class: "sheet wide",
-		"aria-label": G("empty.title"),
-		children: L("div", {
+		"aria-label": J("empty.title"),
+		children: w("div", {
 			class: "empty",
 			children: [
-				L(uh, {}),
-				L("h2", { children: Y(r, "title.offer") }),
-				L("p", { children: G("empty.offer", { key: J("accept") }) })
+				w(ag, {}),
+				w("h2", { children: mo(i, "title.offer") }),
+				w("p", { children: J("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : L("section", {
+	}) : w("section", {
 		class: "sheet wide",
-		"aria-label": G("empty.title"),
-		children: L("div", {
+		"aria-label": J("empty.title"),
+		children: w("div", {
 			class: "empty",
 			children: [
-				L(uh, {}),
-				L("h2", { children: G(n ? "empty.some" : "empty.nobody") }),
-				L("p", { children: G(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && L(M, {
+				w(ag, {}),
+				w("h2", { children: r ? J("empty.queued", { count: r }) : J(n || r === void 0 ? "empty.some" : "empty.nobody") }),
+				w("p", { children: J(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && w(K, {
 					primary: !0,
 					onClick: () => {
-						ac(), e.go("ready");
+						pc(), e.go("ready");
 					},
-					children: G("own.go")
+					children: J("own.go")
 				})
 			]
 		})
 	});
 }
-var uh = () => L("svg", {
+var ag = () => w("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		L("path", {
+		w("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		L("path", {
+		w("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		L("path", {
+		w("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		L("path", {
+		w("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		L("path", {
+		w("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
-}), dh = 10, fh = 3e4, ph = [200, 2e3], mh = class {
-	constructor() {
-		this.resource = new sr(() => this.read()), this.listings = b(() => this.resource.data.value ?? []), this.unread = b(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = N(""), this.pages = new Map(), this.timers = [];
+}), og = 10, sg = 3e4, cg = class {
+	constructor(e) {
+		this.resource = new ft(() => this.read()), this.entries = x(() => this.resource.data.value?.entries ?? []), this.count = x(() => this.resource.data.value?.count ?? 0), this.hasMore = x(() => !!this.resource.data.value?.cursor), this.pages = 1, this.unsubscribe = () => {}, this.counted = x(() => e.value?.follow_ups ?? 0);
 	}
 	start() {
-		this.poll = setInterval(() => document.hidden || void this.resource.load(), fh);
+		this.unsubscribe = this.counted.subscribe(() => void this.resource.load()), this.poll = setInterval(() => document.hidden || void this.resource.load(), sg);
+	}
+	stop() {
+		this.unsubscribe(), clearInterval(this.poll), this.resource.cancel();
+	}
+	showMore() {
+		this.pages += 1, this.resource.load();
+	}
+	remove(e) {
+		let { value: t } = this.resource.data, n = t?.entries.filter((t) => t.session !== e) ?? [];
+		t && (this.resource.data.value = {
+			...t,
+			entries: n,
+			count: t.count - t.entries.length + n.length
+		});
+	}
+	async read() {
+		let e = {
+			entries: [],
+			count: 0,
+			cursor: ""
+		};
+		for (let t = this.counted.peek() > 0 ? this.pages : 0; t > 0; --t) {
+			let t = await z("GET /v1/follow-ups", { query: {
+				cursor: e.cursor,
+				limit: og
+			} });
+			if (e.entries.push(...t.entries), e.count = t.count, e.cursor = t.cursor ?? "", !e.cursor) break;
+		}
+		return e;
+	}
+}, lg = 10, ug = 3e4, dg = [200, 2e3], fg = class {
+	constructor() {
+		this.resource = new ft(() => this.read()), this.listings = x(() => this.resource.data.value ?? []), this.unread = x(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = R(""), this.pages = new Map(), this.timers = [];
+	}
+	start() {
+		this.poll = setInterval(() => document.hidden || void this.resource.load(), ug);
 	}
 	stop() {
 		clearInterval(this.poll);
@@ -3501,7 +3773,7 @@ var uh = () => L("svg", {
 	}
 	refresh() {
 		for (let e of this.timers) clearTimeout(e);
-		this.timers = ph.map((e) => setTimeout(() => void this.resource.load(), e));
+		this.timers = dg.map((e) => setTimeout(() => void this.resource.load(), e));
 	}
 	find(e) {
 		return this.listings.value.flatMap(({ entries: e }) => e).find((t) => t.session === e);
@@ -3513,19 +3785,19 @@ var uh = () => L("svg", {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!x.peek()?.services.some((e) => e.async)) return [];
-		hn.value = (await w("GET /v1/workbins", {})).workbins;
-		let e = hn.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!L.peek()?.services.some(it)) return [];
+		n.value = (await z("GET /v1/workbins", {})).workbins;
+		let e = n.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await w("GET /v1/workbins/{workbin}", {
+			let e = await z("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
-					limit: dh
+					limit: lg
 				}
 			});
 			if (n.push(...e.entries), !(r = e.cursor ?? "")) break;
@@ -3538,31 +3810,35 @@ var uh = () => L("svg", {
 	}
 };
 // src/desk/state/board.ts
-async function hh(e) {
-	await ue() && e.send({
+async function pg(e) {
+	await tt() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
-var gh = class {
+var mg = class {
 	constructor(e, t, n) {
-		this.to = N("all"), this.fresh = N(void 0), this.past = N(null), this.dialog = N(null), this.seen = N(0), this.next = lo, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+		this.to = R("all"), this.fresh = R(void 0), this.past = R(null), this.dialog = R(null), this.seen = R(0), this.next = _o, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
 			serverStarts: n,
-			onEvent: (e) => {
-				let n = e.type === "message_redacted" && e.field ? this.model.eventList : [e];
-				this.next = n.reduce((e, n) => fo(e, n, t.agent), this.next);
+			onEvent: (n) => {
+				n.type === "closed" && n.why === "asked" && n.by === void 0 && t.rechecks?.soon(e);
+				let r = n.type === "message_redacted" && n.field ? this.model.eventList : [n];
+				this.next = r.reduce((e, n) => ts(e, n, t.agent), this.next);
 			}
-		}), this.facts = b(() => this.model.events.value.length ? this.next : lo), D(() => {
+		}), this.facts = x(() => this.model.events.value.length ? this.next : _o), I(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = b(() => this.news().length);
+		}), this.unread = x(() => this.news().length);
+	}
+	get name() {
+		return U(this.facts.value.nick, this.session);
 	}
 	draft(e) {
-		return gi(this.store, `session.${this.session}.draft.${e}`);
+		return oa(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -3584,8 +3860,8 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		return this.model.outbox.value.some(({ frame: t, state: n }) => t.op === e && n !== "refused");
 	}
 	get canPark() {
-		let { value: e } = this.facts;
-		return X(e) && tt(e.service)?.async === !0;
+		let { value: e } = this.facts, t = tr(e.service);
+		return X(e) && !!(t?.async || t?.leave_message && e.data["system.deferred"]);
 	}
 	park(e = {}) {
 		this.request({
@@ -3595,7 +3871,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = D(() => {
+		let t = this.lastShown, n = I(() => {
 			this.model.outbox.value;
 			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
 			!a && (i || r.length > 0) || queueMicrotask(() => {
@@ -3624,21 +3900,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || pn(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || dn(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
-}, _h = 2e3, eg = class {
+}, hg = 2e3, gg = class {
 	constructor() {
-		this.all = N([]), this.told = new Set();
+		this.all = R([]), this.told = new Set();
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? ct.now()
+			heard: t?.heard ?? en.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ct.now() + _h);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - en.now() + hg);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3646,63 +3922,101 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, _h);
+		}, hg);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, tg = 6048e5, ng = 3e4;
-function rg(e, t) {
+}, _g = 500, e_ = 20, t_ = 6e4, n_ = 5e3;
+async function r_(e) {
+	let t = { session: e.session };
+	try {
+		for (let n = 0, r = 0; n < e_; n += 1) {
+			let { events: n, more: i, next: a } = await z("GET /v1/sessions/{session}/events", {
+				path: t,
+				query: {
+					from: r,
+					limit: _g,
+					wait: 0
+				}
+			});
+			if (e instanceof on && e.showStored(n.filter((e) => "masked" in e)), !i) break;
+			r = a;
+		}
+		return !1;
+	} catch (e) {
+		return e instanceof gt && e.code === "session_erased";
+	}
+}
+var i_ = class {
+	constructor(e) {
+		this.allAt = Date.now(), this.desk = e;
+	}
+	async now(e) {
+		let t = this.desk.conversations.peek().get(e);
+		t?.facts.peek().phase === "done" && await r_(t.model) && this.desk.closeErased(e);
+	}
+	soon(e) {
+		setTimeout(() => void this.now(e), n_);
+	}
+	allFinished() {
+		if (!(Date.now() - this.allAt < t_)) {
+			this.allAt = Date.now();
+			for (let e of this.desk.order.peek().finished) this.now(e);
+		}
+	}
+}, a_ = 6048e5, o_ = 3e4;
+function s_(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > tg && e.remove(t);
+			n[i] ??= r, r - n[i] > a_ && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, ng);
+	}, o_);
 }
 // src/desk/state/desk.ts
-var ig = 10, ag = 3e3, og = 300, sg = class {
+var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 	constructor(e, t = null) {
-		this.conversations = N(new Map()), this.own = N(null), this.wanted = N(null), this.board = N(null), this.trouble = N(""), this.chosen = N(null), this.current = b(() => this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new eg(), this.offers = this.offered.all, this.workbins = new mh(), this.preview = N(null), this.newMessage = N(null), this.pulling = N(new Set()), this.since = Date.now(), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new _n("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new _n("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new st(e, {
+		this.conversations = R(new Map()), this.own = R(null), this.wanted = R(null), this.board = R(null), this.trouble = R(""), this.chosen = R(null), this.current = x(() => this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new gg(), this.offers = this.offered.all, this.workbins = new fg(), this.followUps = new cg(this.board), this.preview = R(null), this.newMessage = R(null), this.pulling = R(new Set()), this.since = Date.now(), this.rechecks = new i_(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new rr("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new rr("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new ut(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.order = fm(() => dm([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = sh(() => oh([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(D(() => this.tab.set("chosen", this.chosen.value)), D(() => this.keepFinished(this.order.value.finished)), D(() => this.read()), D(() => {
-			ss.value && se(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(I(() => this.tab.set("chosen", this.chosen.value)), I(() => this.keepFinished(this.order.value.finished)), I(() => this.read()), ms.subscribe((e) => void (e && this.rechecks.allFinished())), I(() => {
+			ms.value && o(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.ends.push(this.chosen.subscribe((e) => void (e && ue()))), rg(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && tt()))), s_(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
 		for (let e of this.ends) e();
-		this.workbins.stop(), this.socket.stop();
+		this.workbins.stop(), this.followUps.stop(), this.socket.stop();
 	}
 	time() {
-		return ct.now();
+		return en.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > ag;
+		return Date.now() - this.since > l_;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		h(() => {
+		rt(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
-		}), n && n.session !== e && this.closeIfParked(n);
+		}), n && n.session !== e && this.closeIfParked(n), e && t && this.rechecks.now(e);
 	}
 	showPreview(e) {
-		h(() => {
+		rt(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -3714,12 +4028,12 @@ var ig = 10, ag = 3e3, og = 300, sg = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await ce("POST /v1/sessions/{session}/pull", {
+				await cn("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: ft() }
+					body: { id: V() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = lt(e);
+				this.trouble.value = cr(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3729,7 +4043,7 @@ var ig = 10, ag = 3e3, og = 300, sg = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = sm.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = $.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3751,24 +4065,28 @@ var ig = 10, ag = 3e3, og = 300, sg = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: ft(),
+			id: V(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await ce("POST /v1/agents/me/state", { body: n });
+			await cn("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof un && (this.trouble.value = o(e.details));
+			e instanceof gt && (this.trouble.value = W(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), h(() => {
+		t.delete(e), rt(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
+	}
+	closeErased(e) {
+		this.close(e);
+		for (let t of this.store.keys(`session.${e}.`)) this.store.remove(t);
 	}
 	closeIfParked({ session: e, facts: t, unsent: n, model: r }) {
 		let { phase: i, parked: a } = t.peek(), o = !n && r.thread.outbox.length === 0 && !this.pulling.peek().has(e);
@@ -3776,26 +4094,26 @@ var ig = 10, ag = 3e3, og = 300, sg = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && ss.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), og));
+		e && ms.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), u_));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new gh(e, this, t);
+		let r = new mg(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = D(() => {
+		let n = I(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = o(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = W(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	onConnect() {
-		this.since = Date.now(), this.offered.proveAgain(), hh(this.socket).then(() => this.workbins.refresh());
+		this.since = Date.now(), this.offered.proveAgain(), pg(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), ag);
+		setTimeout(() => this.settle(e), l_);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -3808,85 +4126,88 @@ var ig = 10, ag = 3e3, og = 300, sg = class {
 		else if (e.offer_ended) this.offered.end(e.offer_ended.reservation);
 		else if (e.agent) this.own.value = e.agent;
 		else if (e.board) this.board.value = e.board;
-		else if (e.refused?.code === "session_erased" && e.refused.session) this.close(e.refused.session);
+		else if (e.refused?.code === "session_erased" && e.refused.session) this.closeErased(e.refused.session);
 		else if (e.event && e.session) {
 			let t = this.open(e.session, !0);
 			!this.chosen.value && !this.preview.value && this.choose(e.session, !1), t.model.receive(e);
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, ig));
-		for (let t of e.slice(ig)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, c_));
+		for (let t of e.slice(c_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function cg({ desk: e }) {
-	let t = A(null), n = A(!1), r = A(null), a = A(!1), o = A(!0), { value: s } = e.current, { value: c } = e.preview, l = H(() => ({
-		showCommands: () => t.value = t.value ? null : lf(e, l),
+function f_({ desk: e }) {
+	let t = P(null), n = P(!1), r = P(null), i = P(!1), a = P(!0), { value: o } = e.current, { value: s } = e.preview, c = v(() => ({
+		showCommands: () => t.value = t.value ? null : _f(e, c),
 		showKeys: () => n.value = !0,
-		showPerson: (e) => a.value = e ?? !a.value
-	}), [e]), u = i((t) => {
-		e.choose(t), o.value = !1;
+		showPerson: (e) => i.value = e ?? !i.value
+	}), [e]), l = O((t) => {
+		e.choose(t), a.value = !1;
 	}, [e]);
-	return T(() => {
+	return N(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ao(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), pf(r, e, l) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : fo(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), rp(r, e, c) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), T(() => {
-		a.value = !1, o.value = s === null && c === null;
-	}, [s, c]), L(dt, {
+	}, [e]), N(() => {
+		i.value = !1, a.value = o === null && s === null;
+	}, [o, s]), w(ht, {
 		page: "",
 		socket: e.socket,
-		status: L(sh, { desk: e }),
-		onKeys: l.showKeys,
+		status: w(ng, { desk: e }),
+		onKeys: c.showKeys,
 		class: "desk",
 		children: [
-			L("main", {
-				class: o.value ? "shows-list" : "",
+			w("main", {
+				class: a.value ? "shows-list" : "",
 				children: [
-					L(th, {
+					w(mh, {
 						desk: e,
-						onCommands: l.showCommands,
-						onOpen: u
+						onCommands: c.showCommands,
+						onOpen: l
 					}),
-					s ? L("div", {
+					o ? w("div", {
 						class: "panel",
-						"data-phase": s.facts.value.phase,
-						"data-session": s.session,
-						children: [L(ef, {
+						"data-phase": o.facts.value.phase,
+						"data-session": o.session,
+						children: [w(lf, {
 							desk: e,
-							one: s,
-							onList: () => o.value = !0,
-							onPerson: () => l.showPerson()
-						}), L(em, {
+							one: o,
+							onList: () => a.value = !0,
+							onPerson: () => c.showPerson()
+						}), w(cm, {
 							desk: e,
-							one: s,
-							isOpen: a.value,
-							onClose: () => a.value = !1
+							one: o,
+							isOpen: i.value,
+							onClose: () => i.value = !1
 						})]
-					}, s.session) : c ? L(ch, {
+					}, o.session) : s && "reason" in s ? w(mm, {
 						desk: e,
-						entry: c
-					}, c.session) : L(lh, { desk: e }),
-					L(ap, { desk: e })
+						entry: s
+					}, s.session) : s ? w(rg, {
+						desk: e,
+						entry: s
+					}, s.session) : w(ig, { desk: e }),
+					w(pp, { desk: e })
 				]
 			}),
-			t.value && L(rp, {
+			t.value && w(dp, {
 				all: t.value,
-				customer: s?.facts.value.nick ?? "",
+				customer: o?.name ?? "",
 				onContact: (e) => {
-					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : r.value = e;
+					e.contact_id === o?.facts.value.link?.contact_id ? c.showPerson(!0) : r.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && L(pi, {
+			r.value && w(ea, {
 				summary: r.value,
-				conversation: s && e.isActive(s.session) ? {
-					session: s.session,
-					name: K(s.facts.value.nick)
+				conversation: o && e.isActive(o.session) ? {
+					session: o.session,
+					name: o.name
 				} : void 0,
-				actions: L(ii, {
+				actions: w(li, {
 					recipient: {
 						name: r.value.names[0] ?? "",
 						identifiers: r.value.identifiers
@@ -3895,31 +4216,31 @@ function cg({ desk: e }) {
 						r.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${sn("history")}?session=${e}`),
+				onOpen: ({ session: e }) => window.open(`${fn("history")}?session=${e}`),
 				onClose: () => r.value = null
 			}),
-			L(ip, { desk: e }),
-			n.value && L(_f, { onClose: () => n.value = !1 })
+			w(fp, { desk: e }),
+			n.value && w(sp, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var lg = document.getElementById("page");
-await rn(navigator.languages, gt), lg && C(L(
+var p_ = document.getElementById("page");
+await ee(navigator.languages, or), p_ && tn(w(
 	// src/desk/Page.tsx
 	function() {
-		let e = P.value?.agent, { value: t } = nm, n = H(() => P.value ? new sg(P.value, t) : null, [e, t]);
-		return T(() => {
+		let e = H.value?.agent, { value: t } = um, n = v(() => H.value ? new d_(H.value, t) : null, [e, t]);
+		return N(() => {
 			if (!n) return;
 			n.start();
-			let e = t ? void 0 : oc(n);
+			let e = t ? void 0 : mc(n);
 			return () => {
 				e?.(), n.stop();
 			};
-		}, [n]), n ? t ? L(rm, {
+		}, [n]), n ? t ? w(dm, {
 			desk: n,
 			session: t
-		}, t) : L(cg, { desk: n }, e) : L(fn, {});
+		}, t) : w(f_, { desk: n }, e) : w(hn, {});
 	},
 	{}
-), lg);
+), p_);

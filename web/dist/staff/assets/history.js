@@ -1,7 +1,7 @@
-import { An as e, Bt as t, Dn as n, F as r, Ft as i, Gt as a, Hn as o, Ht as s, It as c, J as l, Jn as u, Jt as d, Kn as f, Lt as p, Mn as m, Mt as h, Nn as ee, Nt as te, On as g, P as _, Rn as v, Rt as ne, S as re, Sn as y, X as ie, Xt as b, Z as ae, Zt as oe, _ as x, _n as se, _t as ce, a as le, c as ue, en as de, fn as et, ft as S, gn as tt, hn as C, ht as nt, i as w, in as rt, jn as it, jt as T, kn as E, ln as at, mn as ot, nn as D, o as st, ot as ct, p as O, qn as k, r as A, sn as lt, tn as ut, un as dt, vn as j, vt as en, yn as tn, zn as nn, zt as M } from "./shared.js";
-import { b as rn, c as an, i as on, l as N, p as sn, t as cn } from "./channels.js";
-import { a as ln, s as un, t as P } from "./contacts.js";
-import { n as dn, r as F, t as er } from "./labels.js";
+import { $ as e, $n as t, B as n, Bt as r, C as i, Cn as a, Ct as o, Fn as s, Gn as c, Gt as l, Ht as u, In as d, It as f, Jn as p, Jt as m, Kt as h, Ln as g, Lt as _, Nn as ee, On as v, Pn as te, Qn as y, Rn as b, Rt as ne, Sn as re, St as ie, Tn as ae, Ut as oe, Vt as x, Wn as S, Zt as C, _t as w, a as se, bn as ce, bt as le, c as ue, cn as T, dt as de, en as E, er as et, g as D, gn as tt, hn as nt, i as O, k as rt, nn as k, nt as A, o as it, on as at, pn as ot, r as j, rn as st, sn as ct, tt as lt, un as M, v as ut, vn as dt, wn as N, xn as P, y as en, z as F, zn as tn } from "./shared.js";
+import { S as nn, c as rn, i as an, l as I, p as on, t as sn } from "./channels.js";
+import { a as cn, s as ln, t as L } from "./contacts.js";
+import { n as un, r as dn, t as er } from "./labels.js";
 import { a as tr, b as nr, r as rr, t as ir } from "./talk.js";
 // src/history/contribution.ts
 function ar(e, t, n) {
@@ -12,29 +12,29 @@ function ar(e, t, n) {
 		denominator: i
 	};
 }
-function or({ numerator: t, denominator: n = 1 }, r) {
-	let i = t / n;
-	if (!r || !Number.isFinite(i) || r === "count" && i === 1) return "";
-	if (r === "milliseconds") return j(Math.round(i / 1e3));
-	let a = r === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(e.value, {
-		style: a,
+function or({ numerator: e, denominator: t = 1 }, n) {
+	let r = e / t;
+	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
+	if (n === "milliseconds") return N(Math.round(r / 1e3));
+	let i = n === "ratio" ? "percent" : "decimal";
+	return new Intl.NumberFormat(d.value, {
+		style: i,
 		maximumFractionDigits: 1
-	}).format(i);
+	}).format(r);
 }
-function I(t, n) {
+function sr(e, t) {
 	try {
-		return new Intl.DateTimeFormat(e.value, {
+		return new Intl.DateTimeFormat(d.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
-			timeZone: n
-		}).format(new Date(t));
+			timeZone: t
+		}).format(new Date(e));
 	} catch {
-		return t;
+		return e;
 	}
 }
 // src/history/i18n.ts
-var L = g({
+var R = te({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -166,7 +166,7 @@ var L = g({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => n(() => import("./history-de.js"), [], import.meta.url) }), sr = "system.sample", cr = v(!1), R = (e) => e.some((e) => e.type === "created" && sr in e.data || e.type === "data" && sr in e.set), lr = [
+}, { de: () => ee(() => import("./de9.js"), [], import.meta.url) }), cr = "system.sample", lr = S(!1), ur = (e) => e.some((e) => e.type === "created" && cr in e.data || e.type === "data" && cr in e.set), dr = [
 	"agent",
 	"queue",
 	"service",
@@ -179,7 +179,7 @@ var L = g({
 		"from",
 		"to",
 		"contact",
-		...lr,
+		...dr,
 		"state",
 		"disposition"
 	],
@@ -199,56 +199,56 @@ var L = g({
 		"service_level",
 		"unit",
 		"bot",
-		...lr
+		...dr
 	]
-}, ur = [
+}, ei = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], B = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", dr = (e) => B(e) === "figure" && e.zone || "", V = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+], B = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ti = (e) => B(e) === "figure" && e.zone || "", V = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
 function H(e) {
 	let t = (t) => t === "tag" ? V(e) : [e[t] ?? ""].filter(Boolean);
 	return z[B(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var ei = [
+var ni = [
 	"open",
 	"offline",
 	"closed"
-], U = /^\d{4}-\d{2}-\d{2}$/, ti = (e) => U.test(e);
-function ni(e, t = 0) {
+], U = /^\d{4}-\d{2}-\d{2}$/, ri = (e) => U.test(e);
+function ii(e, t = 0) {
 	if (!U.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ri(e) {
+function ai(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function ii(e) {
+function oi(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ri(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${ai(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
 function W(e, t) {
-	let n = ni(t, +(e === "to"));
-	return n ? ii(n) : "";
+	let n = ii(t, +(e === "to"));
+	return n ? oi(n) : "";
 }
 function G(e, t) {
 	if (U.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ri(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : ai(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function ai(e) {
+function si(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function oi(e) {
+function ci(e) {
 	let t = new URLSearchParams(), n = B(e) !== "figure";
 	for (let r of z[B(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = ai(i);
+				let [e, n] = si(i);
 				t.set(`contact.${e}`, n);
 			} else n && U.test(i) && (r === "from" || r === "to") ? t.set(r, W(r, i)) : t.set(r, i);
 		}
@@ -259,185 +259,185 @@ function K({ from: e, to: t }) {
 	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(U.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var si = 1e3, q = () => c.value && !p() ? "contact" : "q";
-function ci() {
-	let e = o(null), t = q(), n = w.value[t] ?? "", r = t === "contact" ? "find" : B(w.value) === "items" ? "items" : "text";
-	f(() => {
+var li = 1e3, q = () => x.value && !u() ? "contact" : "q";
+function ui() {
+	let e = p(null), t = q(), n = O.value[t] ?? "", r = t === "contact" ? "find" : B(O.value) === "items" ? "items" : "text";
+	y(() => {
 		e.current && e.current.value !== n && (e.current.value = n);
 	}, [n]);
-	let i = () => A({
+	let i = () => j({
 		[t]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
 	}, { step: !0 });
-	return T("form", {
+	return f("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
 			e.preventDefault(), i();
 		},
 		children: [
-			T(en, {}),
-			T("input", {
+			f(o, {}),
+			f("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: si,
-				"aria-label": L(`${r}.label`),
-				placeholder: L(`${r}.hint`),
+				maxLength: li,
+				"aria-label": R(`${r}.label`),
+				placeholder: R(`${r}.hint`),
 				onInput: ({ currentTarget: e }) => {
 					!e.value && n && i();
 				}
 			}),
-			T(_, {
+			f(F, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: L("find.go")
+				children: R("find.go")
 			}),
-			t === "q" && T(li, {})
+			t === "q" && f(di, {})
 		]
 	});
 }
-function li() {
-	return T(x, {
-		label: L("help.title"),
-		icon: ct,
+function di() {
+	return f(D, {
+		label: R("help.title"),
+		icon: de,
 		form: !0,
 		class: "bare",
-		children: T("div", {
+		children: f("div", {
 			class: "search-help",
-			children: [T("dl", { children: [
+			children: [f("dl", { children: [
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => T("div", { children: [T("dt", { children: T("code", { children: L(`help.${e}Example`) }) }), T("dd", { children: L(`help.${e}`) })] }, e)) }), T("p", {
+			].map((e) => f("div", { children: [f("dt", { children: f("code", { children: R(`help.${e}Example`) }) }), f("dd", { children: R(`help.${e}`) })] }, e)) }), f("p", {
 				class: "soft",
-				children: L("help.more")
+				children: R("help.more")
 			})]
 		})
 	});
 }
 // src/history/finder/Chips.tsx
-var ui = (t, n) => {
-	let r = G(t, n);
-	if (!r) return n;
-	let i = new Date(`${r}T12:00:00`), a = {
+var ea = (e, t) => {
+	let n = G(e, t);
+	if (!n) return t;
+	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
-		...i.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
+		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(e.value, a).format(i);
-}, di = (e) => e === "web" ? L("filter.web") : i(e);
-function ea(e, n, r = "") {
+	return new Intl.DateTimeFormat(d.value, i).format(r);
+}, ta = (e) => e === "web" ? R("filter.web") : r(e);
+function na(e, t, n = "") {
 	switch (e) {
 		case "from":
-		case "to": return L(`filter.${e}Is`, { day: r && !ti(n) ? I(n, r) : ui(e, n) });
+		case "to": return R(`filter.${e}Is`, { day: n && !ri(t) ? sr(t, n) : ea(e, t) });
 		case "agent":
-		case "bot": return h(n);
-		case "queue": return M(n);
-		case "service": return s(n);
-		case "unit": return dt(n);
-		case "channel": return di(n);
-		case "tag": return a(n);
+		case "bot": return _(t);
+		case "queue": return l(t);
+		case "service": return m(t);
+		case "unit": return tt(t);
+		case "channel": return ta(t);
+		case "tag": return C(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(n) ? L(`state.${n}`) : n;
+		].includes(t) ? R(`state.${t}`) : t;
 		case "missed_deadline": {
-			let e = ur.find((e) => e === n);
-			return e ? L(`missed.${e}`) : n;
+			let e = ei.find((e) => e === t);
+			return e ? R(`missed.${e}`) : t;
 		}
-		case "disposition": return t(n);
-		case "time": return n === "business" ? L("figure.business") : "";
+		case "disposition": return h(t);
+		case "time": return t === "business" ? R("figure.business") : "";
 		case "metric":
 		case "part":
 		case "of":
 		case "service_level": return "";
 		case "q":
 		case "contact":
-		case "zone": return n;
+		case "zone": return t;
 	}
 }
-function ta() {
-	let e = H(w.value).filter(([e]) => e !== q());
-	return T(k, { children: e.map(([e, t]) => {
-		let n = ea(e, t), r = L("filter.away", { filter: `${L(`filter.${e}`)} ${E(n)}` });
-		return T("button", {
+function ra() {
+	let n = H(O.value).filter(([e]) => e !== q());
+	return f(t, { children: n.map(([t, n]) => {
+		let r = na(t, n), i = R("filter.away", { filter: `${R(`filter.${t}`)} ${s(r)}` });
+		return f("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": r,
-			title: r,
-			onClick: () => A(function(e, t, n) {
+			"aria-label": i,
+			title: i,
+			onClick: () => j(function(e, t, n) {
 				let r = t === "tag" ? V(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(w.value, e, t), { step: !0 }),
-			children: [T("span", {
+			}(O.value, t, n), { step: !0 }),
+			children: [f("span", {
 				dir: "auto",
-				children: n
-			}), T(l, { size: "small" })]
-		}, `${e} ${t}`);
+				children: r
+			}), f(e, { size: "small" })]
+		}, `${t} ${n}`);
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function na({ text: e }) {
-	let { contacts: t } = un(e), n = m(null), r = () => n.value = null;
-	return T(k, { children: [t.length > 0 && T("ul", {
+function ia({ text: e }) {
+	let { contacts: n } = ln(e), r = b(null), i = () => r.value = null;
+	return f(t, { children: [n.length > 0 && f("ul", {
 		class: "contact-hits",
-		"aria-label": L("contacts.title"),
-		children: t.map((e) => T("li", { children: T("button", {
+		"aria-label": R("contacts.title"),
+		children: n.map((e) => f("li", { children: f("button", {
 			type: "button",
 			class: "button bare",
-			onClick: () => n.value = e,
+			onClick: () => r.value = e,
 			children: [
-				T(S, {}),
-				T("b", {
+				f(w, {}),
+				f("b", {
 					class: "cut",
 					dir: "auto",
-					children: dn(e)
+					children: un(e)
 				}),
-				T("span", {
+				f("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: er(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), n.value && T(P, {
-		summary: n.value,
+	}), r.value && f(L, {
+		summary: r.value,
 		onOpen: ({ session: e }) => {
-			r(), A({ session: e }, { step: !0 });
+			i(), j({ session: e }, { step: !0 });
 		},
-		onClose: r
+		onClose: i
 	})] });
 }
 // src/history/finder/Figure.tsx
-function ra() {
-	let e = w.value;
-	return T(k, { children: [T("header", {
+function aa() {
+	let e = O.value;
+	return f(t, { children: [f("header", {
 		class: "figure-heading",
-		children: [T("div", {
+		children: [f("div", {
 			class: "grow",
-			children: [T("p", {
+			children: [f("p", {
 				class: "small-text soft",
-				children: L("figure.title")
-			}), T("h2", {
+				children: R("figure.title")
+			}), f("h2", {
 				dir: "auto",
-				children: e.label ?? dt(e.metric ?? "")
+				children: e.label ?? tt(e.metric ?? "")
 			})]
-		}), T(_, {
+		}), f(F, {
 			small: !0,
-			onClick: () => A(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
-			children: L("figure.leave")
+			onClick: () => j(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
+			children: R("figure.leave")
 		})]
-	}), T("ul", {
+	}), f("ul", {
 		class: "chips",
-		"aria-label": L("figure.filters"),
+		"aria-label": R("figure.filters"),
 		children: H(e).map(([t, n]) => {
-			let r = ea(t, n, e.zone);
-			return r && T("li", {
+			let r = na(t, n, e.zone);
+			return r && f("li", {
 				class: "chip",
 				dir: "auto",
 				children: r
@@ -446,7 +446,7 @@ function ra() {
 	})] });
 }
 // src/history/finder/Filters.tsx
-var ia = [
+var oa = [
 	"contact",
 	"queue",
 	"service",
@@ -454,132 +454,132 @@ var ia = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], aa = 8;
-function oa() {
-	return T(x, {
-		label: L("filter.add"),
-		icon: nt,
+], sa = 8;
+function ca() {
+	return f(D, {
+		label: R("filter.add"),
+		icon: le,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: T(sa, { held: w.value }, JSON.stringify(w.value))
+		children: f(la, { held: O.value }, JSON.stringify(O.value))
 	});
 }
-function sa({ held: e }) {
-	let t = m(e.agent ? h(e.agent) : ""), n = m(""), i = (c.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function la({ held: e }) {
+	let t = b(e.agent ? _(e.agent) : ""), r = b(""), i = (x.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
 	})), a = B(e) === "items", o = (t) => {
-		let r = new FormData(t), o = (e) => String(r.get(e) ?? "").trim(), s = o("agent"), c = tr(i, s);
-		if (s && i.length && !c) {
-			n.value = L("filter.unknown", { name: E(s) });
+		let n = new FormData(t), o = (e) => String(n.get(e) ?? "").trim(), c = o("agent"), l = tr(i, c);
+		if (c && i.length && !l) {
+			r.value = R("filter.unknown", { name: s(c) });
 			return;
 		}
 		t.closest("[popover]")?.hidePopover();
-		let l = ia.filter((e) => r.has(e)).map((e) => [e, o(e)]);
-		A({
-			...Object.fromEntries(l),
+		let u = oa.filter((e) => n.has(e)).map((e) => [e, o(e)]);
+		j({
+			...Object.fromEntries(u),
 			from: W("from", o("from")),
 			to: W("to", o("to")),
-			...a ? {} : { agent: c?.value ?? s },
+			...a ? {} : { agent: l?.value ?? c },
 			tag: [...V(e), o("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
-	return T("form", {
-		"aria-label": L("filter.title"),
+	return f("form", {
+		"aria-label": R("filter.title"),
 		onSubmit: (e) => {
 			e.preventDefault(), o(e.currentTarget);
 		},
 		children: [
-			T("div", {
+			f("div", {
 				class: "two",
-				children: [T(r, {
-					label: L("filter.from"),
+				children: [f(n, {
+					label: R("filter.from"),
 					name: "from",
 					type: "date",
 					defaultValue: G("from", e.from ?? "")
-				}), T(r, {
-					label: L("filter.to"),
+				}), f(n, {
+					label: R("filter.to"),
 					name: "to",
 					type: "date",
 					defaultValue: G("to", e.to ?? "")
 				})]
 			}),
-			!a && q() === "q" && T(r, {
-				label: L("filter.contact"),
-				hint: L("find.hint"),
+			!a && q() === "q" && f(n, {
+				label: R("filter.contact"),
+				hint: R("find.hint"),
 				name: "contact",
 				defaultValue: e.contact ?? ""
 			}),
-			!a && b.value && T(la, {
+			!a && k.value && f(da, {
 				agents: i,
 				text: t,
-				trouble: n
+				trouble: r
 			}),
-			!a && T(ca, { held: e }),
-			T(_, {
+			!a && f(ua, { held: e }),
+			f(F, {
 				type: "submit",
 				primary: !0,
-				children: L("filter.go")
+				children: R("filter.go")
 			})
 		]
 	});
 }
-function ca({ held: e }) {
-	let n = c.value, r = [...new Set(n?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(n?.channels ?? []).map(({ channel: e }) => e)], o = V(e), l = o.length < aa ? te().filter((e) => !o.includes(e)) : [], u = L("filter.any");
-	return T("div", {
+function ua({ held: e }) {
+	let n = x.value, r = [...new Set(n?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(n?.channels ?? []).map(({ channel: e }) => e)], a = V(e), o = a.length < sa ? ne().filter((e) => !a.includes(e)) : [], s = R("filter.any");
+	return f("div", {
 		class: "two",
 		children: [
-			T(J, {
+			f(J, {
 				name: "queue",
 				held: e,
-				any: u,
-				all: n?.queues.map(({ queue: e }) => [e, M(e)])
+				any: s,
+				all: n?.queues.map(({ queue: e }) => [e, l(e)])
 			}),
-			T(J, {
+			f(J, {
 				name: "service",
 				held: e,
-				any: u,
-				all: n?.services.map(({ service: e }) => [e, s(e)])
+				any: s,
+				all: n?.services.map(({ service: e }) => [e, m(e)])
 			}),
-			T(J, {
+			f(J, {
 				name: "state",
 				held: e,
-				any: u,
-				all: ei.map((e) => [e, L(`state.${e}`)])
+				any: s,
+				all: ni.map((e) => [e, R(`state.${e}`)])
 			}),
-			T(J, {
+			f(J, {
 				name: "disposition",
 				held: e,
-				any: u,
-				all: r.length ? r.map((e) => [e, t(e)]) : void 0
+				any: s,
+				all: r.length ? r.map((e) => [e, h(e)]) : void 0
 			}),
-			p() && T(k, { children: [T(J, {
+			u() && f(t, { children: [f(J, {
 				name: "channel",
 				held: e,
-				any: u,
-				all: i.map((e) => [e, di(e)])
-			}), T(J, {
+				any: s,
+				all: i.map((e) => [e, ta(e)])
+			}), f(J, {
 				name: "missed_deadline",
 				held: e,
-				any: u,
-				all: ur.map((e) => [e, L(`deadline.${e}`)])
+				any: s,
+				all: ei.map((e) => [e, R(`deadline.${e}`)])
 			})] }),
-			l.length > 0 && T(J, {
+			o.length > 0 && f(J, {
 				name: "tag",
 				held: {},
-				any: u,
-				all: l.map((e) => [e, a(e)])
+				any: s,
+				all: o.map((e) => [e, C(e)])
 			})
 		]
 	});
 }
-function la({ agents: e, text: t, trouble: n }) {
-	return T(rr, {
+function da({ agents: e, text: t, trouble: n }) {
+	return f(rr, {
 		name: "agent",
-		label: L("filter.agent"),
+		label: R("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -588,9 +588,9 @@ function la({ agents: e, text: t, trouble: n }) {
 		trouble: n.value
 	});
 }
-function J({ name: e, held: t, any: n, all: i }) {
-	let a = t[e] ?? "", o = L(`filter.${e}`);
-	if (!i) return T(r, {
+function J({ name: e, held: t, any: r, all: i }) {
+	let a = t[e] ?? "", o = R(`filter.${e}`);
+	if (!i) return f(n, {
 		label: o,
 		name: e,
 		defaultValue: a
@@ -602,165 +602,165 @@ function J({ name: e, held: t, any: n, all: i }) {
 	return a && !s.some((e) => e.value === a) && s.push({
 		value: a,
 		label: a
-	}), T(r, {
+	}), f(n, {
 		label: o,
 		name: e,
 		choices: s,
-		emptyLabel: n,
+		emptyLabel: r,
 		value: a
 	}, s.length);
 }
 // src/history/opening.ts
-var ua = 20, da = 5, eo = 3, to = 200;
-function no(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = on(e).events.find((e) => O(e) && t.some(({ party: t }) => t === e.by)), r = ((n && O(n)) ?? "").slice(0, to);
+var eo = 20, to = 5, no = 3, ro = 200;
+function io(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = an(e).events.find((e) => rt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && rt(n)) ?? "").slice(0, ro);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
-		isSample: R(e)
+		isSample: ur(e)
 	};
 }
-async function ro(e, t) {
+async function ao(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < da && t(); r += 1) {
-		let t = await d("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < to && t(); r += 1) {
+		let t = await E("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: ua,
+				limit: eo,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || no(n).text) break;
+		if (n.push(...t.events), !t.more || io(n).text) break;
 		i = t.next;
 	}
-	return no(n);
+	return io(n);
 }
 var Y = [];
 // src/history/finder/ResultLink.tsx
-function io({ parameter: e, id: t, title: n, at: r, children: i }) {
-	let a = w.value[e], o = se(r, Date.now()) < 2, s = dr(w.value);
-	return T("li", { children: T("a", {
+function oo({ parameter: e, id: t, title: n, at: r, children: i }) {
+	let o = O.value[e], s = a(r, Date.now()) < 2, c = ti(O.value);
+	return f("li", { children: f("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
-			...w.value,
+			...O.value,
 			[e]: t
 		})}`,
-		"aria-current": a === t ? "true" : void 0,
+		"aria-current": o === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), A({ [e]: t }, { step: !a }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), j({ [e]: t }, { step: !o }));
 		},
 		children: [
-			T("b", {
+			f("b", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			T("time", {
+			f("time", {
 				dateTime: r,
-				title: s || tn(r),
-				children: s ? I(r, s) : o ? `${C(r)}, ${y(r)}` : C(r)
+				title: c || ae(r),
+				children: c ? sr(r, c) : s ? `${P(r)}, ${v(r)}` : P(r)
 			}),
 			i
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function ao({ snippets: e }) {
-	return T(k, { children: e.map(({ parts: e }, t) => T("span", {
+function so({ snippets: e }) {
+	return f(t, { children: e.map(({ parts: e }, t) => f("span", {
 		class: "snippet",
 		dir: "auto",
-		children: e.map(({ text: e, match: t }, n) => t ? T("mark", { children: e }, n) : e)
+		children: e.map(({ text: e, match: t }, n) => t ? f("mark", { children: e }, n) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var oo = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", so = [
+var co = ({ contact: e, identity: t, session: n }, r = "") => ut(e.name || en(r) || e.email || e.phone || t || Object.values(e)[0], n), lo = [
 	"new",
 	"open",
 	"offline"
 ];
-function co({ head: e, contribution: n }) {
-	let { session: r, service: i, queue: a, agents: o, disposition: c, started: l, messages: u, state: d } = e, p = m(null);
-	f(() => {
+function uo({ head: e, contribution: t }) {
+	let { session: n, service: r, queue: i, agents: a, disposition: o, started: s, messages: c, state: u } = e, d = b(null);
+	y(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (Y.length < eo ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => rt(() => ro(e, t))).catch(() => null);
+			let n = (Y.length < no ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => M(() => ao(e, t))).catch(() => null);
 			return Y.push(n), n;
-		}(r, () => e).then((t) => {
-			e && t && (p.value = t, t.isSample && (cr.value = !0));
+		}(n, () => e).then((t) => {
+			e && t && (d.value = t, t.isSample && (lr.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
-		r,
-		u,
-		N.value
+		n,
+		c,
+		I.value
 	]);
-	let ee = a ? M(a) : s(i), te = c && t(c) || (so.includes(d) ? L(`state.${d}`) : ""), g = oo(e, p.value?.nick) || L("finds.customer");
-	return T(io, {
+	let p = i ? l(i) : m(r), g = o && h(o) || (lo.includes(u) ? R(`state.${u}`) : ""), ee = co(e, d.value?.nick);
+	return f(oo, {
 		parameter: "session",
-		id: r,
-		title: g,
-		at: l,
+		id: n,
+		title: ee,
+		at: s,
 		children: [
-			e.snippets?.length ? T(ao, { snippets: e.snippets }) : T("span", {
+			e.snippets?.length ? f(so, { snippets: e.snippets }) : f("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: p.value?.text
+				children: d.value?.text
 			}),
-			T("span", {
+			f("span", {
 				class: "cut",
 				children: [
-					T(rn, { channel: e.channel }),
+					f(nn, { channel: e.channel }),
 					" ",
-					[ee, o.map(h).join(", ")].filter(Boolean).join(", ")
+					[p, a.map(_).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			T("span", {
+			f("span", {
 				class: "end",
 				dir: "auto",
-				children: n ? T("b", { children: n }) : te || L("finds.messages", { count: u })
+				children: t ? f("b", { children: t }) : g || R("finds.messages", { count: c })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function lo({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return T(io, {
+function es({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
+	return f(oo, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? T(ao, { snippets: r }) : T("span", {
+			r.length > 0 ? f(so, { snippets: r }) : f("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
 			}),
-			T("span", {
+			f("span", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			T("span", {
+			f("span", {
 				class: "end",
-				children: F(e.kind)
+				children: dn(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var uo = 500, es = 1e6, X = v(null);
+var ts = 500, ns = 1e6, X = S(null);
 async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${oe.peek()?.token ?? ""}` }, r = await fetch(new URL(e, lt), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${st.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ot), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new D(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new D(r?.status ?? 0);
-		await at(250 * 2 ** t);
+		if (r && r.status < 500 && r.status !== 429) throw new T(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new T(r?.status ?? 0);
+		await nt(250 * 2 ** t);
 	}
 }
-var ts = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof D && !t.retryable ? Z(e) : Promise.reject(t));
+var rs = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof T && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -768,25 +768,25 @@ function Q(e, t, n) {
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var ns = (e) => e.slice(e.indexOf("\n") + 1), rs = (e) => e.split("\n").length - 1;
-async function is(e, t) {
+var is = (e) => e.slice(e.indexOf("\n") + 1), as = (e) => e.split("\n").length - 1;
+async function os(e, t) {
 	X.value = { rows: 0 };
-	let n = oi(e);
-	n.set("limit", String(uo)), n.set("format", t);
+	let n = ci(e);
+	n.set("limit", String(ts)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? ts : Z)(`v1/records?${n}`), o;
+			let a = await (i && t === "csv" ? rs : Z)(`v1/records?${n}`), o;
 			if (X.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : ns(t)), o = rs(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : is(t)), o = as(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (X.value = { rows: X.value.rows + o }, X.value.rows >= es) break;
+			if (X.value = { rows: X.value.rows + o }, X.value.rows >= ns) break;
 		}
 		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
 			"[\n",
@@ -797,201 +797,201 @@ async function is(e, t) {
 		X.value = null;
 	}
 }
-async function as(e, t) {
+async function ss(e, t) {
 	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
 	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function os() {
-	let e = m(!1), t = (t) => {
-		e.value = !1, is(w.value, t).catch(() => e.value = !0);
+function cs() {
+	let e = b(!1), n = (t) => {
+		e.value = !1, os(O.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? T("span", {
+	return X.value ? f("span", {
 		class: "row",
 		role: "status",
-		children: [L("save.goes", { count: X.value.rows }), T(_, {
+		children: [R("save.goes", { count: X.value.rows }), f(F, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
-			children: L("save.stop")
+			children: R("save.stop")
 		})]
-	}) : T(k, { children: [e.value && T("span", {
+	}) : f(t, { children: [e.value && f("span", {
 		role: "alert",
-		children: L("save.failed")
-	}), T(x, {
-		label: L("save.title"),
-		icon: ae,
+		children: R("save.failed")
+	}), f(D, {
+		label: R("save.title"),
+		icon: A,
 		worded: !0,
-		children: [T(_, {
+		children: [f(F, {
 			bare: !0,
-			onClick: () => t("csv"),
-			children: L("save.csv")
-		}), T(_, {
+			onClick: () => n("csv"),
+			children: R("save.csv")
+		}), f(F, {
 			bare: !0,
-			onClick: () => t("json"),
-			children: L("save.json")
+			onClick: () => n("json"),
+			children: R("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
-function ss() {
-	return T("fieldset", {
+function ls() {
+	return f("fieldset", {
 		class: "switch views",
-		children: [T("legend", {
+		children: [f("legend", {
 			class: "unseen",
-			children: L("view.title")
-		}), ["conversations", "items"].map((e) => T("label", { children: [T("input", {
+			children: R("view.title")
+		}), ["conversations", "items"].map((e) => f("label", { children: [f("input", {
 			type: "radio",
 			name: "view",
-			checked: B(w.value) === e,
-			onChange: () => A({
+			checked: B(O.value) === e,
+			onChange: () => j({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
 			}, { step: !0 })
-		}), L(`view.${e}`)] }, e))]
+		}), R(`view.${e}`)] }, e))]
 	});
 }
 // src/history/finder/Finder.tsx
-function cs({ finds: e }) {
-	let t = !K(w.value), n = t ? e.results.value : [], r = B(w.value), i = function(e) {
-		let t = re(async () => e ? d("GET /v1/statistics/metrics", {}) : null, e).data.value;
+function us({ finds: e }) {
+	let t = !K(O.value), n = t ? e.results.value : [], r = B(O.value), a = function(e) {
+		let t = i(async () => e ? E("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
-	}(w.value.metric ?? "");
-	return T("section", {
+	}(O.value.metric ?? "");
+	return f("section", {
 		class: "finder",
-		"aria-label": L("finds.title"),
+		"aria-label": R("finds.title"),
 		children: [
-			T(r === "figure" ? ra : ls, {}),
-			T("div", {
+			f(r === "figure" ? aa : ds, {}),
+			f("div", {
 				class: "count-line",
 				children: [
-					T("span", {
+					f("span", {
 						role: "status",
-						children: t && us(e)
+						children: t && ec(e)
 					}),
-					cr.value && T("span", {
+					lr.value && f("span", {
 						class: "chip sample",
-						children: L("sample")
+						children: R("sample")
 					}),
-					n.length > 0 && r === "conversations" && T(os, {})
+					n.length > 0 && r === "conversations" && f(cs, {})
 				]
 			}),
-			T("div", {
+			f("div", {
 				role: "status",
-				children: [e.completeFrom.value && T("p", {
+				children: [e.completeFrom.value && f("p", {
 					class: "notice",
-					children: L("finds.incomplete", { time: tt(e.completeFrom.value) })
-				}), e.unlisted.value > 0 && T("p", {
+					children: R("finds.incomplete", { time: re(e.completeFrom.value) })
+				}), e.unlisted.value > 0 && f("p", {
 					class: "notice",
-					children: L("figure.unlisted", { count: e.unlisted.value })
+					children: R("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
-			T("div", {
+			f("div", {
 				class: "roll-list",
 				children: [
-					T(ds, { finds: e }),
-					T("ul", { children: n.map((e) => "head" in e ? T(co, {
+					f(tc, { finds: e }),
+					f("ul", { children: n.map((e) => "head" in e ? f(uo, {
 						head: e.head,
-						contribution: e.share && or(e.share, i)
-					}, e.id) : T(lo, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && T(ec, { finds: e })
+						contribution: e.share && or(e.share, a)
+					}, e.id) : f(es, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && f(nc, { finds: e })
 				]
 			})
 		]
 	});
 }
-function ls() {
-	let { q: e, contact: t } = w.value, n = B(w.value) === "items";
-	return T(k, { children: [
-		T(ci, {}),
-		(n || p() && b.value) && T(ss, {}),
-		p() && !n && T(na, { text: t ?? e ?? "" }),
-		T("div", {
+function ds() {
+	let { q: e, contact: n } = O.value, r = B(O.value) === "items";
+	return f(t, { children: [
+		f(ui, {}),
+		(r || u() && k.value) && f(ls, {}),
+		u() && !r && f(ia, { text: n ?? e ?? "" }),
+		f("div", {
 			class: "chips",
-			children: [T(ta, {}), T(oa, {})]
+			children: [f(ra, {}), f(ca, {})]
 		})
 	] });
 }
-function us({ state: e, results: t, total: n, isSlow: r }) {
+function ec({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
-	if (e.value === "asks") return L(r.value ? "finds.slow" : "finds.asks");
+	if (e.value === "asks") return R(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? L("finds.some", { count: i }) : L(B(w.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? R("finds.some", { count: i }) : R(B(O.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
-function ds({ finds: e }) {
-	let t = B(w.value), n = H(w.value).length > 0, r = n && t !== "figure" && T(_, {
-		onClick: () => A(Object.fromEntries(z[t].map((e) => [e, ""])), { step: !0 }),
-		children: L("filter.allAway")
+function tc({ finds: e }) {
+	let t = B(O.value), n = H(O.value).length > 0, r = n && t !== "figure" && f(F, {
+		onClick: () => j(Object.fromEntries(z[t].map((e) => [e, ""])), { step: !0 }),
+		children: R("filter.allAway")
 	});
-	if (K(w.value)) return T($, {
-		title: L("finds.backwards"),
-		how: L("finds.backwardsHow"),
+	if (K(O.value)) return f($, {
+		title: R("finds.backwards"),
+		how: R("finds.backwardsHow"),
 		more: r
 	});
 	if (e.state.value === "refused") {
 		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
 		if (i === "search_unavailable") {
-			let t = T(_, {
+			let t = f(F, {
 				onClick: () => void e.reload(),
-				children: L("sheet.again")
+				children: R("sheet.again")
 			});
-			return T($, {
-				title: L("finds.unavailable"),
-				how: L("finds.unavailableHow"),
+			return f($, {
+				title: R("finds.unavailable"),
+				how: R("finds.unavailableHow"),
 				more: t
 			});
 		}
-		let o = L("finds.refusedHow", { detail: E((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? L("finds.badText") : o;
-		return T($, {
-			title: L("finds.refused"),
-			how: s,
+		let o = R("finds.refusedHow", { detail: s((t || n).replace(/\.$/, "")) }), c = i === "malformed_query" && a === "q" ? R("finds.badText") : o;
+		return f($, {
+			title: R("finds.refused"),
+			how: c,
 			more: r
 		});
 	}
 	if (e.state.value !== "all" || e.results.value.length > 0) return null;
-	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : w.value.q ? "text.noneHow" : `${a}.${i}How`;
-	return T($, {
-		title: L(`${a}.${i}`),
-		how: L(o),
+	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : O.value.q ? "text.noneHow" : `${a}.${i}How`;
+	return f($, {
+		title: R(`${a}.${i}`),
+		how: R(o),
 		more: r
 	});
 }
 function $({ title: e, how: t, more: n }) {
-	return T("div", {
+	return f("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			T("p", { children: T("b", { children: e }) }),
-			T("p", { children: t }),
+			f("p", { children: f("b", { children: e }) }),
+			f("p", { children: t }),
 			n
 		]
 	});
 }
-function ec({ finds: e }) {
-	let t = o(null);
-	return f(() => {
+function nc({ finds: e }) {
+	let t = p(null);
+	return y(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
 		return n.observe(t.current), () => n.disconnect();
-	}, []), T("div", {
+	}, []), f("div", {
 		ref: t,
 		class: "more",
-		children: T(_, {
+		children: f(F, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: L("finds.more")
+			children: R("finds.more")
 		})
 	});
 }
 // src/history/results.ts
-var tc = 50, nc = 20;
-async function rc(e, t, n) {
+var rc = 50, ic = 20;
+async function ac(e, t, n) {
 	let r = {
-		limit: t.has("q") ? nc : tc,
+		limit: t.has("q") ? ic : rc,
 		...n ? { cursor: n } : {}
 	}, i = {
 		...Object.fromEntries(t),
@@ -999,7 +999,7 @@ async function rc(e, t, n) {
 	};
 	switch (e) {
 		case "conversations": {
-			let { records: e, erased: t, ...n } = await d("GET /v1/records", { query: i });
+			let { records: e, erased: t, ...n } = await E("GET /v1/records", { query: i });
 			return {
 				...n,
 				results: e.map((e) => ({
@@ -1009,7 +1009,7 @@ async function rc(e, t, n) {
 			};
 		}
 		case "items": {
-			let { items: e, ...t } = await d("GET /v1/contacts/items", { query: i });
+			let { items: e, ...t } = await E("GET /v1/contacts/items", { query: i });
 			return {
 				...t,
 				results: e.map((e) => ({
@@ -1024,7 +1024,7 @@ async function rc(e, t, n) {
 				from: "",
 				to: "",
 				...i
-			}, { conversations: t, ...n } = await d("GET /v1/statistics/conversations", { query: e });
+			}, { conversations: t, ...n } = await E("GET /v1/statistics/conversations", { query: e });
 			return {
 				...n,
 				results: t.map(({ record: e, ...t }) => ({
@@ -1036,7 +1036,7 @@ async function rc(e, t, n) {
 		}
 	}
 }
-function ic(e, t, n) {
+function oc(e, t, n) {
 	let r = new Map(e.map((e) => [e.id, e]));
 	for (let e of t) {
 		let t = r.get(e.id);
@@ -1045,14 +1045,14 @@ function ic(e, t, n) {
 			share: ar(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
-	return n ? [...r.values()].sort((e, t) => ac(t) - ac(e)) : [...r.values()];
+	return n ? [...r.values()].sort((e, t) => sc(t) - sc(e)) : [...r.values()];
 }
-var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = class {
+var sc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), cc = class {
 	constructor() {
-		this.results = v([]), this.state = v("asks"), this.refusal = v(null), this.total = v(null), this.completeFrom = v(""), this.unlisted = v(0), this.isSlow = v(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
+		this.results = S([]), this.state = S("asks"), this.refusal = S(null), this.total = S(null), this.completeFrom = S(""), this.unlisted = S(0), this.isSlow = S(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
 	}
 	async search(e) {
-		let [t, n] = [B(e), oi(e).toString()];
+		let [t, n] = [B(e), ci(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1066,52 +1066,52 @@ var ac = (e) => Date.parse("head" in e ? e.head.started : e.found.at), oc = clas
 		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await rt(() => rc(n, r, t), (t) => {
+			let i = await M(() => ac(n, r, t), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
-			this.results.value = ic(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+			this.results.value = oc(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
-			if (!(t instanceof D) || e !== this.turn) return;
-			t.status === 401 && de(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			if (!(t instanceof T) || e !== this.turn) return;
+			t.status === 401 && at(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, sc = "search-match", cc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, lc = /[\p{L}\p{M}]/u, uc = /\p{N}/u, dc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
-function el(e = "", t = "") {
+}, lc = "search-match", uc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, dc = /[\p{L}\p{M}]/u, el = /\p{N}/u, tl = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
+function nl(e = "", t = "") {
 	let n = (n) => n.test(e) && n.test(t);
-	return !cc.test(e + t) && (n(lc) || n(uc));
+	return !uc.test(e + t) && (n(dc) || n(el));
 }
-function tl(e, t) {
+function rl(e, t) {
 	let n = [];
 	for (let r = t ? e.indexOf(t) : -1; r >= 0; r = e.indexOf(t, r + t.length)) {
 		let i = r + t.length;
-		!el(e[r - 1], e[r]) && !el(e[i - 1], e[i]) && n.push([r, i]);
+		!nl(e[r - 1], e[r]) && !nl(e[i - 1], e[i]) && n.push([r, i]);
 	}
 	return n;
 }
-function nl(e, t) {
+function il(e, t) {
 	let n = [], r = document.createTreeWalker(e, NodeFilter.SHOW_TEXT);
 	for (let e = r.nextNode(); e; e = r.nextNode()) {
 		if (e.parentElement?.closest(".at, .author")) continue;
 		let r = e.nodeValue ?? "";
-		for (let [i, a] of [...new Set(t)].flatMap((e) => tl(r, e))) {
+		for (let [i, a] of [...new Set(t)].flatMap((e) => rl(r, e))) {
 			let t = new Range();
 			t.setStart(e, i), t.setEnd(e, a), n.push(t);
 		}
 	}
 	return n;
 }
-function rl(e, t) {
-	f(() => {
+function al(e, t) {
+	y(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
 			let r = new Highlight();
-			for (let i of n.querySelectorAll(e)) for (let e of nl(i, t)) r.add(e);
-			CSS.highlights.set(sc, r);
+			for (let i of n.querySelectorAll(e)) for (let e of il(i, t)) r.add(e);
+			CSS.highlights.set(lc, r);
 		};
 		r();
 		let i = new MutationObserver(r);
@@ -1119,161 +1119,161 @@ function rl(e, t) {
 			childList: !0,
 			subtree: !0
 		}), () => {
-			i.disconnect(), CSS.highlights.delete(sc);
+			i.disconnect(), CSS.highlights.delete(lc);
 		};
 	}, [e, t.join("\n")]);
 }
 // src/history/sheet/ItemSheet.tsx
-function il({ found: e }) {
-	return T("section", {
+function ol({ found: e }) {
+	return f("section", {
 		class: "sheet",
-		"aria-label": L("items.sheet"),
-		children: e ? T(al, { found: e }, e.item.item_id) : T("div", {
+		"aria-label": R("items.sheet"),
+		children: e ? f(sl, { found: e }, e.item.item_id) : f("div", {
 			class: "empty",
 			role: "status",
-			children: T("p", { children: L("items.choose") })
+			children: f("p", { children: R("items.choose") })
 		})
 	});
 }
-function al({ found: { item: e, at: t, contact_id: n, contact_name: r, snippets: i } }) {
-	let a = m(!1), o = () => a.value = !1;
-	return rl(".item-text", i.flatMap(dc)), T(k, { children: [
-		T("header", { children: [
-			T(_, {
+function sl({ found: { item: e, at: n, contact_id: r, contact_name: i, snippets: a } }) {
+	let o = b(!1), s = () => o.value = !1;
+	return al(".item-text", a.flatMap(tl)), f(t, { children: [
+		f("header", { children: [
+			f(F, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: L("sheet.back"),
-				onClick: () => A({ item: "" }),
-				children: T(ce, { class: "back-arrow" })
+				iconLabel: R("sheet.back"),
+				onClick: () => j({ item: "" }),
+				children: f(ie, { class: "back-arrow" })
 			}),
-			T("h2", {
+			f("h2", {
 				class: "cut",
 				dir: "auto",
-				children: r || L("finds.customer")
+				children: i || R("finds.customer")
 			}),
-			T("span", {
+			f("span", {
 				class: "soft cut grow",
 				children: [
-					F(e.kind),
-					C(t),
-					y(t)
+					dn(e.kind),
+					P(n),
+					v(n)
 				].join(", ")
 			}),
-			T(_, {
+			f(F, {
 				bare: !0,
-				icon: S,
-				onClick: () => a.value = !0,
-				children: L("contacts.open")
+				icon: w,
+				onClick: () => o.value = !0,
+				children: R("contacts.open")
 			})
 		] }),
-		T("article", {
+		f("article", {
 			class: "item-text",
 			tabIndex: 0,
-			children: [T("h3", {
+			children: [f("h3", {
 				dir: "auto",
 				children: e.title
-			}), T("p", {
+			}), f("p", {
 				dir: "auto",
-				children: T(nr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: f(nr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		a.value && T(P, {
+		o.value && f(L, {
 			summary: {
-				contact_id: n,
-				names: r ? [r] : [],
+				contact_id: r,
+				names: i ? [i] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				o(), A({
+				s(), j({
 					tab: "",
 					item: "",
 					session: e
 				}, { step: !0 });
 			},
-			onClose: o
+			onClose: s
 		})
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function ol({ head: e, name: t }) {
-	let n = m(!1), r = () => n.value = !1;
-	return T(k, { children: [T(_, {
+function cl({ head: e, name: n }) {
+	let r = b(!1), i = () => r.value = !1;
+	return f(t, { children: [f(F, {
 		bare: !0,
-		icon: S,
-		onClick: () => n.value = !0,
-		children: L("contacts.open")
-	}), n.value && T(P, {
+		icon: w,
+		onClick: () => r.value = !0,
+		children: R("contacts.open")
+	}), r.value && f(L, {
 		summary: {
 			contact_id: e.contact_id,
-			names: [t],
+			names: [n],
 			identifiers: []
 		},
-		actions: T(sn, {
+		actions: f(on, {
 			session: e.session,
-			name: t,
+			name: n,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			r(), A({ session: e }, { step: !0 });
+			i(), j({ session: e }, { step: !0 });
 		},
-		onClose: r
+		onClose: i
 	})] });
 }
 // src/history/sheet/Matches.tsx
-var sl = [
+var ll = [
 	"message",
 	"note",
 	"notice"
 ];
-function cl(e, t) {
-	let { session: n } = e, { seqs: r = [], words: i = [] } = re(async () => t ? d("GET /v1/records/{session}/matches", {
+function ul(e, t) {
+	let { session: n } = e, { seqs: r = [], words: a = [] } = i(async () => t ? E("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => sl.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = m(0), c = o[s.value];
-	rl([
+	}) : null, `${n} ${t}`).data.value ?? {}, o = new Set(e.events.value.filter(({ type: e }) => ll.includes(e)).map(({ seq: e }) => e)), s = r.filter((e) => o.has(e)), c = b(0), l = s[c.value];
+	al([
 		"header h2",
 		".figures dd",
-		...o.map((e) => `[data-seq="${e}"]`)
-	].join(), i), f(() => {
-		s.value = 0;
-	}, [t]), f(() => {
-		let e = document.querySelector(`.sheet [data-seq="${c}"]`);
+		...s.map((e) => `[data-seq="${e}"]`)
+	].join(), a), y(() => {
+		c.value = 0;
+	}, [t]), y(() => {
+		let e = document.querySelector(`.sheet [data-seq="${l}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
-	}, [c]);
-	let l = (e) => s.value = (s.value + e + o.length) % o.length, [u = 1e400] = o, p = 2 * e.events.value.filter((e) => e.seq >= u).length;
+	}, [l]);
+	let u = (e) => c.value = (c.value + e + s.length) % s.length, [d = 1e400] = s, f = 2 * e.events.value.filter((e) => e.seq >= d).length;
 	return {
-		count: o.length,
-		index: s.value,
-		rows: p,
-		move: l
+		count: s.length,
+		index: c.value,
+		rows: f,
+		move: u
 	};
 }
-function ll({ steps: { count: e, index: t, move: n } }) {
-	return e === 0 ? null : T("div", {
+function dl({ steps: { count: e, index: t, move: n } }) {
+	return e === 0 ? null : f("div", {
 		class: "match-steps",
 		children: [
-			T("span", {
+			f("span", {
 				role: "status",
-				children: L("match.position", {
+				children: R("match.position", {
 					index: t + 1,
 					count: e
 				})
 			}),
-			T(_, {
+			f(F, {
 				bare: !0,
 				small: !0,
 				class: "previous",
-				icon: ie,
-				iconLabel: L("match.previous"),
+				icon: lt,
+				iconLabel: R("match.previous"),
 				disabled: e < 2,
 				onClick: () => n(-1)
 			}),
-			T(_, {
+			f(F, {
 				bare: !0,
 				small: !0,
-				icon: ie,
-				iconLabel: L("match.next"),
+				icon: lt,
+				iconLabel: R("match.next"),
 				disabled: e < 2,
 				onClick: () => n(1)
 			})
@@ -1281,8 +1281,8 @@ function ll({ steps: { count: e, index: t, move: n } }) {
 	});
 }
 // src/history/sheet/sum.ts
-var ul = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function dl(e) {
+var eu = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function tu(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -1302,14 +1302,14 @@ function dl(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = ul(n, r || o)), r && (t.talked = ul(r, o)), t;
+	return n && (t.waited = eu(n, r || o)), r && (t.talked = eu(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function eu({ session: e }) {
-	let t = m(null), n = m(null), r = m(0);
-	f(() => {
+function nu({ session: e }) {
+	let t = b(null), n = b(null), r = b(0);
+	y(() => {
 		let i = e !== "";
-		return n.value = null, t.peek()?.head.session !== e && (t.value = null), i && Promise.all([d("GET /v1/records/{session}", { path: { session: e } }), ir(e)]).then(([n, a]) => {
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), i && Promise.all([E("GET /v1/records/{session}", { path: { session: e } }), ir(e)]).then(([n, a]) => {
 			i && (t.value = {
 				head: n,
 				model: a,
@@ -1317,7 +1317,7 @@ function eu({ session: e }) {
 				key: `${e} ${r.peek()}`
 			});
 		}, (e) => {
-			let r = !(e instanceof D) || e.retryable;
+			let r = !(e instanceof T) || e.retryable;
 			i && (n.value = r ? "silent" : e.code === "session_erased" ? "erased" : "gone", r || (t.value = null));
 		}), () => {
 			i = !1;
@@ -1325,166 +1325,166 @@ function eu({ session: e }) {
 	}, [
 		e,
 		r.value,
-		N.value
+		I.value
 	]);
 	let i = () => r.value += 1, { value: a } = t;
-	return T("section", {
+	return f("section", {
 		class: "sheet",
-		"aria-label": L("sheet.title"),
-		children: a ? T(tu, {
+		"aria-label": R("sheet.title"),
+		children: a ? f(ru, {
 			read: a,
 			onAgain: i
-		}, a.key) : T("div", {
+		}, a.key) : f("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && T(_, {
+				e && f(F, {
 					bare: !0,
 					class: "back",
-					onClick: () => A({ session: "" }),
-					children: L("sheet.back")
+					onClick: () => j({ session: "" }),
+					children: R("sheet.back")
 				}),
-				T("p", { children: L(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && T(_, {
+				f("p", { children: R(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && f(F, {
 					onClick: i,
-					children: L("sheet.again")
+					children: R("sheet.again")
 				})
 			]
 		})
 	});
 }
-function tu({ read: { head: e, model: t, at: n }, onAgain: r }) {
-	let { session: i, started: a, queue: o, service: c, state: l } = e, u = dl(t.events.value), d = oo(e, u.nick) || L("finds.customer"), f = cl(t, w.value.q ?? ""), m = o ? M(o) : s(c);
-	return T(k, { children: [
-		T("header", { children: [
-			T(_, {
+function ru({ read: { head: e, model: n, at: r }, onAgain: i }) {
+	let { session: a, started: o, queue: s, service: c, state: d } = e, p = tu(n.events.value), h = co(e, p.nick), g = ul(n, O.value.q ?? ""), _ = s ? l(s) : m(c);
+	return f(t, { children: [
+		f("header", { children: [
+			f(F, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: L("sheet.back"),
-				onClick: () => A({ session: "" }),
-				children: T(ce, { class: "back-arrow" })
+				iconLabel: R("sheet.back"),
+				onClick: () => j({ session: "" }),
+				children: f(ie, { class: "back-arrow" })
 			}),
-			T("h2", {
+			f("h2", {
 				class: "cut",
 				dir: "auto",
-				children: d
+				children: h
 			}),
-			T(rn, { channel: e.channel }),
-			T("span", {
+			f(nn, { channel: e.channel }),
+			f("span", {
 				class: "soft cut grow",
 				children: [
-					m,
-					C(a),
-					y(a)
+					_,
+					P(o),
+					v(o)
 				].join(", ")
 			}),
-			R(t.events.value) && T("span", {
+			ur(n.events.value) && f("span", {
 				class: "chip sample",
-				children: L("sample")
+				children: R("sample")
 			}),
-			p() && b.value && T(ol, {
+			u() && k.value && f(cl, {
 				head: e,
-				name: d
+				name: h
 			}),
-			T(an, { model: t }),
-			T(ln, { of: { session: i } }),
-			T(x, {
-				label: L("save.title"),
-				icon: ae,
+			f(rn, { model: n }),
+			f(cn, { of: { session: a } }),
+			f(D, {
+				label: R("save.title"),
+				icon: A,
 				worded: !0,
-				children: ["json", "xml"].map((e) => T(_, {
+				children: ["json", "xml"].map((e) => f(F, {
 					bare: !0,
-					onClick: () => void as(i, e).catch(r),
-					children: L("save.one", { kind: e.toUpperCase() })
+					onClick: () => void ss(a, e).catch(i),
+					children: R("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		T(nu, {
+		f(iu, {
 			head: e,
-			all: u
+			all: p
 		}),
-		l !== "closed" && T("p", {
+		d !== "closed" && f("p", {
 			class: "notice",
-			children: [T("span", {
+			children: [f("span", {
 				class: "grow",
-				children: L("sheet.open", { time: ot(n) })
-			}), T(_, {
+				children: R("sheet.open", { time: ce(r) })
+			}), f(F, {
 				small: !0,
-				onClick: r,
-				children: L("sheet.reread")
+				onClick: i,
+				children: R("sheet.reread")
 			})]
 		}),
-		T(ll, { steps: f }),
-		T(cn, {
-			model: t,
-			pinned: f.rows
+		f(dl, { steps: g }),
+		f(sn, {
+			model: n,
+			pinned: g.rows
 		})
 	] });
 }
-function nu({ head: e, all: n }) {
-	let r = (e) => e.map((e) => E(h(e))).join(", "), i = n.coaches.length ? L("sum.coached", {
-		agents: r(n.agents),
-		coaches: r(n.coaches)
-	}) : r(n.agents), o = Object.entries(e.contact).filter(([e]) => e !== "name"), s = [
-		["sum.waited", n.waited === null ? "" : j(n.waited)],
-		["sum.talked", n.talked === null ? "" : j(n.talked)],
-		["sum.result", t(e.disposition ?? n.result)],
-		["sum.by", i],
-		["sum.tags", (e.tags ?? []).map(a).join(", ")],
-		["sum.person", o.map(([, e]) => E(e)).join(", ")]
+function iu({ head: e, all: t }) {
+	let n = (e) => e.map((e) => s(_(e))).join(", "), r = t.coaches.length ? R("sum.coached", {
+		agents: n(t.agents),
+		coaches: n(t.coaches)
+	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
+		["sum.waited", t.waited === null ? "" : N(t.waited)],
+		["sum.talked", t.talked === null ? "" : N(t.talked)],
+		["sum.result", h(e.disposition ?? t.result)],
+		["sum.by", r],
+		["sum.tags", (e.tags ?? []).map(C).join(", ")],
+		["sum.person", i.map(([, e]) => s(e)).join(", ")]
 	];
-	return s.every(([, e]) => !e) ? null : T("dl", {
+	return a.every(([, e]) => !e) ? null : f("dl", {
 		class: "figures",
-		children: s.filter(([, e]) => e).map(([e, t]) => T("div", { children: [T("dt", { children: L(e) }), T("dd", {
+		children: a.filter(([, e]) => e).map(([e, t]) => f("div", { children: [f("dt", { children: R(e) }), f("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function ru({ who: e }) {
-	let t = nn(() => new le(e, {
-		store: new ut("sessionStorage", "holdfast.history."),
+function au({ who: e }) {
+	let t = c(() => new se(e, {
+		store: new ct("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void ne()
-	}), []), n = nn(() => new oc(), []);
-	f(() => (t.start(), () => t.stop()), []), ee(() => {
-		K(w.value) || n.search(w.value);
-	}), f(() => {
-		N.peek() && w.peek().q && n.reload();
-	}, [N.value]);
-	let r = B(w.value) === "items", i = r ? "" : w.value.session ?? "", a = n.results.value.find(({ id: e }) => e === w.value.item), o = a && "found" in a ? a.found : void 0;
-	return T(ue, {
+		onConnect: () => void oe()
+	}), []), n = c(() => new cc(), []);
+	y(() => (t.start(), () => t.stop()), []), tn(() => {
+		K(O.value) || n.search(O.value);
+	}), y(() => {
+		I.peek() && O.peek().q && n.reload();
+	}, [I.value]);
+	let r = B(O.value) === "items", i = r ? "" : O.value.session ?? "", a = n.results.value.find(({ id: e }) => e === O.value.item), o = a && "found" in a ? a.found : void 0;
+	return f(ue, {
 		page: "history",
 		socket: t,
-		status: T("span", { children: iu() }),
-		children: T("main", {
+		status: f("span", { children: ou() }),
+		children: f("main", {
 			class: `past ${i || o ? "reads" : ""}`,
 			children: [
-				T("h1", {
+				f("h1", {
 					class: "unseen",
-					children: L("title")
+					children: R("title")
 				}),
-				T(cs, { finds: n }),
-				r ? T(il, { found: o }) : T(eu, { session: i })
+				f(us, { finds: n }),
+				r ? f(ol, { found: o }) : f(nu, { session: i })
 			]
 		})
 	});
 }
-function iu() {
-	let t = new Intl.DateTimeFormat(e.value, { timeZoneName: "short" }), n = t.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: r } = t.resolvedOptions(), i = r === n ? n : `${r} (${n})`, a = dr(w.value);
-	return a && a !== r ? L("status.zones", {
-		list: a,
-		zone: i
-	}) : L("status.zone", { zone: i });
+function ou() {
+	let e = new Intl.DateTimeFormat(d.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ti(O.value);
+	return i && i !== n ? R("status.zones", {
+		list: i,
+		zone: r
+	}) : R("status.zone", { zone: r });
 }
 // src/history/main.tsx
-var au = document.getElementById("page");
-await it(navigator.languages, et), au && u(T(
+var su = document.getElementById("page");
+await g(navigator.languages, dt), su && et(f(
 	// src/history/History.tsx
 	function() {
-		let e = oe.value;
-		return e ? T(ru, { who: e }, e.agent) : T(st, {});
+		let e = st.value;
+		return e ? f(au, { who: e }, e.agent) : f(it, {});
 	},
 	{}
-), au);
+), su);

@@ -1,4 +1,4 @@
-import { An as e, C as t, Dn as n, Ft as r, Gn as i, Gt as a, Hn as o, Ht as s, It as c, Jn as l, Jt as u, Kn as d, Mn as f, Mt as p, On as m, Ot as h, P as g, Pt as _, Rt as v, S as y, Un as ee, Wn as b, X as x, Xt as S, Z as C, Zt as w, _ as T, a as te, an as ne, c as re, ct as ie, dn as ae, fn as oe, i as E, jn as se, jt as D, l as ce, n as le, nn as ue, o as de, qn as O, r as k, sn as et, t as tt, tn as nt, un as A, vn as rt, x as it, zn as at, zt as ot } from "./shared.js";
+import { $n as e, Bt as t, C as n, Gn as r, Gt as i, In as a, It as o, Jn as s, Jt as c, Ln as l, Lt as u, Nn as d, Nt as f, Pn as p, Qn as m, Rn as h, S as g, Ut as _, Vt as v, Xn as y, Yn as ee, Zn as b, Zt as x, _n as S, a as C, c as w, cn as T, dn as E, en as te, er as ne, g as re, gn as D, i as O, l as ie, n as ae, nn as k, nt as oe, o as se, pn as ce, pt as le, r as A, rn as ue, sn as de, t as et, tt, vn as nt, w as rt, wn as it, z as at, zt as ot } from "./shared.js";
 // src/reports/i18n/en.ts
 var st = {
 	title: "Reports",
@@ -105,6 +105,7 @@ var st = {
 	"table.count": "Count",
 	"table.duration": "Time",
 	"table.share": "Share",
+	"table.noDispositions": "A disposition counts as Other unless its service lists it. An admin can add the codes in the console, in the service’s Dispositions setting (dispositions).",
 	"table.empty": "Nothing was recorded in this period.",
 	"table.queues": "Queue performance",
 	"table.agents": "Agent performance",
@@ -149,6 +150,7 @@ var st = {
 	"error.query": "Choose a shorter period or fewer filters. The server reported: {detail}",
 	"metric.started": "Conversations",
 	"metric.closed": "Closed",
+	"metric.follow_ups": "Needed follow-up",
 	"metric.turned_away": "Turned away",
 	"metric.offered": "Offered",
 	"metric.answered": "Answered",
@@ -195,10 +197,10 @@ var st = {
 	"metric.survey_scores": "Scores",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Not-ready reasons"
-}, j = m(st, { de: () => n(() => import("./reports-de.js"), [], import.meta.url) }), ct = (e) => e in st, lt = Object.keys(st).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), ut = m(Object.fromEntries(lt.map((e) => [e, ""])), { de: () => n(() => import("./reports-definitions-de.js"), [], import.meta.url) }), dt = 36e5, en = new Map();
-function tn(t, n) {
-	let r = `${e.value} ${JSON.stringify(n)}`;
-	return en.has(r) || en.set(r, new t(e.value, n)), en.get(r);
+}, j = p(st, { de: () => d(() => import("./de12.js"), [], import.meta.url) }), ct = (e) => e in st, lt = Object.keys(st).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), ut = p(Object.fromEntries(lt.map((e) => [e, ""])), { de: () => d(() => import("./definitions-de.js"), [], import.meta.url) }), dt = 36e5, en = new Map();
+function tn(e, t) {
+	let n = `${a.value} ${JSON.stringify(t)}`;
+	return en.has(n) || en.set(n, new e(a.value, t)), en.get(n);
 }
 var M = (e, t, n = {}) => tn(Intl.NumberFormat, {
 	minimumFractionDigits: t,
@@ -206,7 +208,7 @@ var M = (e, t, n = {}) => tn(Intl.NumberFormat, {
 	...n
 }).format(e);
 function N(e, t) {
-	return e === null ? "–" : t === "duration" ? rt(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
+	return e === null ? "–" : t === "duration" ? it(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
 }
 var nn = (e) => N(e, "duration").padStart(7, "0:00:00");
 function P(e, t) {
@@ -229,32 +231,32 @@ var F = (e, t) => tn(Intl.DateTimeFormat, {
 }), I = {
 	day: "numeric",
 	month: "short"
-}, an = {
+}, L = {
 	hour: "2-digit",
 	minute: "2-digit",
 	hourCycle: "h23"
 };
-function on({ from: e, to: t }, n) {
+function an({ from: e, to: t }, n) {
 	return (e.includes("T") ? F(n, {
 		...I,
-		...an
+		...L
 	}) : F("UTC", {
 		...I,
 		year: "numeric"
 	})).formatRange(new Date(e), new Date(t));
 }
-var sn = (e, t) => F(t, {
+var on = (e, t) => F(t, {
 	...I,
-	...an
+	...L
 }).format(e);
-function cn(e, t, n, r) {
+function sn(e, t, n, r) {
 	if (n === "month") return F(r, {
 		month: "long",
 		year: "numeric"
 	}).format(e);
 	if (n === "week") return F(r, I).formatRange(e, t - 1);
 	let i = n === "day" ? {} : {
-		...an,
+		...L,
 		timeZoneName: "shortOffset"
 	};
 	return F(r, {
@@ -263,58 +265,66 @@ function cn(e, t, n, r) {
 		...i
 	}).format(e);
 }
-function ln(e, t, n, r) {
+function cn(e, t, n, r) {
 	if (t === "month") return F(n, {
 		month: "short",
 		year: "numeric"
 	}).format(e);
-	let i = t === "hour" || t === "15m" ? F(n, an).format(e) : "";
+	let i = t === "hour" || t === "15m" ? F(n, L).format(e) : "";
 	return i && (r || i !== "00:00") ? i : F(n, I).format(e);
 }
-var un = (e) => F("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e));
-// src/reports/names.ts
-function dn(e) {
-	let t = `name.${e}`;
-	return ct(t) ? j(t) : A(e);
+var ln = (e) => F("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e)), un = "name";
+function dn(e, t, n) {
+	let r = n.startsWith("-") ? -1 : 1, i = n.replace(/^-/, ""), a = t.findIndex((e) => e.key === i);
+	return i === "name" ? [...e].sort((e, t) => r * e.name.localeCompare(t.name, void 0, { numeric: !0 })) : [...e].sort((e, t) => {
+		let [n, i] = [e.cells[a]?.value ?? null, t.cells[a]?.value ?? null];
+		return n === null || i === null ? Number(n === null) - Number(i === null) : r * (n - i);
+	});
 }
-var er = [
+var er = (e) => e.filter((e) => e !== "none").join() === "other";
+// src/reports/names.ts
+function tr(e) {
+	let t = `name.${e}`;
+	return ct(t) ? j(t) : D(e);
+}
+var nr = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], tr = (e) => er.includes(e) ? dn(e) : A(e), nr = {
-	unit: (e) => A(e, c.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: s,
-	queue: ot,
-	channel: (e) => e === "web" && !_(e) ? dn(e) : r(e),
-	agent: p,
-	bot: (e) => A(e, p(e)),
-	tag: a,
-	missed_deadline: dn
-}, rr = (e, t) => nr[e](t);
-function ir(e, t) {
-	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = c.value ?? {}, l = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
+], rr = (e) => nr.includes(e) ? tr(e) : D(e), ir = {
+	unit: (e) => D(e, v.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: c,
+	queue: i,
+	channel: (e) => e === "web" && !ot(e) ? tr(e) : t(e),
+	agent: u,
+	bot: (e) => D(e, u(e)),
+	tag: x,
+	missed_deadline: tr
+}, ar = (e, t) => ir[e](t);
+function or(e, t) {
+	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = v.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
 	return {
 		unit: () => n.map((e) => e.unit),
-		service: () => r.filter(l).map((e) => e.service),
-		queue: () => i.filter(l).map((e) => e.queue),
+		service: () => r.filter(c).map((e) => e.service),
+		queue: () => i.filter(c).map((e) => e.queue),
 		channel: () => ["web", ...a.map((e) => e.channel)],
-		agent: () => o.filter(l).map((e) => e.agent),
+		agent: () => o.filter(c).map((e) => e.agent),
 		bot: () => [],
-		tag: () => s.filter(l).map((e) => e.tag),
+		tag: () => s.filter(c).map((e) => e.tag),
 		missed_deadline: () => []
 	}[e]();
 }
 // src/reports/parts/Defined.tsx
-var ar = 8;
-function or({ definition: e, onClick: t, children: n }) {
-	let r = b(), a = o(null), s = o(null), [c, l] = i(!1), u = () => l(!0), f = () => l(!1);
-	return d(() => {
-		let e = s.current;
-		if (!c || !e) return;
+var sr = 8;
+function cr({ definition: t, onClick: n, children: r }) {
+	let i = y(), a = s(null), c = s(null), [l, u] = b(!1), d = () => u(!0), f = () => u(!1);
+	return m(() => {
+		let e = c.current;
+		if (!l || !e) return;
 		let t = () => {
-			let { left: t = 0, top: n = 0, bottom: r = 0 } = a.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > ar;
-			e.style.left = `${Math.max(ar, Math.min(t, innerWidth - e.offsetWidth - ar))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
+			let { left: t = 0, top: n = 0, bottom: r = 0 } = a.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > sr;
+			e.style.left = `${Math.max(sr, Math.min(t, innerWidth - e.offsetWidth - sr))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
 		};
 		e.showPopover(), t();
 		let n = new AbortController();
@@ -324,42 +334,42 @@ function or({ definition: e, onClick: t, children: n }) {
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [c, e]), !e && !t ? D(O, { children: n }) : D("span", {
-		onPointerEnter: u,
+	}, [l, t]), !t && !n ? o(e, { children: r }) : o("span", {
+		onPointerEnter: d,
 		onPointerLeave: f,
-		children: [D("button", {
+		children: [o("button", {
 			ref: a,
 			type: "button",
-			class: `term ${t ? "sorts" : ""}`,
-			"aria-describedby": e && r,
-			onFocus: u,
+			class: `term ${n ? "sorts" : ""}`,
+			"aria-describedby": t && i,
+			onFocus: d,
 			onBlur: f,
-			onClick: t ?? u,
-			children: n
-		}), e && D("span", {
-			ref: s,
-			id: r,
+			onClick: n ?? d,
+			children: r
+		}), t && o("span", {
+			ref: c,
+			id: i,
 			role: "tooltip",
 			popover: "manual",
-			children: e
+			children: t
 		})]
 	});
 }
 // src/reports/parts/Card.tsx
-function L({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
-	let o = b();
-	return D("section", {
+function lr({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
+	let s = y();
+	return o("section", {
 		class: `report-card ${i ? "half" : ""}`,
-		"aria-labelledby": o,
-		children: [D("header", { children: [
-			D("h2", {
-				id: o,
-				children: D(or, {
+		"aria-labelledby": s,
+		children: [o("header", { children: [
+			o("h2", {
+				id: s,
+				children: o(cr, {
 					definition: t,
 					children: e
 				})
 			}),
-			D("p", {
+			o("p", {
 				class: "grow soft small-text",
 				children: n
 			}),
@@ -367,102 +377,93 @@ function L({ title: e, definition: t, note: n, controls: r, half: i, children: a
 		] }), a]
 	});
 }
-// src/reports/logic/table.ts
-var sr = "name";
-function cr(e, t, n) {
-	let r = n.startsWith("-") ? -1 : 1, i = n.replace(/^-/, ""), a = t.findIndex((e) => e.key === i);
-	return i === "name" ? [...e].sort((e, t) => r * e.name.localeCompare(t.name, void 0, { numeric: !0 })) : [...e].sort((e, t) => {
-		let [n, i] = [e.cells[a]?.value ?? null, t.cells[a]?.value ?? null];
-		return n === null || i === null ? Number(n === null) - Number(i === null) : r * (n - i);
-	});
-}
 // src/reports/parts/Table.tsx
-var lr = 100;
-function ur({ cell: { text: e, href: t, heat: n } }) {
-	return D(t ? "a" : "span", {
+var ur = 100;
+function dr({ cell: { text: e, href: t, heat: n } }) {
+	return o(t ? "a" : "span", {
 		class: `value ${n ?? ""}`,
 		href: t,
 		children: [
-			n && D(h, { size: "small" }),
+			n && o(f, { size: "small" }),
 			e,
-			n && D("span", {
+			n && o("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})
 		]
 	});
 }
-function dr({ label: e, name: t, columns: n, rows: r, total: a, sort: o, bars: s }) {
-	let [c, l] = i(lr), u = o ? cr(r, n, o.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => D("td", {
+function ei({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: s }) {
+	let [c, l] = b(ur), u = a ? dn(r, n, a.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => o("td", {
 		"data-metric": n[t]?.key,
-		children: D(ur, { cell: e })
+		children: o(dr, { cell: e })
 	}, t)), p = ({ key: e, title: t, definition: n }) => {
-		let r = o?.order === e ? "ascending" : o?.order === `-${e}` ? "descending" : void 0;
-		return D("th", {
+		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
+		return o("th", {
 			scope: "col",
 			"aria-sort": r,
-			children: D(or, {
+			children: o(cr, {
 				definition: n,
-				onClick: o && (() => o.onOrder(function(e, t) {
+				onClick: a && (() => a.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
-				}(o.order, e))),
-				children: [t, r && D(x, { size: "small" })]
+				}(a.order, e))),
+				children: [t, r && o(tt, { size: "small" })]
 			})
 		}, e);
 	};
-	return D("div", {
+	return o("div", {
 		class: "scroller",
 		role: "group",
 		"aria-label": e,
 		tabIndex: 0,
-		children: [D("table", {
+		children: [o("table", {
 			class: s ? "with-bars" : "",
 			children: [
-				D("thead", { children: D("tr", { children: [
+				o("thead", { children: o("tr", { children: [
 					p({
-						key: sr,
+						key: un,
 						title: t
 					}),
-					s && D("td", {}),
+					s && o("td", {}),
 					n.map(p)
 				] }) }),
-				D("tbody", { children: u.slice(0, c).map((e) => D("tr", {
+				o("tbody", { children: u.slice(0, c).map((e) => o("tr", {
 					"data-id": e.key,
 					children: [
-						D("th", {
+						o("th", {
 							scope: "row",
-							children: D("bdi", { children: e.href ? D("a", {
+							children: o("bdi", { children: e.href ? o("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						s && D("td", {
+						s && o("td", {
 							class: "bar",
-							children: D("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
+							children: o("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
 						}),
 						f(e.cells)
 					]
 				}, e.key)) }),
-				a && D("tfoot", { children: D("tr", { children: [
-					D("th", {
+				i && o("tfoot", { children: o("tr", { children: [
+					o("th", {
 						scope: "row",
 						children: j("table.total")
 					}),
-					s && D("td", {}),
-					f(a)
+					s && o("td", {}),
+					f(i)
 				] }) })
 			]
-		}), r.length > c && D(g, {
+		}), r.length > c && o(at, {
 			small: !0,
 			class: "more",
-			onClick: () => l(c + lr),
+			onClick: () => l(c + ur),
 			children: j("table.more", { count: r.length - c })
 		})]
 	});
 }
 // src/reports/tabs.ts
-var ei = [
+var ti = [
 	"unit",
 	"service",
 	"queue",
@@ -476,7 +477,7 @@ var ei = [
 	"service",
 	"queue",
 	"channel"
-], ti = {
+], ni = {
 	overview: {
 		filters: R,
 		groups: ["queue"],
@@ -558,6 +559,7 @@ var ei = [
 				"timed_out",
 				"flow_out",
 				"turned_away",
+				"follow_ups",
 				"service_level",
 				"asa",
 				"longest_wait",
@@ -778,7 +780,7 @@ var ei = [
 		}],
 		breakdowns: ["dispositions"]
 	}
-}, z = ti, ni = (e) => e ? Object.keys(ti) : ["agents", "satisfaction"], B = [
+}, z = ni, ri = (e) => e ? Object.keys(ni) : ["agents", "satisfaction"], B = [
 	"5",
 	"10",
 	"15",
@@ -791,7 +793,7 @@ var ei = [
 	"180",
 	"300",
 	"600"
-], ri = [
+], ii = [
 	1,
 	2,
 	5,
@@ -809,8 +811,8 @@ var ei = [
 	10800,
 	21600,
 	43200
-], ii = 4;
-function ai(e) {
+], ai = 4;
+function oi(e) {
 	let t = 10 ** Math.floor(Math.log10(e));
 	return t * ([
 		1,
@@ -818,7 +820,7 @@ function ai(e) {
 		5
 	].find((n) => n * t >= e) ?? 10);
 }
-function oi(e, t) {
+function si(e, t) {
 	if (t === "ratio" && (e > .6 || e === 0) && e <= 1) return [
 		0,
 		.25,
@@ -826,102 +828,102 @@ function oi(e, t) {
 		.75,
 		1
 	];
-	let n = Math.max(e / ii, {
+	let n = Math.max(e / ai, {
 		count: 1,
 		duration: 1e3,
 		ratio: .01
-	}[t]), r = t === "duration" && (ri.find((e) => e * 1e3 >= n) ?? ai(n / 864e5) * 86400), i = r ? r * 1e3 : ai(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
+	}[t]), r = t === "duration" && (ii.find((e) => e * 1e3 >= n) ?? oi(n / 864e5) * 86400), i = r ? r * 1e3 : oi(n), a = Math.max(1, Math.ceil(e / i - 1e-9));
 	return Array.from({ length: a + 1 }, (e, t) => Number((t * i).toPrecision(12)));
 }
-var si = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, ci = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
+var ci = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, li = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
 // src/reports/charts/Chart.tsx
-function li({ axis: e, controls: t, ...n }) {
-	let { slots: r, series: a, title: o, target: s, kind: c } = n, [l, u] = i(!1), [d, f] = i(-1), p = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, m = r[d], h = D(g, {
+function ui({ axis: e, controls: t, ...n }) {
+	let { slots: r, series: i, title: a, target: s, kind: c } = n, [l, u] = b(!1), [d, f] = b(-1), p = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, m = r[d], h = o(at, {
 		small: !0,
 		bare: !0,
-		icon: ie,
+		icon: le,
 		"aria-pressed": l,
 		onClick: () => u(!l),
 		children: j("chart.table")
-	}), _ = () => r.map((e, t) => ({
+	}), g = () => r.map((e, t) => ({
 		key: String(t),
 		name: p(e),
-		cells: a.flatMap(({ cells: e }) => e[t] ?? [])
+		cells: i.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return D(L, {
+	return o(lr, {
 		...n,
 		note: m ? p(m) : n.note,
 		controls: [t, h],
-		children: l ? D("div", {
+		children: l ? o("div", {
 			class: "chart",
-			children: D(dr, {
-				label: o,
+			children: o(ei, {
+				label: a,
 				name: e,
-				columns: a,
-				rows: _()
+				columns: i,
+				rows: g()
 			})
-		}) : D("div", {
+		}) : o("div", {
 			class: "chart",
-			children: [D("ul", {
+			children: [o("ul", {
 				class: "legend",
-				children: [a.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => D("li", {
+				children: [i.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => o("li", {
 					class: `key-${r} ${i}`,
 					children: [
-						D(or, {
+						o(cr, {
 							definition: n,
 							children: t
 						}),
 						" ",
-						D("b", { children: a[d]?.text })
+						o("b", { children: a[d]?.text })
 					]
-				}, e)), s != null && D("li", {
+				}, e)), s != null && o("li", {
 					class: "key-line target",
 					children: j("target.is", { target: P(s, c) })
 				})]
-			}), D(ta, {
+			}), o(na, {
 				...n,
-				label: j("chart.image", { title: o }),
+				label: j("chart.image", { title: a }),
 				onHover: f
 			})]
 		})
 	});
 }
-var ui = 184, V = {
+var di = 184, V = {
 	top: 8,
 	right: 12,
 	bottom: 22,
 	left: 44
-}, di = 44, ea = 12;
-function ta(e) {
-	let { slots: t, series: n, kind: r, target: a, strides: s, labelWidth: c = 64, label: l, onHover: u } = e, d = o(null), [f, p] = i(600);
+}, ea = 44, ta = 12;
+function na(e) {
+	let { slots: t, series: n, kind: r, target: i, strides: a, labelWidth: c = 64, label: l, onHover: u } = e, d = s(null), [f, p] = b(600);
 	ee(() => {
 		let e = new ResizeObserver(([e]) => e && p(e.contentRect.width));
 		return d.current && e.observe(d.current), () => e.disconnect();
 	}, []);
-	let m = n.filter(({ mark: e }) => e === "bar"), h = n.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = t.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), v = oi(Math.max(a ?? 0, ..._), r === "decimal" ? "count" : r), [y, b, x] = [
+	let m = n.filter(({ mark: e }) => e === "bar"), h = n.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = t.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), v = si(Math.max(i ?? 0, ..._), r === "decimal" ? "count" : r), [y, x, S] = [
 		V.left,
 		f - V.right,
-		ui - V.bottom
-	], S = Math.max(0, b - y) / t.length, C = Math.min(di, S * .72), w = (e) => y + (e + .5) * S, T = (e) => x - e / (v.at(-1) ?? 1) * (x - V.top), te = function(e, t, n) {
+		di - V.bottom
+	], C = Math.max(0, x - y) / t.length, w = Math.min(ea, C * .72), T = (e) => y + (e + .5) * C, E = (e) => S - e / (v.at(-1) ?? 1) * (S - V.top), te = function(e, t, n) {
 		let r = Math.ceil(e / Math.max(1, t)), i = n.at(-1) ?? 1;
 		return n.find((e) => e >= r) ?? Math.ceil(r / i) * i;
-	}(t.length, Math.floor((b - y) / c), s), ne = ({ key: e, color: t, cells: n }, r, i) => {
-		let a = T(g(i, r + 1)), o = T(g(i, r)) - a;
-		return D(na, {
+	}(t.length, Math.floor((x - y) / c), a), ne = ({ key: e, color: t, cells: n }, r, i) => {
+		let a = E(g(i, r + 1)), s = E(g(i, r)) - a;
+		return o(ra, {
 			href: n[i]?.href,
-			children: D("rect", {
+			children: o("rect", {
 				class: t,
-				x: w(i) - C / 2,
+				x: T(i) - w / 2,
 				y: a,
-				width: C,
-				height: o
+				width: w,
+				height: s
 			})
 		}, e);
 	}, re = ({ key: e, color: n, cells: r }) => {
-		let i = r.map(({ value: e }, t) => e === null ? null : [w(t), T(e)]), a = (e) => S >= ea && n !== "previous" || !(i[e - 1] || i[e + 1]);
-		return D("g", {
+		let i = r.map(({ value: e }, t) => e === null ? null : [T(t), E(e)]), a = (e) => C >= ta && n !== "previous" || !(i[e - 1] || i[e + 1]);
+		return o("g", {
 			class: `trace ${n}`,
-			children: [D("path", { d: ci(i) }), i.map((e, n) => e && a(n) && D("circle", {
+			children: [o("path", { d: li(i) }), i.map((e, n) => e && a(n) && o("circle", {
 				class: `${r[n]?.heat} ${t[n]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
@@ -929,106 +931,109 @@ function ta(e) {
 			}, n))]
 		}, e);
 	};
-	return D("div", {
+	return o("div", {
 		ref: d,
 		class: "plot",
 		role: "img",
 		"aria-label": l,
 		onPointerLeave: () => u(-1),
-		children: D("svg", {
+		children: o("svg", {
 			width: f,
-			height: ui,
+			height: di,
 			"aria-hidden": "true",
 			children: [
-				v.map((e) => D("g", {
+				v.map((e) => o("g", {
 					class: "grid",
-					children: [D("path", { d: `M${y} ${Math.round(T(e)) + .5}H${b}` }), D("text", {
+					children: [o("path", { d: `M${y} ${Math.round(E(e)) + .5}H${x}` }), o("text", {
 						x: y - 6,
-						y: T(e) + 4,
+						y: E(e) + 4,
 						"text-anchor": "end",
 						children: P(e, r)
 					})]
 				}, e)),
-				t.map(({ tick: e, isProvisional: t }, r) => D("g", {
+				t.map(({ tick: e, isProvisional: t }, r) => o("g", {
 					class: `slot ${t ? "provisional" : ""}`,
 					onPointerEnter: () => u(r),
 					children: [
-						D(na, {
+						o(ra, {
 							href: n[0]?.cells[r]?.href,
-							children: D("rect", {
+							children: o("rect", {
 								class: "band",
-								x: w(r) - S / 2,
+								x: T(r) - C / 2,
 								y: V.top,
-								width: S,
-								height: x - V.top
+								width: C,
+								height: S - V.top
 							})
 						}),
 						m.map((e, t) => ne(e, t, r)),
-						r % te === 0 && D("text", {
-							x: w(r),
+						r % te === 0 && o("text", {
+							x: T(r),
 							y: 179,
 							"text-anchor": "middle",
 							children: e
 						})
 					]
 				}, r)),
-				a != null && D("g", {
+				i != null && o("g", {
 					class: "trace target",
-					children: D("path", { d: `M${y} ${T(a)}H${b}` })
+					children: o("path", { d: `M${y} ${E(i)}H${x}` })
 				}),
 				[...h].reverse().map(re)
 			]
 		})
 	});
 }
-function na({ href: e, children: t }) {
-	return D("g", {
+function ra({ href: e, children: t }) {
+	return o("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
 		children: t
 	});
 }
 // src/reports/charts/Breakdown.tsx
-var ra = (e) => e.reduce((e, t) => e + t, 0);
-function ia(e, t) {
+var ia = (e) => e.reduce((e, t) => e + t, 0);
+function aa(e, t) {
 	let n = t ? e / t : null;
 	return {
 		value: n,
 		text: N(n, "ratio")
 	};
 }
-function aa({ view: e, metric: t, half: n }) {
-	if (t === "wait_histogram") return D(oa, { view: e });
-	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), o = ra(a.map(([, e]) => e));
+function oa({ view: e, metric: t, half: n }) {
+	if (t === "wait_histogram") return o(sa, { view: e });
+	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), s = ia(a.map(([, e]) => e));
 	a.sort(([e, n], [r, i]) => t === "survey_scores" && Number(r) - Number(e) || i - n);
-	let s = a.map(([n, r]) => {
-		let i = tr(n);
+	let c = a.map(([n, r]) => {
+		let i = rr(n);
 		return {
 			key: n,
 			name: i,
-			cells: [e.part(t, n, i), ia(r, o)]
+			cells: [e.part(t, n, i), aa(r, s)]
 		};
-	}), c = [{
+	}), l = [{
 		key: t,
 		title: j(e.kind(t) === "duration" ? "table.duration" : "table.count")
 	}, {
 		key: "share",
 		title: j("table.share")
-	}];
-	return D(L, {
+	}], u = t === "dispositions" && er(a.map(([e]) => e));
+	return o(lr, {
 		title: r,
 		definition: i,
 		half: n,
-		children: s.length ? D(dr, {
+		children: [c.length ? o(ei, {
 			label: r,
 			name: j(`part.${t}`),
-			columns: c,
-			rows: s,
+			columns: l,
+			rows: c,
 			bars: !0
-		}) : D("p", { children: j("table.empty") })
+		}) : o("p", { children: j("table.empty") }), u && o("p", {
+			class: "soft small-text",
+			children: j("table.noDispositions")
+		})]
 	});
 }
-function oa({ view: e }) {
+function sa({ view: e }) {
 	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => N(Number(e) * 1e3, "duration"), a = [...B, "longer"].map((t, n) => {
 		let [r, a] = [B[n - 1], B[n]], o = a ? "≤" : ">", s = Number(a ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && a ? `${i(r)} – ${i(a)}` : `${o} ${i(a ?? r)}`;
 		return {
@@ -1036,8 +1041,8 @@ function oa({ view: e }) {
 			tick: c,
 			cell: e.part("wait_histogram", t, l)
 		};
-	}), o = a.map(({ cell: e }) => e.value ?? 0), s = o.map((e, t) => ia(ra(o.slice(0, t + 1)), ra(o)));
-	return D(li, {
+	}), s = a.map(({ cell: e }) => e.value ?? 0), c = s.map((e, t) => aa(ia(s.slice(0, t + 1)), ia(s)));
+	return o(ui, {
 		half: !0,
 		title: n,
 		definition: r,
@@ -1057,113 +1062,113 @@ function oa({ view: e }) {
 			title: j("chart.cumulative"),
 			mark: "none",
 			color: "",
-			cells: s
+			cells: c
 		}]
 	});
 }
 // src/reports/logic/calendar.ts
-var sa = 6e4, H = 864e5, U = (e) => new Date(`${e}T00:00:00Z`), W = (e) => new Date(e).toISOString().slice(0, 10), ca = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+U(e)) && W(+U(e)) === e, G = (e, t) => W(+U(e) + t * H), K = (e, t) => (+U(t) - U(e)) / H + 1, la = (e) => G(e, -((U(e).getUTCDay() + 6) % 7));
+var ca = 6e4, H = 864e5, U = (e) => new Date(`${e}T00:00:00Z`), W = (e) => new Date(e).toISOString().slice(0, 10), la = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+U(e)) && W(+U(e)) === e, G = (e, t) => W(+U(e) + t * H), K = (e, t) => (+U(t) - U(e)) / H + 1, ua = (e) => G(e, -((U(e).getUTCDay() + 6) % 7));
 function q(e, t = 0) {
 	let n = U(e);
 	return W(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
 }
-var ua = (e) => G(q(e, 1), -1), da = new Map();
-function eo(e) {
+var da = (e) => G(q(e, 1), -1), eo = new Map();
+function to(e) {
 	let t = "numeric", n = {
 		year: t,
 		month: t,
 		day: t,
 		hour: t,
 		minute: t
-	}, r = da.get(e) ?? new Intl.DateTimeFormat("en-US", {
+	}, r = eo.get(e) ?? new Intl.DateTimeFormat("en-US", {
 		timeZone: e,
 		hourCycle: "h23",
 		...n
 	});
-	return da.set(e, r), r;
+	return eo.set(e, r), r;
 }
-function to(e) {
+function no(e) {
 	try {
-		return eo(e), /^[a-z]/i.test(e);
+		return to(e), /^[a-z]/i.test(e);
 	} catch {
 		return !1;
 	}
 }
-function no(e, t) {
-	let n = eo(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
+function ro(e, t) {
+	let n = to(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
 	return Date.UTC(r("year"), r("month") - 1, r("day"), r("hour"), r("minute"));
 }
-function ro(e, t) {
-	let n = no(e, t);
+function io(e, t) {
+	let n = ro(e, t);
 	return {
 		date: W(n),
-		minutes: n % H / sa
+		minutes: n % H / ca
 	};
 }
-function io(e, t, n) {
-	let r = +U(e) + t * sa, i = (e) => r - (no(e, n) - e), a = i(r - H);
-	return [a, i(r + H)].find((e) => no(e, n) === r) ?? a;
+function ao(e, t, n) {
+	let r = +U(e) + t * ca, i = (e) => r - (ro(e, n) - e), a = i(r - H);
+	return [a, i(r + H)].find((e) => ro(e, n) === r) ?? a;
 }
-var J = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, ao = 1100, Y = (e) => (t) => ({
+var oo = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, so = 1100, J = (e) => (t) => ({
 	from: G(t, 1 - e),
 	to: t,
 	back: { days: e }
-}), oo = {
-	today: Y(1),
-	yesterday: (e) => Y(1)(G(e, -1)),
-	"7d": Y(7),
-	"30d": Y(30),
-	"90d": Y(90),
+}), co = {
+	today: J(1),
+	yesterday: (e) => J(1)(G(e, -1)),
+	"7d": J(7),
+	"30d": J(30),
+	"90d": J(90),
 	week: (e) => ({
-		from: la(e),
+		from: ua(e),
 		to: e,
 		back: { days: 7 }
 	}),
-	last_week: (e) => Y(7)(G(la(e), -1)),
+	last_week: (e) => J(7)(G(ua(e), -1)),
 	month: (e) => ({
 		from: q(e),
 		to: e,
 		back: { months: 1 }
 	}),
-	last_month: (e) => lo(q(e, -1), G(q(e), -1)),
+	last_month: (e) => es(q(e, -1), G(q(e), -1)),
 	year: (e) => ({
 		from: `${e.slice(0, 4)}-01-01`,
 		to: e,
 		back: { months: 12 }
 	})
-}, so = Object.keys(oo), co = (e, t) => oo[e](t);
-function lo(e, t) {
+}, lo = Object.keys(co), uo = (e, t) => co[e](t);
+function es(e, t) {
 	let n = K(e, t);
 	return {
 		from: e,
 		to: t,
-		back: e === q(e) && t === ua(t) ? { months: Math.round(n / 30.44) } : { days: n }
+		back: e === q(e) && t === da(t) ? { months: Math.round(n / 30.44) } : { days: n }
 	};
 }
-function uo(e, t) {
+function ts(e, t) {
 	return "days" in t ? G(e, -t.days) : G(q(e, -t.months), Number(e.slice(8)) - 1);
 }
-function es({ from: e, to: t, back: n }, r, i) {
-	let { date: a, minutes: o } = ro(r, i);
+function ns({ from: e, to: t, back: n }, r, i) {
+	let { date: a, minutes: o } = io(r, i);
 	if (a < e) return null;
 	let s = {
-		from: uo(e, n),
+		from: ts(e, n),
 		to: G(e, -1)
-	}, c = uo(a, n);
+	}, c = ts(a, n);
 	if (a > t || c > s.to) return s;
-	let l = io(c, Math.max(15, Math.round(o / 15) * 15), i);
+	let l = ao(c, Math.max(15, Math.round(o / 15) * 15), i);
 	return {
-		from: J(io(s.from, 0, i)),
-		to: J(l)
+		from: oo(ao(s.from, 0, i)),
+		to: oo(l)
 	};
 }
-var ts = [
+var rs = [
 	"15m",
 	"hour",
 	"day",
 	"week",
 	"month"
-], ns = {
+], is = {
 	"15m": [
 		1,
 		0,
@@ -1182,69 +1187,69 @@ var ts = [
 	week: [
 		8,
 		366,
-		ao
+		so
 	],
 	month: [
 		32,
-		ao,
-		ao
+		so,
+		so
 	]
 };
-function rs({ from: e, to: t }) {
+function as({ from: e, to: t }) {
 	let n = K(e, t);
-	return ts.filter((e) => n >= ns[e][0] && n <= ns[e][2]);
+	return rs.filter((e) => n >= is[e][0] && n <= is[e][2]);
 }
-var is = ({ from: e, to: t }) => ts.find((n) => K(e, t) <= ns[n][1]) ?? "month", as = 9e5, os = (e, t, n) => e <= n && t > n - as, X = (e, t) => e.find((e) => e === t) ?? e[0], ss = (e) => z[e].tiles.includes("service_level");
-function cs({ from: e, to: t }) {
-	return !ca(e) || !ca(t) ? "dates" : t < e ? "reversed" : K(e, t) > 1100 ? "long" : null;
+var os = ({ from: e, to: t }) => rs.find((n) => K(e, t) <= is[n][1]) ?? "month", ss = 9e5, cs = (e, t, n) => e <= n && t > n - ss, Y = (e, t) => e.find((e) => e === t) ?? e[0], ls = (e) => z[e].tiles.includes("service_level");
+function us({ from: e, to: t }) {
+	return !la(e) || !la(t) ? "dates" : t < e ? "reversed" : K(e, t) > 1100 ? "long" : null;
 }
-function ls(e, t) {
-	let n = X(ni(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = ro(t.now, to(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : X(["7d", ...so], e.range), c = {
+function ds(e, t) {
+	let n = Y(ri(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = io(t.now, no(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : Y(["7d", ...lo], e.range), c = {
 		from: a ?? i,
 		to: o,
 		back: { days: 1 }
-	}, l = a ? cs(c) : null, u = s === "custom" ? l ? c : lo(c.from, o) : co(s, i), d = z[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
+	}, l = a ? us(c) : null, u = s === "custom" ? l ? c : es(c.from, o) : uo(s, i), d = z[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
 	return {
 		tab: n,
 		preset: s,
 		range: u,
 		zone: r,
-		step: X([is(u), ...rs(u)], e.step),
-		group: X(t.isSupervisor ? z[n].groups : ["agent", ...z[n].groups], e.by),
-		time: X(["clock", "business"], e.time),
-		threshold: ss(n) ? X(["", ...B], e.service_level) : "",
+		step: Y([os(u), ...as(u)], e.step),
+		group: Y(t.isSupervisor ? z[n].groups : ["agent", ...z[n].groups], e.by),
+		time: Y(["clock", "business"], e.time),
+		threshold: ls(n) ? Y(["", ...B], e.service_level) : "",
 		filters: Object.fromEntries(d.map((t) => [t, e[t]])),
-		error: to(r) ? l : "zone"
+		error: no(r) ? l : "zone"
 	};
 }
-var us = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
+var ec = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
 	from: e.from,
 	to: e.to,
 	zone: t,
 	time: n,
 	service_level: Number(r) || void 0,
 	...i
-}), ds = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
+}), tc = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
 // src/reports/parts/controls.tsx
-function Z({ label: e, value: t, options: n, onChange: r, isActive: i }) {
-	return D("select", {
+function X({ label: e, value: t, options: n, onChange: r, isActive: i }) {
+	return o("select", {
 		class: `field ${i ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
 		value: t,
 		onChange: ({ currentTarget: e }) => r(e.value),
-		children: n.map(([e, t]) => D("option", {
+		children: n.map(([e, t]) => o("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function ec({ label: e, value: t, options: n, onChange: r }) {
-	let i = b();
-	return D("fieldset", {
+function nc({ label: e, value: t, options: n, onChange: r }) {
+	let i = y();
+	return o("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: n.map(([e, n]) => D("label", { children: [D("input", {
+		children: n.map(([e, n]) => o("label", { children: [o("input", {
 			type: "radio",
 			name: i,
 			checked: e === t,
@@ -1253,7 +1258,7 @@ function ec({ label: e, value: t, options: n, onChange: r }) {
 	});
 }
 // src/reports/charts/HeatMap.tsx
-var tc = [
+var rc = [
 	1,
 	2,
 	3,
@@ -1261,67 +1266,67 @@ var tc = [
 	5,
 	6,
 	7
-], nc = Array.from({ length: 24 }, (e, t) => t);
-function rc({ view: e, metrics: t }) {
-	let n = X(t, E.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
+], ic = Array.from({ length: 24 }, (e, t) => t);
+function ac({ view: e, metrics: t }) {
+	let n = Y(t, O.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
 		let a = i[n] ?? null;
 		return a === null || a === 0 && r === "count" ? [] : {
 			weekday: e,
 			hour: t,
 			value: a
 		};
-	}), a = n === "service_level", o = (e) => a ? 1 - e : e, [s] = [...i].sort((e, t) => o(t.value) - o(e.value)), c = a ? e.target : null, l = (e, t) => {
+	}), a = n === "service_level", s = (e) => a ? 1 - e : e, [c] = [...i].sort((e, t) => s(t.value) - s(e.value)), l = a ? e.target : null, u = (e, t) => {
 		let n = i.find((n) => n.weekday === e && n.hour === t)?.value;
-		if (n === void 0 || !s) return D("td", { class: "shade-0" }, t);
-		let a = le(n, c);
-		return D("td", {
-			class: a || `shade-${c === null ? si(o(n), o(s.value)) : 0}`,
-			children: [P(n, r), a && D("span", {
+		if (n === void 0 || !c) return o("td", { class: "shade-0" }, t);
+		let a = ae(n, l);
+		return o("td", {
+			class: a || `shade-${l === null ? ci(s(n), s(c.value)) : 0}`,
+			children: [P(n, r), a && o("span", {
 				class: "unseen",
 				children: [", ", j("target.missed")]
 			})]
 		}, t);
-	}, u = s && {
-		value: P(s.value, r),
-		day: un(s.weekday),
-		hour: s.hour
-	}, d = [u && j(a ? "heat.low" : "heat.peak", u), c && j("target.is", { target: P(c, r) })], f = t.map((e) => [e, j(`metric.${e}`)]);
-	return D(L, {
+	}, d = c && {
+		value: P(c.value, r),
+		day: ln(c.weekday),
+		hour: c.hour
+	}, f = [d && j(a ? "heat.low" : "heat.peak", d), l && j("target.is", { target: P(l, r) })], p = t.map((e) => [e, j(`metric.${e}`)]);
+	return o(lr, {
 		title: j("heat.title"),
 		definition: e.column(n).definition,
-		note: d.filter(Boolean).join(" · "),
-		controls: D(Z, {
+		note: f.filter(Boolean).join(" · "),
+		controls: o(X, {
 			label: j("heat.metric"),
 			value: n,
-			options: f,
-			onChange: (e) => k({ heat: e })
+			options: p,
+			onChange: (e) => A({ heat: e })
 		}),
-		children: D("div", {
+		children: o("div", {
 			class: "scroller",
 			role: "group",
 			"aria-label": j("heat.title"),
 			tabIndex: 0,
-			children: D("table", {
+			children: o("table", {
 				class: "heat-map",
-				children: [D("thead", { children: D("tr", { children: [D("th", {
+				children: [o("thead", { children: o("tr", { children: [o("th", {
 					scope: "col",
-					children: D("span", {
+					children: o("span", {
 						class: "unseen",
 						children: j("heat.day")
 					})
-				}), nc.map((e) => D("th", {
+				}), ic.map((e) => o("th", {
 					scope: "col",
 					children: String(e).padStart(2, "0")
-				}, e))] }) }), D("tbody", { children: tc.map((e) => D("tr", { children: [D("th", {
+				}, e))] }) }), o("tbody", { children: rc.map((e) => o("tr", { children: [o("th", {
 					scope: "row",
-					children: un(e)
-				}), nc.map((t) => l(e, t))] }, e)) })]
+					children: ln(e)
+				}), ic.map((t) => u(e, t))] }, e)) })]
 			})
 		})
 	});
 }
 // src/reports/charts/Trends.tsx
-var ic = {
+var oc = {
 	"15m": [
 		4,
 		8,
@@ -1352,152 +1357,152 @@ var ic = {
 		6,
 		12
 	]
-}, ac = [
+}, sc = [
 	"first",
 	"second",
 	"third"
-], oc = {
+], cc = {
 	value: null,
 	text: "–"
-}, sc = (e) => (e?.rows ?? []).map((e) => ({
+}, lc = (e) => (e?.rows ?? []).map((e) => ({
 	row: e,
 	start: Date.parse(e.start ?? ""),
 	end: Date.parse(e.end ?? "")
 }));
-function cc(e, t, n) {
-	let r = sc(n);
+function uc(e, t, n) {
+	let r = lc(n);
 	return e.data.series.rows.map((n, i) => {
 		let a = r[i];
-		return !a || a.start > e.data.now ? oc : e.cell(t, a.row, {
-			from: J(a.start),
-			to: J(a.end)
+		return !a || a.start > e.data.now ? cc : e.cell(t, a.row, {
+			from: oo(a.start),
+			to: oo(a.end)
 		});
 	});
 }
-function lc({ view: e, ...t }) {
-	let { selection: n, series: r, now: i } = e.data, { step: a, zone: o, range: s } = n, c = sc(r).map(({ start: e, end: t }) => ({
-		name: cn(e, t, a, o),
-		tick: ln(e, a, o, s.from === s.to),
-		isProvisional: os(e, t, i)
+function dc({ view: e, ...t }) {
+	let { selection: n, series: r, now: i } = e.data, { step: a, zone: s, range: c } = n, l = lc(r).map(({ start: e, end: t }) => ({
+		name: sn(e, t, a, s),
+		tick: cn(e, a, s, c.from === c.to),
+		isProvisional: cs(e, t, i)
 	}));
-	return D(li, {
+	return o(ui, {
 		half: !0,
-		slots: c,
-		strides: ic[a],
+		slots: l,
+		strides: oc[a],
 		axis: j("step"),
 		...t
 	});
 }
-function uc({ view: e }) {
-	let { range: t, step: n } = e.data.selection, r = rs(t), i = r.map((e) => [e, j(`step.${e}`)]), a = X([n, ...r], E.value.step);
-	return D(Z, {
+function el({ view: e }) {
+	let { range: t, step: n } = e.data.selection, r = as(t), i = r.map((e) => [e, j(`step.${e}`)]), a = Y([n, ...r], O.value.step);
+	return o(X, {
 		label: j("step"),
 		value: a,
 		options: i,
-		onChange: (e) => k({ step: e })
+		onChange: (e) => A({ step: e })
 	});
 }
-function dc({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
+function tl({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
 	let i = [...n, ...r].map((t, r) => ({
 		...e.column(t),
 		mark: n.includes(t) ? "bar" : "none",
-		color: ac[r] ?? "",
-		cells: cc(e, t, e.data.series)
+		color: sc[r] ?? "",
+		cells: uc(e, t, e.data.series)
 	}));
-	return D(lc, {
+	return o(dc, {
 		view: e,
 		title: j(t),
 		series: i,
-		kind: e.kind(X(n, "")),
-		controls: D(uc, { view: e })
+		kind: e.kind(Y(n, "")),
+		controls: o(el, { view: e })
 	});
 }
-function el({ view: e }) {
-	let { trends: t, volume: n } = e.tab, r = X(t, E.value.trend), i = [{
-		...e.column(r),
+function nl({ view: t }) {
+	let { trends: n, volume: r } = t.tab, i = Y(n, O.value.trend), a = [{
+		...t.column(i),
 		mark: "line",
 		color: "current",
-		cells: cc(e, r, e.data.series)
-	}], a = cc(e, r, e.data.previousSeries).map((e) => ({
+		cells: uc(t, i, t.data.series)
+	}], s = uc(t, i, t.data.previousSeries).map((e) => ({
 		...e,
 		heat: ""
 	}));
-	a.some(({ value: e }) => e) && i.push({
+	s.some(({ value: e }) => e) && a.push({
 		key: "previous",
 		title: j("chart.previous"),
 		mark: "line",
 		color: "previous",
-		cells: a
+		cells: s
 	});
-	let o = t.map((e) => [e, j(`metric.${e}`)]);
-	return D(lc, {
-		view: e,
+	let c = n.map((e) => [e, j(`metric.${e}`)]);
+	return o(dc, {
+		view: t,
 		title: j("chart.trend"),
-		series: i,
-		kind: e.kind(r),
-		target: r === "service_level" ? e.target : null,
-		controls: D(O, { children: [D(Z, {
+		series: a,
+		kind: t.kind(i),
+		target: i === "service_level" ? t.target : null,
+		controls: o(e, { children: [o(X, {
 			label: j("chart.metric"),
-			value: r,
-			options: o,
-			onChange: (e) => k({ trend: e })
-		}), !n && D(uc, { view: e })] })
+			value: i,
+			options: c,
+			onChange: (e) => A({ trend: e })
+		}), !r && o(el, { view: t })] })
 	});
 }
 // src/reports/parts/GroupTable.tsx
-var Q = "target";
-function tl({ view: e, layout: t, half: n }) {
-	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = j(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Q] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
-		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
+var Z = "target";
+function rl({ view: e, layout: t, half: n }) {
+	let { selection: r, table: i } = e.data, { group: a } = r, { groups: s, filters: c } = e.tab, l = j(a === "tag" ? "table.tagged" : t.title), u = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), d = i.rows.some((t) => e.targetOf(t) !== null), f = u.flatMap((e) => e === "service_level" && d ? [e, Z] : [e]), p = i.rows.filter((e) => u.some((t) => e.metrics[t])).map((t) => {
+		let { id: n = "" } = t, r = c.includes(a) && i.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? A(n, t.name) : rr(a, n),
-			href: r ? `?${ds({
-				...E.value,
+			name: t.name ? D(n, t.name) : ar(a, n),
+			href: r ? `?${tc({
+				...O.value,
 				[a]: n
 			})}` : void 0,
-			cells: d.map((r) => r === Q ? rl(e, t) : e.cell(r, t, nl(e, n), e.targetOf(t)))
+			cells: f.map((r) => r === Z ? al(e, t) : e.cell(r, t, il(e, n), e.targetOf(t)))
 		};
-	}), p = d.map((t) => t === Q ? {
+	}), m = f.map((t) => t === Z ? {
 		value: null,
 		text: ""
-	} : e.cell(t, i.total, { of: a })), m = [...d, sr].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
+	} : e.cell(t, i.total, { of: a })), h = [...f, un].flatMap((e) => [`-${e}`, e]), g = t === e.tab.tables[0] ? "sort" : "sort2", _ = t.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in r.filters), _ = !e.tab.tilesFromTable && !r.filters[a], v = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), _ && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
-	return D(L, {
-		title: c,
+	].some((e) => e in r.filters), v = !e.tab.tilesFromTable && !r.filters[a], y = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), v && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
+	return o(lr, {
+		title: l,
 		half: n,
-		note: v.filter(Boolean).join(" "),
-		controls: o.length > 1 && D(ec, {
+		note: y.filter(Boolean).join(" "),
+		controls: s.length > 1 && o(nc, {
 			label: j("by"),
-			value: X([a, ...o], E.value.by),
-			options: o.map((e) => [e, j(`one.${e}`)]),
-			onChange: (e) => k({ by: e })
+			value: Y([a, ...s], O.value.by),
+			options: s.map((e) => [e, j(`one.${e}`)]),
+			onChange: (e) => A({ by: e })
 		}),
-		children: f.length ? D(dr, {
-			label: c,
+		children: p.length ? o(ei, {
+			label: l,
 			name: j(`one.${a}`),
-			columns: d.map((t) => t === Q ? {
+			columns: f.map((t) => t === Z ? {
 				key: t,
-				title: j(Q)
+				title: j(Z)
 			} : e.column(t)),
-			rows: f,
-			total: f.length > 1 ? p : void 0,
+			rows: p,
+			total: p.length > 1 ? m : void 0,
 			sort: {
-				order: X(m, E.value[h]),
-				onOrder: (e) => k({ [h]: e })
+				order: Y(h, O.value[g]),
+				onOrder: (e) => A({ [g]: e })
 			},
 			bars: t.bars
-		}) : D("p", { children: j(g ? "table.noTime" : "table.empty") })
+		}) : o("p", { children: j(_ ? "table.noTime" : "table.empty") })
 	});
 }
-function nl({ data: { selection: e } }, t) {
+function il({ data: { selection: e } }, t) {
 	let n = e.group === "tag" ? e.filters.tag?.split(",") ?? [] : [];
 	return { [e.group]: [...new Set([...n, t])].join() };
 }
-function rl(e, t) {
+function al(e, t) {
 	let n = e.targetOf(t);
 	if (n === null) return {
 		value: n,
@@ -1513,292 +1518,307 @@ function rl(e, t) {
 	};
 }
 // src/reports/parts/Tiles.tsx
-function il({ view: e }) {
-	return D("dl", {
+function ol({ view: e }) {
+	return o("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((t) => D(al, {
+		children: e.tab.tiles.map((t) => o(sl, {
 			view: e,
 			metric: t
 		}, t))
 	});
 }
-function al({ view: e, metric: t }) {
-	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && P(e.target, a);
-	return D("div", {
+function sl({ view: e, metric: t }) {
+	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), s = t === "service_level" && e.target !== null && P(e.target, a);
+	return o("div", {
 		class: i.heat,
 		"data-metric": t,
 		children: [
-			D("dt", { children: D(or, {
+			o("dt", { children: o(cr, {
 				definition: r,
 				children: n
 			}) }),
-			D("dd", {
+			o("dd", {
 				class: "big",
-				children: [D(ur, { cell: i }), a === "duration" && i.value !== null && D("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [o(dr, { cell: i }), a === "duration" && i.value !== null && o("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			D("dd", { children: D(ol, {
+			o("dd", { children: o(cl, {
 				current: i.value,
 				previous: e.data.previousTotal?.metrics[t] ?? null,
 				kind: a
 			}) }),
-			o && D("dd", { children: j(i.heat ? "target.below" : "target.is", { target: o }) })
+			s && o("dd", { children: j(i.heat ? "target.below" : "target.is", { target: s }) })
 		]
 	});
 }
-function ol({ current: e, previous: t, kind: n }) {
-	if (t === null || t === 0 && n === "count" && e !== 0) return D(O, { children: j("change.none") });
-	let { direction: r, amount: i = "", isPoints: a } = rn(e, t, n) ?? {};
-	return r === "same" ? D(O, { children: j("change.same") }) : D(O, { children: [
-		r && D("b", { children: [
-			D("span", {
+function cl({ current: t, previous: n, kind: r }) {
+	if (n === null || n === 0 && r === "count" && t !== 0) return o(e, { children: j("change.none") });
+	let { direction: i, amount: a = "", isPoints: s } = rn(t, n, r) ?? {};
+	return i === "same" ? o(e, { children: j("change.same") }) : o(e, { children: [
+		i && o("b", { children: [
+			o("span", {
 				"aria-hidden": "true",
-				children: r === "up" ? "↑" : "↓"
+				children: i === "up" ? "↑" : "↓"
 			}),
-			D("span", {
+			o("span", {
 				class: "unseen",
-				children: j(`change.${r}`)
+				children: j(`change.${i}`)
 			}),
 			" ",
-			a ? j("change.points", { amount: i }) : i
+			s ? j("change.points", { amount: a }) : a
 		] }),
 		" ",
-		j("change.from", { value: N(t, n) })
+		j("change.from", { value: N(n, r) })
 	] });
 }
 // src/reports/Body.tsx
-var sl = 9e5;
-function cl({ view: e, isBusy: t }) {
+var ll = 9e5;
+function ul({ view: e, isBusy: t }) {
 	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
-	return D("div", {
+	return o("div", {
 		class: "report-body",
 		"aria-busy": t,
-		children: [D(ul, { data: n }), i ? D(dl, {
+		children: [o(eu, { data: n }), i ? o(Q, {
 			title: j("empty.title"),
 			text: j(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : D(ll, { view: e }, n.selection.tab)]
+		}) : o(dl, { view: e }, n.selection.tab)]
 	});
 }
-function ll({ view: e }) {
-	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, s = a.slice(o), c = e.data.selection.tab === "satisfaction";
-	return D(O, { children: [
-		D(il, { view: e }),
-		t && D(dc, {
-			view: e,
-			volume: t
+function dl({ view: t }) {
+	let { volume: n, trends: r, heatMap: i, tables: a, breakdowns: s } = t.tab, c = r.length && !n ? 1 : 0, l = s.slice(c), u = t.data.selection.tab === "satisfaction";
+	return o(e, { children: [
+		o(ol, { view: t }),
+		n && o(tl, {
+			view: t,
+			volume: n
 		}),
-		n.length > 0 && D(el, { view: e }),
-		a.slice(0, o).map((t) => D(aa, {
-			view: e,
-			metric: t,
+		r.length > 0 && o(nl, { view: t }),
+		s.slice(0, c).map((e) => o(oa, {
+			view: t,
+			metric: e,
 			half: !0
-		}, t)),
-		r && D(rc, {
-			view: e,
-			metrics: r
+		}, e)),
+		i && o(ac, {
+			view: t,
+			metrics: i
 		}),
-		i.map((t) => D(tl, {
-			view: e,
-			layout: t,
-			half: c
-		}, t.title)),
-		s.map((t) => D(aa, {
-			view: e,
-			metric: t,
-			half: c || s.length > 1
-		}, t))
+		a.map((e) => o(rl, {
+			view: t,
+			layout: e,
+			half: u
+		}, e.title)),
+		l.map((e) => o(oa, {
+			view: t,
+			metric: e,
+			half: u || l.length > 1
+		}, e))
 	] });
 }
-function ul({ data: { selection: e, previous: t, series: n, now: r } }) {
-	let { range: i, zone: a } = e, o = on(i, a), s = n.as_of ? Date.parse(n.as_of) : null, c = s === null ? "" : sn(s, a), l = Date.parse(n.to), u = s !== null && s < l && r - s > sl;
-	return D(O, { children: [
-		D("p", {
+function eu({ data: { selection: t, previous: n, series: r, now: i } }) {
+	let { range: a, zone: s } = t, c = an(a, s), l = r.as_of ? Date.parse(r.as_of) : null, u = l === null ? "" : on(l, s), d = Date.parse(r.to), f = l !== null && l < d && i - l > ll;
+	return o(e, { children: [
+		o("p", {
 			class: "report-period soft small-text",
-			children: [D("span", { children: t ? j("period.compared", {
-				period: o,
-				previous: on(t, a)
-			}) : o }), D("span", { children: [
-				c && j("period.asOf", { time: c }),
+			children: [o("span", { children: n ? j("period.compared", {
+				period: c,
+				previous: an(n, s)
+			}) : c }), o("span", { children: [
+				u && j("period.asOf", { time: u }),
 				" ",
-				os(Date.parse(n.from), l, r) && j("period.provisional")
+				cs(Date.parse(r.from), d, i) && j("period.provisional")
 			] })]
 		}),
-		n.backfilling && D("p", {
+		r.backfilling && o("p", {
 			class: "report-notice",
 			children: j("backfilling")
 		}),
-		u && D("p", {
+		f && o("p", {
 			class: "report-notice",
-			children: j("delayed", { time: c })
+			children: j("delayed", { time: u })
 		})
 	] });
 }
-function dl({ title: e, text: t, children: n }) {
-	return D("div", {
+function Q({ title: e, text: t, children: n }) {
+	return o("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			D("h2", { children: e }),
-			D("p", { children: t }),
+			o("h2", { children: e }),
+			o("p", { children: t }),
 			n
 		]
 	});
 }
-// src/reports/load.ts
-var eu = 6e4;
-async function tu(e, t) {
-	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: d, breakdowns: f, heatMap: p, tilesFromTable: m } = z[e.tab], h = es(n, t, r), g = (t, n) => {
+// src/reports/logic/waits.ts
+var tu = "average_wait", nu = (e) => e.includes("longest_wait") ? [...e, tu] : e;
+function ru(e) {
+	let { metrics: t } = e;
+	return t.longest_wait === 0 && (t[tu] ?? null) === null ? {
+		...e,
+		metrics: {
+			...t,
+			longest_wait: null
+		}
+	} : e;
+}
+var iu = (e) => ({
+	...e,
+	total: ru(e.total),
+	rows: e.rows.map(ru)
+}), au = 6e4;
+async function ou(e, t) {
+	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: u, breakdowns: d, heatMap: f, tilesFromTable: p } = z[e.tab], m = ns(n, t, r), h = (t, n) => {
 		let r = {
-			...us(e),
+			...ec(e),
 			...n,
-			metrics: [...new Set(t)].join()
+			metrics: [...new Set(nu(t))].join()
 		};
-		return u("GET /v1/statistics", {
+		return te("GET /v1/statistics", {
 			query: r,
-			timeoutMs: eu
-		});
-	}, _ = [
+			timeoutMs: au
+		}).then(iu);
+	}, g = [
 		...o,
 		...s,
-		...f
-	], v = [
+		...d
+	], _ = [
 		...l,
 		...c?.bars ?? [],
 		...c?.more ?? []
-	], y = d.length ? { of: a } : {
+	], v = u.length ? { of: a } : {
 		of: a,
 		service: "",
 		channel: ""
-	}, [ee, b, x, S, C] = await Promise.all([
-		g([..._, ...d.flatMap(({ columns: e }) => e)], y),
-		g([..._, ...v], { step: i }),
-		h ? g([...o, ...l], {
-			...h,
+	}, [y, ee, b, x, S] = await Promise.all([
+		h([...g, ...u.flatMap(({ columns: e }) => e)], v),
+		h([...g, ..._], { step: i }),
+		m ? h([...o, ...l], {
+			...m,
 			step: i
 		}) : null,
-		h && m ? g(o, {
-			...h,
+		m && p ? h(o, {
+			...m,
 			of: a
 		}) : null,
-		p ? g(p, { step: "weekday_hour" }) : null
-	]), [w, T] = m ? [ee.total, S?.total] : [b.total, x?.total];
+		f ? h(f, { step: "weekday_hour" }) : null
+	]), [C, w] = p ? [y.total, x?.total] : [ee.total, b?.total];
 	return {
 		selection: e,
 		now: t,
-		previous: h,
-		table: ee,
-		series: b,
-		previousSeries: x,
-		weekdays: C,
-		total: w,
-		previousTotal: T
+		previous: m,
+		table: y,
+		series: ee,
+		previousSeries: b,
+		weekdays: S,
+		total: C,
+		previousTotal: w
 	};
 }
 // src/reports/parts/Downloads.tsx
-var nu = [
+var su = [
 	"conversations",
 	"participants",
 	"intervals",
 	"chat_session_fact"
-], ru = {
+], cu = {
 	csv: "CSV",
 	parquet: "Parquet"
 };
-async function iu(e, t) {
-	let n = () => Promise.reject(new ue(0)), r = { Authorization: `Bearer ${w.peek()?.token}` }, i = await fetch(new URL(e, et), { headers: r }).catch(n);
-	if (!i.ok) throw new ue(i.status, await i.json().catch(() => null));
+async function lu(e, t) {
+	let n = () => Promise.reject(new T(0)), r = { Authorization: `Bearer ${ue.peek()?.token}` }, i = await fetch(new URL(e, ce), { headers: r }).catch(n);
+	if (!i.ok) throw new T(i.status, await i.json().catch(() => null));
 	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
 		href: a,
 		download: t
 	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
-function au({ selection: e, run: t }) {
-	let { range: n, zone: r, group: i, step: a, filters: o } = e, s = (e, r, i, a) => D("div", {
+function uu({ selection: e, run: t }) {
+	let { range: n, zone: r, group: i, step: a, filters: s } = e, c = (e, r, i, a) => o("div", {
 		class: "row",
-		children: [D("span", {
+		children: [o("span", {
 			class: "grow",
 			children: e
-		}), Object.entries(ru).map(([o, s]) => {
-			let c = `${i}?${ds({
+		}), Object.entries(cu).map(([s, c]) => {
+			let l = `${i}?${tc({
 				...a,
-				format: o,
-				bom: o === "csv" ? "true" : ""
-			})}`, l = () => iu(c, `${r}_${n.from}_${n.to}.${o}`);
-			return D(g, {
+				format: s,
+				bom: s === "csv" ? "true" : ""
+			})}`, u = () => lu(l, `${r}_${n.from}_${n.to}.${s}`);
+			return o(at, {
 				small: !0,
-				"aria-label": `${e}: ${s}`,
-				onClick: () => t(l),
-				children: s
-			}, o);
+				"aria-label": `${e}: ${c}`,
+				onClick: () => t(u),
+				children: c
+			}, s);
 		})]
-	}, r), c = (t, n, r) => s(t, `report-by-${n}`, "v1/statistics", {
-		...us(e),
+	}, r), l = (t, n, r) => c(t, `report-by-${n}`, "v1/statistics", {
+		...ec(e),
 		...r
-	}), l = {
+	}), u = {
 		from: n.from,
 		to: n.to,
 		zone: r,
-		unit: o.unit
+		unit: s.unit
 	};
-	return D(T, {
+	return o(re, {
 		label: j("download"),
-		icon: C,
+		icon: oe,
 		worded: !0,
 		children: [
-			D("p", { children: j("download.report") }),
-			c(j("download.table", { dimension: j(`one.${i}`) }), i, { of: i }),
-			c(j("download.series"), a, { step: a }),
-			S.value && D("p", { children: j("download.datasets") }),
-			S.value && nu.map((e) => s(j(`download.${e}`), e, "v1/statistics/export", {
-				...l,
+			o("p", { children: j("download.report") }),
+			l(j("download.table", { dimension: j(`one.${i}`) }), i, { of: i }),
+			l(j("download.series"), a, { step: a }),
+			k.value && o("p", { children: j("download.datasets") }),
+			k.value && su.map((e) => c(j(`download.${e}`), e, "v1/statistics/export", {
+				...u,
 				dataset: e
 			}))
 		]
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => k(e, { step: !0 }), ou = [
+var $ = (e) => A(e, { step: !0 }), du = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
-function su({ selection: e, defaultZone: t }) {
-	let { tab: n, zone: r, time: i, threshold: a, filters: o } = e, s = new Set([
+function ed({ selection: e, defaultZone: t }) {
+	let { tab: n, zone: r, time: i, threshold: a, filters: s } = e, c = new Set([
 		t,
-		...ou,
+		...du,
 		r
 	]);
-	return D("div", {
+	return o("div", {
 		class: "report-filters",
 		role: "group",
 		"aria-label": j("filters"),
 		children: [
-			D(cu, { selection: e }),
-			z[n].filters.map((e) => D(lu, {
+			o(td, { selection: e }),
+			z[n].filters.map((e) => o(nd, {
 				dimension: e,
-				filters: o
+				filters: s
 			}, e)),
-			Object.keys(o).length > 0 && D(g, {
+			Object.keys(s).length > 0 && o(at, {
 				small: !0,
 				bare: !0,
-				onClick: () => $(Object.fromEntries(ei.map((e) => [e, ""]))),
+				onClick: () => $(Object.fromEntries(ti.map((e) => [e, ""]))),
 				children: j("filters.clear")
 			}),
-			D("span", { class: "grow" }),
-			ss(n) && (n === "queues" || a) && D(Z, {
+			o("span", { class: "grow" }),
+			ls(n) && (n === "queues" || a) && o(X, {
 				label: j("threshold"),
 				value: a,
 				isActive: a !== "",
 				options: [["", j("threshold.configured")], ...B.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			D(Z, {
+			o(X, {
 				label: j("zone"),
 				value: r,
-				options: [...s].map((e) => [e, e.replaceAll("_", " ")]),
+				options: [...c].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			D(ec, {
+			o(nc, {
 				label: j("time"),
 				value: i,
 				options: [["clock", j("time.clock")], ["business", j("time.business")]],
@@ -1807,38 +1827,38 @@ function su({ selection: e, defaultZone: t }) {
 		]
 	});
 }
-function cu({ selection: { preset: e, range: t } }) {
-	let n = {
+function td({ selection: { preset: t, range: n } }) {
+	let r = {
 		range: "",
-		from: t.from,
-		to: t.to
-	}, r = (e) => D("input", {
+		from: n.from,
+		to: n.to
+	}, i = (e) => o("input", {
 		type: "date",
 		class: "field",
 		"aria-label": j(`range.${e}`),
-		value: t[e],
-		onChange: ({ currentTarget: { value: t } }) => ca(t) && k({
-			...n,
+		value: n[e],
+		onChange: ({ currentTarget: { value: t } }) => la(t) && A({
+			...r,
 			[e]: t
 		})
 	});
-	return D(O, { children: [D(Z, {
+	return o(e, { children: [o(X, {
 		label: j("range"),
-		value: e,
-		options: [...so, "custom"].map((e) => [e, j(`range.${e}`)]),
-		onChange: (e) => $(e === "custom" ? n : {
+		value: t,
+		options: [...lo, "custom"].map((e) => [e, j(`range.${e}`)]),
+		onChange: (e) => $(e === "custom" ? r : {
 			range: e,
 			from: "",
 			to: "",
 			step: ""
 		})
-	}), e === "custom" && [r("from"), r("to")]] });
+	}), t === "custom" && [i("from"), i("to")]] });
 }
-function lu({ dimension: e, filters: t }) {
-	let n = t[e] ?? "", r = e === "agent" && !S.value ? [] : ir(e, t.unit);
+function nd({ dimension: e, filters: t }) {
+	let n = t[e] ?? "", r = e === "agent" && !k.value ? [] : or(e, t.unit);
 	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
-	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, rr(e, t)]] : []);
-	return i.sort(([, e], [, t]) => e.localeCompare(t)), D(Z, {
+	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, ar(e, t)]] : []);
+	return i.sort(([, e], [, t]) => e.localeCompare(t)), o(X, {
 		label: j(`one.${e}`),
 		value: n,
 		isActive: n !== "",
@@ -1847,29 +1867,29 @@ function lu({ dimension: e, filters: t }) {
 	});
 }
 // src/reports/view.ts
-var uu = {
+var rd = {
 	count: "count",
 	milliseconds: "duration",
 	ratio: "ratio",
 	number: "decimal"
-}, du = {
+}, id = {
 	abandon_rate: "abandoned",
 	transfer_rate: "transfers"
-}, ed = [
+}, ad = [
 	"signed_in_time",
 	"busy_time",
 	"available_time",
 	"not_ready_time",
 	"not_ready_reasons"
-], td = class {
+], od = class {
 	constructor(e, t) {
-		this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = tt(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+		this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = et(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
 	}
 	kind(e) {
-		return uu[this.metrics.get(e)?.unit ?? "number"];
+		return rd[this.metrics.get(e)?.unit ?? "number"];
 	}
 	column(e) {
 		let t = ut(e) || this.metrics.get(e)?.definition;
@@ -1883,20 +1903,20 @@ var uu = {
 		let i = t?.metrics[e] ?? null;
 		return {
 			...this.linked(e, i, n),
-			heat: e === "service_level" ? le(i, r) : ""
+			heat: e === "service_level" ? ae(i, r) : ""
 		};
 	}
 	linked(e, t, n) {
-		let r = this.kind(e), i = du[e], a = t !== null && (t > 0 || r !== "count" && !i), o = j(`metric.${e}`), s = {
+		let r = this.kind(e), i = id[e], a = t !== null && (t > 0 || r !== "count" && !i), o = j(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
-			...us(this.data.selection),
+			...ec(this.data.selection),
 			...n
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
-			text: t !== null && ed.includes(e) ? nn(t) : N(t, r),
-			href: c ? `${ce("history")}?${ds(s)}` : void 0
+			text: t !== null && ad.includes(e) ? nn(t) : N(t, r),
+			href: c ? `${ie("history")}?${tc(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
@@ -1907,133 +1927,133 @@ var uu = {
 			label: r
 		});
 	}
-}, nd = 6e4, rd = 1e4, id = 31;
-function ad({ who: e }) {
-	let t = at(() => new te(e, {
-		store: new nt("sessionStorage", "holdfast.reports."),
+}, sd = 6e4, cd = 1e4, ld = 31;
+function ud({ who: t }) {
+	let i = r(() => new C(t, {
+		store: new de("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void v()
+		onConnect: () => void _()
 	}), []);
-	d(() => (t.start(), () => t.stop()), []);
-	let n = f(!1), r = y(() => sd(n, u("GET /v1/statistics/metrics", {})), "");
-	return D(re, {
+	m(() => (i.start(), () => i.stop()), []);
+	let a = h(!1), s = n(() => ef(a, te("GET /v1/statistics/metrics", {})), "");
+	return o(w, {
 		page: "reports",
-		socket: t,
-		children: D("main", {
+		socket: i,
+		children: o("main", {
 			class: "reports",
-			onClick: od,
-			children: r.data.value ? D(ld, { catalog: r.data.value }) : D(O, { children: [D("h1", { children: j("title") }), r.problem.value ? D(ef, { problem: r.problem.value }) : D(ud, { isRetrying: n.value })] })
+			onClick: dd,
+			children: s.data.value ? o(nf, { catalog: s.data.value }) : o(e, { children: [o("h1", { children: j("title") }), s.problem.value ? o(of, { problem: s.problem.value }) : o(rf, { isRetrying: a.value })] })
 		})
 	});
 }
-function od(e) {
+function dd(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(E.value).map((e) => [e, ""]);
-	k(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	let n = Object.keys(O.value).map((e) => [e, ""]);
+	A(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
-async function sd(e, t) {
+async function ef(e, t) {
 	try {
 		let n = await t;
 		return e.value = !1, n;
 	} catch (t) {
-		throw e.value = t instanceof ue && t.retryable, t;
+		throw e.value = t instanceof T && t.retryable, t;
 	}
 }
-function cd(e) {
-	let t = f(!1), [n, r] = i(0), { data: a, problem: s } = y(async () => e.error ? null : sd(t, tu(e, ne.now())), JSON.stringify(e), n), c = o(null);
-	return (a.value || s.value) && (c.current = a.value), d(() => {
-		let { series: n, now: i = 0 } = a.value ?? {}, o = n && Date.parse(n.to) > i - 864e5, s = K(e.range.from, e.range.to) <= id;
+function tf(e) {
+	let t = h(!1), [r, i] = b(0), { data: a, problem: o } = n(async () => e.error ? null : ef(t, ou(e, E.now())), JSON.stringify(e), r), c = s(null);
+	return (a.value || o.value) && (c.current = a.value), m(() => {
+		let { series: n, now: r = 0 } = a.value ?? {}, o = n && Date.parse(n.to) > r - 864e5, s = K(e.range.from, e.range.to) <= ld;
 		if (!n?.backfilling && !(o && s)) return;
-		let c = setInterval(() => document.hidden || t.peek() || r((e) => e + 1), n?.backfilling && s ? rd : nd);
+		let c = setInterval(() => document.hidden || t.peek() || i((e) => e + 1), n?.backfilling && s ? cd : sd);
 		return () => clearInterval(c);
 	}, [a.value]), {
 		loaded: c.current,
 		isBusy: !a.value,
-		problem: s.value,
+		problem: o.value,
 		isRetrying: t.value
 	};
 }
-function ld({ catalog: e }) {
-	let t = ls(E.value, {
-		zone: e.zone,
-		now: ne.now(),
-		isSupervisor: S.value
-	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = cd(t), o = it(dd), s = () => t.error ? D(dl, {
+function nf({ catalog: t }) {
+	let n = ds(O.value, {
+		zone: t.zone,
+		now: E.now(),
+		isSupervisor: k.value
+	}), { loaded: r, isBusy: i, problem: a, isRetrying: s } = tf(n), c = g(af), l = () => n.error ? o(Q, {
 		title: j("error.title"),
-		text: j(`error.${t.error}`, { count: ao })
-	}) : i ? D(ef, { problem: i }) : n ? D(cl, {
-		view: new td(n, e),
-		isBusy: r
-	}) : D(ud, { isRetrying: a }), c = [n && a && j("retrying"), o.error.value && j("download.failed", { reason: o.error.value })];
-	return D(O, { children: [
-		D("header", { children: [
-			D("h1", { children: j("title") }),
-			D("nav", {
+		text: j(`error.${n.error}`, { count: so })
+	}) : a ? o(of, { problem: a }) : r ? o(ul, {
+		view: new od(r, t),
+		isBusy: i
+	}) : o(rf, { isRetrying: s }), u = [r && s && j("retrying"), c.error.value && j("download.failed", { reason: c.error.value })];
+	return o(e, { children: [
+		o("header", { children: [
+			o("h1", { children: j("title") }),
+			o("nav", {
 				class: "report-tabs",
 				"aria-label": j("title"),
-				children: ni(S.value).map((e) => D("a", {
-					href: `?${ds({
-						...E.value,
+				children: ri(k.value).map((e) => o("a", {
+					href: `?${tc({
+						...O.value,
 						tab: e
 					})}`,
-					"aria-current": e === t.tab ? "page" : void 0,
-					children: j(e === "agents" && !S.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === n.tab ? "page" : void 0,
+					children: j(e === "agents" && !k.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			D("span", {
+			o("span", {
 				class: "soft",
 				role: "status",
-				children: o.busy.value && j("download.busy")
+				children: c.busy.value && j("download.busy")
 			}),
-			e.sample && D("span", {
+			t.sample && o("span", {
 				class: "chip",
 				children: j("sample")
 			}),
-			!t.error && D(au, {
-				selection: t,
-				run: o.run
+			!n.error && o(uu, {
+				selection: n,
+				run: c.run
 			})
 		] }),
-		D(su, {
-			selection: t,
-			defaultZone: e.zone
+		o(ed, {
+			selection: n,
+			defaultZone: t.zone
 		}),
-		c.some(Boolean) && D("p", {
+		u.some(Boolean) && o("p", {
 			class: "report-notice",
 			role: "alert",
-			children: c.filter(Boolean).join(" ")
+			children: u.filter(Boolean).join(" ")
 		}),
-		s()
+		l()
 	] });
 }
-function ud({ isRetrying: e }) {
-	return D("p", {
+function rf({ isRetrying: e }) {
+	return o("p", {
 		class: "report-state",
 		role: "status",
 		children: j(e ? "retrying" : "loading")
 	});
 }
-function dd(e) {
-	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: ae(e.detail ?? "") }) : t(e);
+function af(e) {
+	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: S(e.detail ?? "") }) : rt(e);
 }
-function ef({ problem: e }) {
-	return e.code === "level_too_low" ? D(dl, {
+function of({ problem: e }) {
+	return e.code === "level_too_low" ? o(Q, {
 		title: j("level.title"),
 		text: j("level.text")
-	}) : D(dl, {
+	}) : o(Q, {
 		title: j("error.title"),
-		text: dd(e.details),
-		children: location.search && D("a", {
+		text: af(e.details),
+		children: location.search && o("a", {
 			href: "?",
 			children: j("error.reset")
 		})
 	});
 }
 // src/reports/main.tsx
-var tf = document.getElementById("page");
-await se(navigator.languages, oe), tf && l(D(function() {
-	let e = w.value;
-	return e ? D(ad, { who: e }, e.agent) : D(de, {});
-}, {}), tf);
+var sf = document.getElementById("page");
+await l(navigator.languages, nt), sf && ne(o(function() {
+	let e = ue.value;
+	return e ? o(ud, { who: e }, e.agent) : o(se, {});
+}, {}), sf);

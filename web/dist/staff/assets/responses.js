@@ -1,6 +1,6 @@
-import { C as e, Dn as t, F as n, It as r, J as i, Jn as a, Jt as o, K as s, Kn as c, Mn as l, On as u, P as d, Rn as f, Rt as p, Yt as m, Zt as h, a as g, bn as _, c as v, ct as y, d as b, dn as x, fn as S, ht as C, jn as w, jt as T, ln as E, nn as D, o as O, on as k, qn as A, tn as j, zn as M } from "./shared.js";
+import { $ as e, $n as t, B as n, En as r, Gn as i, It as a, Ln as o, Nn as s, Pn as c, Qn as l, Rn as u, Ut as d, Vt as f, Wn as p, Z as m, _n as h, a as g, bt as _, c as v, cn as y, d as b, en as x, er as S, fn as C, hn as w, o as T, pt as E, rn as D, sn as O, tn as k, vn as A, w as j, z as M } from "./shared.js";
 // src/admin/responses/i18n.ts
-var N = u({
+var N = c({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = u({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => t(() => import("./responses-de.js"), [], import.meta.url) }), ee = [
+}, { de: () => s(() => import("./de5.js"), [], import.meta.url) }), ee = [
 	"ar",
 	"de",
 	"en",
@@ -46,33 +46,33 @@ var N = u({
 	"tr",
 	"zh"
 ];
-function P({ wording: e, onChange: t }) {
-	let r = (n, r) => t({ text: {
+function P({ wording: e, onChange: i }) {
+	let o = (t, n) => i({ text: {
 		...e.text,
-		[n]: r
+		[t]: n
 	} });
-	return T(A, { children: [
-		Object.entries(e.text).map(([e, t]) => T(n, {
+	return a(t, { children: [
+		Object.entries(e.text).map(([e, t]) => a(n, {
 			lines: 4,
-			label: e ? N("text.in", { language: _(e) }) : N("text"),
+			label: e ? N("text.in", { language: r(e) }) : N("text"),
 			value: t,
-			onInput: ({ currentTarget: t }) => r(e, t.value)
+			onInput: ({ currentTarget: t }) => o(e, t.value)
 		}, e)),
-		T("div", {
+		a("div", {
 			class: "row wraps",
-			children: [T("select", {
+			children: [a("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
-				children: [T("option", {
+				onChange: ({ currentTarget: e }) => e.value && o(e.value, ""),
+				children: [a("option", {
 					value: "",
 					children: N("language.add")
-				}), ee.filter((t) => !(t in e.text)).map((e) => T("option", {
+				}), ee.filter((t) => !(t in e.text)).map((e) => a("option", {
 					value: e,
-					children: _(e)
+					children: r(e)
 				}, e))]
-			}), T("p", {
+			}), a("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,43 +80,43 @@ function P({ wording: e, onChange: t }) {
 				})
 			})]
 		}),
-		T("div", {
+		a("div", {
 			class: "pair",
-			children: [T(n, {
+			children: [a(n, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), T(n, {
+				onInput: ({ currentTarget: e }) => i({ shortcut: e.value })
+			}), a(n, {
 				label: N("category"),
 				hint: N("optional"),
 				value: e.category ?? "",
-				onInput: ({ currentTarget: e }) => t({ category: e.value })
+				onInput: ({ currentTarget: e }) => i({ category: e.value })
 			})]
 		}),
-		T(F, {
+		a(F, {
 			wording: e,
-			onChange: t
+			onChange: i
 		})
 	] });
 }
 function F({ wording: { units: e = [] }, onChange: t }) {
-	let n = new Map(r.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return T("fieldset", { children: [T("legend", { children: [
-		T("b", { children: N("units") }),
+	let n = new Map(f.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return a("fieldset", { children: [a("legend", { children: [
+		a("b", { children: N("units") }),
 		" ",
-		m.value && T("span", {
+		k.value && a("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), T("div", {
+	] }), a("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => T("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => a("label", {
 			class: "row",
-			children: [T("input", {
+			children: [a("input", {
 				type: "checkbox",
 				checked: e.includes(t),
-				onChange: () => i(t)
+				onChange: () => r(t)
 			}), n.get(t) || t]
 		}, t))
 	})] });
@@ -154,7 +154,7 @@ var H = 6, U = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), W = new WeakMap(), G = new WeakSet(), K = class {
 	constructor(e) {
-		L(this, G), R(this, W, void 0), this.entries = f(null), this.drafts = f(new Map()), B(W, this, new j("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(V(W, this).get("drafts"));
+		L(this, G), R(this, W, void 0), this.entries = p(null), this.drafts = p(new Map()), B(W, this, new O("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(V(W, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,7 +164,7 @@ var H = 6, U = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), V(W, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await o("GET /v1/responses/entries", {});
+		let e = await x("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(e, t, n) {
@@ -173,8 +173,8 @@ var H = 6, U = (e) => JSON.stringify(e && [
 			let r = U(this.entry(e)?.wording ?? null);
 			return r === U(n) || r === U(t) && (await z(G, this, q).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof D && (e.retryable || e.code === "version_conflict")) || r + 1 >= H) throw e;
-			await E(k(r));
+			if (!(e instanceof y && (e.retryable || e.code === "version_conflict")) || r + 1 >= H) throw e;
+			await w(C(r));
 		}
 	}
 };
@@ -185,10 +185,10 @@ async function q(e, t) {
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? o("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? x("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : o("DELETE /v1/responses/entries", i)), s = t ? [{
+	}) : x("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -198,13 +198,13 @@ async function q(e, t) {
 	}] : [];
 	this.entries.value = {
 		version: a,
-		responses: [...r.filter((t) => t.name !== e), ...s]
+		responses: [...r.filter((t) => t.name !== e), ...o]
 	};
 }
 // src/admin/responses/Editor.tsx
-function J(t) {
-	if (!(t instanceof D)) throw t;
-	return t.code === "malformed_field" ? x(t.message) : e(t.details);
+function J(e) {
+	if (!(e instanceof y)) throw e;
+	return e.code === "malformed_field" ? h(e.message) : j(e.details);
 }
 var Y = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,12 +214,12 @@ var Y = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), X = () => ({
 	shortcut: null,
 	category: null,
-	units: r.value?.units.map(({ unit: e }) => e) ?? [],
+	units: f.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
 async function Z({ library: e, name: t, open: n, saved: r }, i, a) {
 	if (a && Object.keys(a.text).length === 0) return N("text.needed");
-	if (a && !a.units?.length && !m.value) return N("units.needed");
+	if (a && !a.units?.length && !k.value) return N("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
 	if (t === "") return N("name.taken", { name: o });
@@ -229,102 +229,102 @@ async function Z({ library: e, name: t, open: n, saved: r }, i, a) {
 		from: s
 	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
-function Q(e) {
-	let { library: t, name: r, open: a, saved: o } = e, [c, u] = [t.entry(r), t.drafts.value.get(r)], f = u ?? {
-		name: r,
+function Q(t) {
+	let { library: r, name: i, open: o, saved: s } = t, [c, l] = [r.entry(i), r.drafts.value.get(i)], d = l ?? {
+		name: i,
 		wording: c?.wording ?? X(),
 		from: c?.wording ?? null
-	}, [p, m, h] = [
-		l(""),
-		l(!1),
-		l(!1)
+	}, [f, p, h] = [
+		u(""),
+		u(!1),
+		u(!1)
 	], g = (e) => {
-		p.value = "", o.value = null, t.keep(r, e);
-	}, _ = async (t) => {
-		m.value ||= (m.value = !0, p.value = await Z(e, f, t).catch(J), !1);
+		f.value = "", s.value = null, r.keep(i, e);
+	}, _ = async (e) => {
+		p.value ||= (p.value = !0, f.value = await Z(t, d, e).catch(J), !1);
 	}, v = () => {
 		h.value && _(null), h.value = !h.value;
-	}, b = c?.editable === !1;
-	return T("form", {
-		"aria-busy": m,
+	}, y = c?.editable === !1;
+	return a("form", {
+		"aria-busy": p,
 		onSubmit: (e) => {
-			e.preventDefault(), _(Y(f.wording));
+			e.preventDefault(), _(Y(d.wording));
 		},
 		children: [
-			T("div", {
+			a("div", {
 				class: "row",
 				children: [
-					T("h2", {
+					a("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: r || N("new")
+						children: i || N("new")
 					}),
-					c?.has_content && T("span", {
+					c?.has_content && a("span", {
 						class: "chip",
-						children: [T(y, {}), N("content")]
+						children: [a(E, {}), N("content")]
 					}),
-					c?.file && T("span", {
+					c?.file && a("span", {
 						class: "chip",
-						children: [T(s, {}), c.file]
+						children: [a(m, {}), c.file]
 					}),
-					T(d, {
+					a(M, {
 						bare: !0,
-						icon: i,
+						icon: e,
 						iconLabel: N("back"),
 						onClick: () => {
-							a.value = null;
+							o.value = null;
 						}
 					})
 				]
 			}),
-			T("fieldset", {
-				disabled: b || m.value,
-				children: [r === "" && T(n, {
+			a("fieldset", {
+				disabled: y || p.value,
+				children: [i === "" && a(n, {
 					label: N("name"),
 					required: !0,
-					value: f.name,
+					value: d.name,
 					onInput: ({ currentTarget: e }) => g({
-						...f,
+						...d,
 						name: e.value
 					})
-				}), T(P, {
-					wording: f.wording,
+				}), a(P, {
+					wording: d.wording,
 					onChange: (e) => g({
-						...f,
+						...d,
 						wording: {
-							...f.wording,
+							...d.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			p.value && T("p", {
+			f.value && a("p", {
 				class: "refusal",
 				role: "alert",
-				children: p
+				children: f
 			}),
-			b ? T("p", {
+			y ? a("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : T("div", {
+			}) : a("div", {
 				class: "row wraps",
 				children: [
-					T(d, {
+					a(M, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					u && T(d, {
+					l && a(M, {
 						bare: !0,
 						onClick: () => g(null),
 						children: N("discard")
 					}),
-					T("span", {
+					a("span", {
 						class: "grow soft",
 						role: "status",
-						children: o.value === r && N("saved")
+						children: s.value === i && N("saved")
 					}),
-					c && T(d, {
+					c && a(M, {
 						bare: !h.value,
 						onClick: v,
 						children: N(h.value ? "delete.sure" : "delete")
@@ -335,40 +335,40 @@ function Q(e) {
 	});
 }
 function te({ who: e }) {
-	let t = M(() => new K(e.agent), []), n = l([...t.drafts.peek().keys()].at(-1) ?? null), r = l(null), i = l(""), a = async () => {
-		await p(), i.value = await t.load().then(() => "", J);
-	}, o = M(() => new g(e, {
-		store: new j("sessionStorage", "holdfast.responses."),
+	let t = i(() => new K(e.agent), []), n = u([...t.drafts.peek().keys()].at(-1) ?? null), r = u(null), o = u(""), s = async () => {
+		await d(), o.value = await t.load().then(() => "", J);
+	}, c = i(() => new g(e, {
+		store: new O("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void a()
+		onConnect: () => void s()
 	}), []);
-	c(() => (o.start(), () => o.stop()), []);
-	let s = t.entries.value;
-	return T(v, {
+	l(() => (c.start(), () => c.stop()), []);
+	let f = t.entries.value;
+	return a(v, {
 		page: "responses",
-		socket: o,
-		status: s && T("span", { children: N("version", { version: s.version }) }),
-		children: T("main", {
+		socket: c,
+		status: f && a("span", { children: N("version", { version: f.version }) }),
+		children: a("main", {
 			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				T("h1", {
+				a("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				s ? T(ie, {
+				f ? a(ie, {
 					library: t,
 					open: n
-				}) : T("p", {
+				}) : a("p", {
 					class: "empty",
 					role: "alert",
-					children: i
+					children: o
 				}),
-				T("div", {
+				a("div", {
 					class: "leaf",
-					children: s && (n.value === null ? T("p", {
+					children: f && (n.value === null ? a("p", {
 						class: "empty",
 						children: N("choose")
-					}) : T(Q, {
+					}) : a(Q, {
 						library: t,
 						name: n.value,
 						open: n,
@@ -386,13 +386,13 @@ var ne = ({ name: e, wording: t }) => b([
 	...Object.values(t.text)
 ].join(" ")), re = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
 function ie({ library: e, open: t }) {
-	let n = l(""), r = b(n.value), i = (e.entries.value?.responses ?? []).filter((e) => ne(e).includes(r)).sort(re);
-	return T("div", {
+	let n = u(""), r = b(n.value), i = (e.entries.value?.responses ?? []).filter((e) => ne(e).includes(r)).sort(re);
+	return a("div", {
 		class: "entries",
 		children: [
-			T("div", {
+			a("div", {
 				class: "row",
-				children: [T("input", {
+				children: [a("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
@@ -400,40 +400,40 @@ function ie({ library: e, open: t }) {
 					onInput: ({ currentTarget: e }) => {
 						n.value = e.value;
 					}
-				}), T(d, {
-					icon: C,
+				}), a(M, {
+					icon: _,
 					onClick: () => {
 						t.value = "";
 					},
 					children: N("new")
 				})]
 			}),
-			i.length === 0 && T("p", {
+			i.length === 0 && a("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			T("ul", { children: i.map(({ name: n, wording: r }) => T("li", { children: T("button", {
+			a("ul", { children: i.map(({ name: n, wording: r }) => a("li", { children: a("button", {
 				type: "button",
 				"aria-current": t.value === n || void 0,
 				onClick: () => {
 					t.value = n;
 				},
-				children: [T("span", {
+				children: [a("span", {
 					class: "row",
 					children: [
-						T("b", {
+						a("b", {
 							class: "cut",
 							dir: "auto",
 							children: n
 						}),
-						r.shortcut && T("kbd", { children: ["/", r.shortcut] }),
-						T("span", { class: "grow" }),
-						T("span", {
+						r.shortcut && a("kbd", { children: ["/", r.shortcut] }),
+						a("span", { class: "grow" }),
+						a("span", {
 							class: "soft small-text cut",
 							children: e.drafts.value.has(n) ? N("unsaved") : r.category
 						})
 					]
-				}), T("span", {
+				}), a("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
@@ -444,11 +444,11 @@ function ie({ library: e, open: t }) {
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await w(navigator.languages, S), $ && a(T(
+await o(navigator.languages, A), $ && S(a(
 	// src/admin/responses/Responses.tsx
 	function() {
-		let e = h.value;
-		return e ? T(te, { who: e }, e.agent) : T(O, {});
+		let e = D.value;
+		return e ? a(te, { who: e }, e.agent) : a(T, {});
 	},
 	{}
 ), $);

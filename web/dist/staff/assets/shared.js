@@ -323,51 +323,12 @@ var pe = {
 	"file.again": "Retry",
 	"file.open": "Open {file}",
 	"file.save": "Download",
-	"file.remove": "Delete {file}",
+	"file.options": "Options for {file}",
 	"file.sure": "Delete for everyone?",
 	"file.gone": "{file} was deleted",
 	"file.trouble": "This file cannot be opened right now.",
-	"form.hello": "How can we help?",
-	"form.question": "Your question",
-	"form.name": "Your name",
 	"form.optional": "optional",
 	"form.choose": "Select an option",
-	"form.missing": "This field is required",
-	"form.email": "Enter a valid email address",
-	"form.start": "Start chat",
-	"form.closed": "We are currently closed",
-	"form.opens": "We open again on {day} at {time}",
-	"form.opensToday": "We open again today at {time}",
-	"line.connecting": "Connecting…",
-	"line.connected": "Connected",
-	"line.reconnecting": "Connection lost. Your messages will be sent when it is restored.",
-	"line.ended": "Ended",
-	"line.here": "online",
-	"wait.place": "You are number {count} in the queue",
-	"wait.estimate": "Estimated wait: about {count} min",
-	"wait.moment": "One moment, please",
-	"wait.more": "You keep your position if you close this page. You can add details while you wait.",
-	"idle.left": {
-		one: "Are you still there? This chat will close in {count} second unless you reply.",
-		other: "Are you still there? This chat will close in {count} seconds unless you reply."
-	},
-	"idle.over": "This chat is closing.",
-	"menu.open": "Menu",
-	"menu.close": "Close",
-	"menu.save": "Download transcript",
-	"menu.sound": "Sound",
-	"menu.end": "End chat",
-	"menu.new": "Start a new chat",
-	"peek.open": "Open chat",
-	"copy.title": "Chat transcript, {day}",
-	"notify.button": "Notify me",
-	"notify.ask": "Get a notification when we reply while you are away.",
-	"notify.done": "Notifications are on.",
-	"notify.failed": "Notifications could not be turned on. Check your browser settings.",
-	"emails.button": "Unsubscribe",
-	"emails.ask": "Stop emails about new messages in this chat?",
-	"emails.done": "You will get no more emails about this chat.",
-	"emails.failed": "This link is no longer valid.",
 	"refused.tooLong": "This message is too long. Shorten it and try again.",
 	"refused.text": "This text contains characters that cannot be sent. Edit it and try again.",
 	"refused.ended": "Not sent because the chat has ended.",
@@ -1117,17 +1078,17 @@ var _i = (function() {
 		return e().catch(i);
 	});
 }, aa = {
-	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
+	ar: () => B(() => import("./ar.js"), [], import.meta.url),
+	de: () => B(() => import("./de10.js"), [], import.meta.url),
+	es: () => B(() => import("./es.js"), [], import.meta.url),
+	fr: () => B(() => import("./fr.js"), [], import.meta.url),
+	it: () => B(() => import("./it.js"), [], import.meta.url),
+	ja: () => B(() => import("./ja.js"), [], import.meta.url),
+	nl: () => B(() => import("./nl.js"), [], import.meta.url),
+	pl: () => B(() => import("./pl.js"), [], import.meta.url),
+	pt: () => B(() => import("./pt.js"), [], import.meta.url),
+	tr: () => B(() => import("./tr.js"), [], import.meta.url),
+	zh: () => B(() => import("./zh.js"), [], import.meta.url)
 }, oa = ["en", ...Object.keys(aa)], sa = pi(pe, aa), ca = [
 	"byte",
 	"kilobyte",
@@ -1275,6 +1236,8 @@ var oo = {
 	"event.unparked.due": "No longer parked: the due time was reached",
 	"event.tags": "Tags: {changes}",
 	"event.contactTags": "Contact tags: {changes}",
+	"event.followedUp": "Followed up in a later conversation",
+	"event.followUpDismissed": "{name} dismissed the follow-up",
 	"event.missedFirstReply": "The deadline for the first reply was missed",
 	"event.missedNextReply": "The deadline for the next reply was missed",
 	"workbin.own": "My workbin",
@@ -1283,6 +1246,11 @@ var oo = {
 	"tags.remove": "Remove tag {tag}",
 	"form.cancel": "Cancel",
 	"form.close": "Close",
+	"deferred.closed": "Asked to leave a message: outside opening hours",
+	"deferred.unstaffed": "Asked to leave a message: no agent was signed in",
+	"deferred.full": "Asked to leave a message: the queue was full",
+	"deferred.slow": "Asked to leave a message: the wait was long",
+	"customer.visitor": "Visitor {code}",
 	"role.customer": "Customer",
 	"role.agent": "Agent",
 	"role.supervisor": "Supervisor",
@@ -1355,7 +1323,7 @@ var oo = {
 	"refused.onHold": "A legal hold protects this data. An admin must release it first.",
 	"refused.erased": "This conversation was erased.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
-}, so = ["en", "de"], V = pi(oo, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
+}, so = ["en", "de"], V = pi(oo, { de: () => B(() => import("./de11.js"), [], import.meta.url) });
 // src/i18n/names.ts
 function H(e, t = e) {
 	if (t && t !== e) return t;
@@ -1783,8 +1751,7 @@ function fl(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
 	return t === void 0 ? H(e, dl.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? V("workbin.own") : V("workbin.personal", { name: el(t) });
 }
-// node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var pl = Symbol.for("pv"), ml = 0;
+var pl = (e) => e.async || e.leave_message, ml = Symbol.for("pv"), hl = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1799,30 +1766,30 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: pl,
-		__v: --ml,
+		constructor: ml,
+		__v: --hl,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var hl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
+var gl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), gl = Q(() => Z("path", {
-	d: hl,
+}), _l = Q(() => Z("path", {
+	d: gl,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), _l = Q(() => Z(S, { children: [Z("rect", {
+})), eu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), eu = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), tu = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), nu = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), ru = Q(() => Z(S, { children: [
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), tu = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), nu = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), ru = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), iu = Q(() => Z(S, { children: [
 	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
 	Z("circle", {
 		cx: "9.8",
@@ -1834,17 +1801,17 @@ var hl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		cy: "11",
 		r: "1.8"
 	})
-] })), iu = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), au = Q(() => Z(S, { children: [Z("circle", {
+] })), au = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ou = Q(() => Z(S, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Z("path", { d: "M10.4 10.4 14 14" })] })), ou = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), su = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), cu = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), su = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), cu = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), lu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2 6.3h12" })] })), lu = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), uu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M2 6.3h12" })] })), uu = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), du = Q(() => Z(S, { children: [
 	Z("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1858,17 +1825,17 @@ var hl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Z("path", { d: "M11.2 4.8h0" })
-] })), du = Q(() => Z(S, { children: [Z("rect", {
+] })), fu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), fu = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), pu = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), pu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), mu = Q(() => Z(S, { children: [
 	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Z("rect", {
 		x: "2",
@@ -1884,61 +1851,61 @@ var hl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), mu = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), hu = Q(() => Z("path", {
+] })), hu = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), gu = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), gu = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), _u = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ed = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), td = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
+})), _u = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), ed = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), td = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), nd = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), nd = Q(() => Z(S, { children: [Z("rect", {
+})] })), rd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), rd = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), id = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), id = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ad = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), ad = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), od = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), sd = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), od = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), sd = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), cd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), cd = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ld = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), ud = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), dd = Q(() => Z("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ld = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ud = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), dd = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), fd = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), fd = Q(() => Z(S, { children: [Z("circle", {
+})), pd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), pd = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), md = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), md = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), hd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), hd = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), gd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), gd = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), _d = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ef = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), tf = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), nf = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), _d = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ef = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), tf = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), nf = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), rf = Q(() => Z(S, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), rf = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), af = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), of = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), sf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), af = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), of = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), sf = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), cf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), cf = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), lf = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), uf = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), df = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), ff = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), lf = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), uf = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), df = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), ff = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), pf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), pf = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), mf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), mf = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), hf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
@@ -1963,7 +1930,7 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function hf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function gf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = mt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -2013,7 +1980,7 @@ function hf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function gf({ name: e, highlighted: t, icon: n, class: r }) {
+function _f({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -2022,246 +1989,22 @@ function gf({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/staff/time.ts
-var _f = 5e3, ep = L(G.now()), tp = L(!0), np = L(G.now());
-function rp(e) {
+var ep = 5e3, tp = L(G.now()), np = L(!0), rp = L(G.now());
+function ip(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		tp.value = Date.now() - (n || t) < _f, n && (np.value = n + G.skew), tp.value && (ep.value = G.now());
+		np.value = Date.now() - (n || t) < ep, n && (rp.value = n + G.skew), np.value && (tp.value = G.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var ip = (e) => Math.max(0, Math.floor((ep.value - Date.parse(e)) / 1e3));
-// src/staff/parts/Dialog.tsx
-function ap({ label: e, class: t, onClose: n, children: r }) {
-	let i = ut(null), a = ut(!0);
-	return lt(() => {
-		let { current: e } = i;
-		return e?.showModal(), () => {
-			a.current = !1, e?.close();
-		};
-	}, []), Z("dialog", {
-		ref: i,
-		class: t,
-		"aria-label": e,
-		onClose: () => a.current && n(),
-		onClick: ({ target: e, currentTarget: t }) => {
-			e === t && n();
-		},
-		children: r
-	});
-}
-// src/staff/parts/FormDialog.tsx
-function op({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
-	return Z(ap, {
-		label: e,
-		class: "form-dialog",
-		onClose: a,
-		children: Z("form", {
-			onSubmit: (e) => {
-				e.preventDefault(), n || i?.(new FormData(e.currentTarget));
-			},
-			children: [
-				Z("h2", { children: e }),
-				o,
-				Z(sp, { text: r }),
-				Z("div", {
-					class: "row actions",
-					children: [Z($, {
-						onClick: a,
-						children: V(t ? "form.cancel" : "form.close")
-					}), t && Z($, {
-						type: "submit",
-						primary: !0,
-						disabled: n,
-						children: t
-					})]
-				})
-			]
-		})
-	});
-}
-var sp = ({ text: e }) => e ? Z("p", {
-	class: "error-line",
-	role: "alert",
-	children: e
-}) : null;
-function cp({ onSelect: e, detail: t, status: n, children: r, ...i }) {
-	return Z("label", {
-		class: "option",
-		children: [
-			Z("input", {
-				type: "radio",
-				...i,
-				onChange: e
-			}),
-			Z("span", {
-				class: "grow",
-				children: [Z("span", {
-					class: "cut",
-					dir: "auto",
-					children: r
-				}), t && Z("span", {
-					class: "small-text soft",
-					children: t
-				})]
-			}),
-			n && Z("span", {
-				class: "small-text soft",
-				children: n
-			})
-		]
-	});
-}
-// src/i18n/staff/errors.ts
-var lp = {
-	offer_over: "refused.offerOver",
-	not_assigned: "refused.notAssigned",
-	not_in_session: "refused.notAssigned",
-	not_signed_in: "refused.signedOut",
-	token_missing: "refused.signedOut",
-	token_bad: "refused.signedOut",
-	token_expired: "refused.signedOut",
-	sign_in_failed: "refused.signIn",
-	too_many_attempts: "refused.attempts",
-	agent_state: "refused.state",
-	no_target: "refused.target",
-	no_disposition: "refused.disposition",
-	not_allowed: "refused.notAllowed",
-	at_capacity: "refused.atCapacity",
-	already_assigned: "refused.alreadyAssigned",
-	already_invited: "refused.alreadyInvited",
-	no_consult: "refused.noConsult",
-	not_async: "refused.notAsync",
-	unread_messages: "refused.unreadMessages",
-	no_tag: "refused.noTag",
-	no_contact: "refused.noContact",
-	same_contact: "refused.sameContact",
-	not_merged: "refused.notMerged",
-	version_conflict: "refused.versionConflict",
-	reply_window_closed: "refused.replyWindowClosed",
-	opted_out: "refused.optedOut",
-	no_channel: "refused.noChannel",
-	no_template: "refused.noTemplate",
-	no_message: "refused.noMessage",
-	not_failed: "refused.notFailed",
-	already_sent: "refused.alreadySent",
-	retract_expired: "refused.retractExpired",
-	no_identifier: "refused.noIdentifier",
-	on_hold: "refused.onHold",
-	session_erased: "refused.erased",
-	level_too_low: "refused.levelTooLow"
-};
-function up(e) {
-	let t = e.code && lp[e.code];
-	return t ? V(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || da(e);
-}
-// src/staff/requests.ts
-var dp = (e, t = up) => e instanceof K ? t(e.details) : String(e), fp = class {
-	constructor(e) {
-		this.data = L(null), this.problem = L(null), this.generation = 0, this.read = e;
-	}
-	async load() {
-		this.generation += 1;
-		let { generation: e } = this;
-		for (let t = 0; e === this.generation; t += 1) try {
-			let t = await this.read();
-			if (e !== this.generation) return;
-			this.data.value = t, this.problem.value = null;
-			return;
-		} catch (n) {
-			if (!(n instanceof K)) throw n;
-			if (!n.retryable) {
-				e === this.generation && (this.problem.value = n);
-				return;
-			}
-			await fo(Math.max(n.retryAfterMs, uo(t)));
-		}
-	}
-	cancel() {
-		this.generation += 1;
-	}
-};
-function pp(e, t, n = null) {
-	let r = dt(() => new fp(e), [t]);
-	return N(() => (r.load(), () => r.cancel()), [r, n]), r;
-}
-function mp(e = up) {
-	let t = R(!1), n = R("");
-	return {
-		busy: t,
-		error: n,
-		run: async (r) => {
-			if (t.peek()) return !1;
-			t.value = !0, n.value = "";
-			try {
-				return await r(), !0;
-			} catch (t) {
-				return n.value = dp(t, e), !1;
-			} finally {
-				t.value = !1;
-			}
-		}
-	};
-}
-// src/staff/parts/Menu.tsx
-var hp = 4, gp = 8;
-function _p({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
-		let t = l.current?.getBoundingClientRect();
-		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + hp;
-		e.style.left = `${Math.max(gp, Math.min(i, innerWidth - n - gp))}px`, e.style.top = `${a + r > innerHeight - gp ? Math.max(gp, t.top - hp - r) : a}px`;
-	};
-	return Z(S, { children: [Z("span", {
-		ref: l,
-		class: "opener",
-		children: Z($, {
-			small: !0,
-			bare: !!n,
-			popovertarget: c,
-			...n ? {} : { iconLabel: e },
-			title: e,
-			class: a,
-			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
-				class: "word",
-				children: e
-			})]
-		})
-	}), Z("div", {
-		id: c,
-		popover: "auto",
-		role: "group",
-		"aria-label": e,
-		class: "menu",
-		onToggle: (e) => {
-			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), em(t));
-		},
-		onClick: (e) => {
-			!r && e.target.closest("button") && e.currentTarget.hidePopover();
-		},
-		onKeyDown: (e) => {
-			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
-			let t = [...e.currentTarget.querySelectorAll("button")];
-			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
-		},
-		children: o
-	})] });
-}
-function em(e) {
-	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
-}
-var tm = (e) => {
-	let t = document.getElementById(e);
-	t?.togglePopover() && em(t);
-};
+var ap = (e) => Math.max(0, Math.floor((tp.value - Date.parse(e)) / 1e3));
 // src/conversation/events.ts
-function nm(e) {
+function op(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function rm(e) {
+function sp(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2270,13 +2013,13 @@ function rm(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var im = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), am = {
+var cp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), lp = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, om = ({ kind: e }) => am[e] ?? !0, sm = 4, cm = 24e4, lm = ho, um = class {
+}, up = ({ kind: e }) => lp[e] ?? !0, dp = 4, fp = 24e4, pp = ho, mp = class {
 	constructor(e, t, n = "") {
 		this.uploads = L([]), this.limits = L(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
@@ -2286,7 +2029,7 @@ var im = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await lm("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await pp("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2324,7 +2067,7 @@ var im = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = lm("GET /v1/sessions/{session}/files/{seq}", {
+		let r = pp("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2337,11 +2080,11 @@ var im = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + cm
+			until: Date.now() + fp
 		}), r;
 	}
 	remove(e) {
-		return lm("DELETE /v1/sessions/{session}/files/{seq}", {
+		return pp("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2358,7 +2101,7 @@ var im = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= sm && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= dp && !!n?.status;
 				n && po(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2380,7 +2123,7 @@ var im = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...dm(t),
+					...hp(t),
 					status: e
 				});
 			}, this.current = {
@@ -2390,7 +2133,7 @@ var im = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		});
 	}
 };
-function dm(e) {
+function hp(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2398,11 +2141,11 @@ function dm(e) {
 	}
 }
 // src/conversation/model.ts
-var fm = 30, pm = 8e3, mm = class {
+var gp = 30, _p = 8e3, em = class {
 	constructor(e) {
 		this.events = L([]), this.parties = L(new Map()), this.outbox = L([]), this.typists = L(new Map()), this.answers = L(new Map()), this.originals = L(new Map()), this.read = L(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new um(t, e.token, e.through) : null, this.thread = new fs({
+		this.options = e, this.session = t, this.files = e.token ? new mp(t, e.token, e.through) : null, this.thread = new fs({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2440,10 +2183,10 @@ var fm = 30, pm = 8e3, mm = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), pm))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), _p))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => nm(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => op(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2468,12 +2211,12 @@ var fm = 30, pm = 8e3, mm = class {
 			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				[c]: s[c] && im(s[c], t)
+				[c]: s[c] && cp(s[c], t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), nm(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), op(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2494,16 +2237,240 @@ var fm = 30, pm = 8e3, mm = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= fm ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), fm - e);
+		e >= gp ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), gp - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ln(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, hm = 9e5;
-function gm(e, { field: t, ranges: n }) {
-	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? im(i, n) : i]));
+};
+// src/staff/parts/Dialog.tsx
+function tm({ label: e, class: t, onClose: n, children: r }) {
+	let i = ut(null), a = ut(!0);
+	return lt(() => {
+		let { current: e } = i;
+		return e?.showModal(), () => {
+			a.current = !1, e?.close();
+		};
+	}, []), Z("dialog", {
+		ref: i,
+		class: t,
+		"aria-label": e,
+		onClose: () => a.current && n(),
+		onClick: ({ target: e, currentTarget: t }) => {
+			e === t && n();
+		},
+		children: r
+	});
+}
+// src/staff/parts/FormDialog.tsx
+function nm({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
+	return Z(tm, {
+		label: e,
+		class: "form-dialog",
+		onClose: a,
+		children: Z("form", {
+			onSubmit: (e) => {
+				e.preventDefault(), n || i?.(new FormData(e.currentTarget));
+			},
+			children: [
+				Z("h2", { children: e }),
+				o,
+				Z(rm, { text: r }),
+				Z("div", {
+					class: "row actions",
+					children: [Z($, {
+						onClick: a,
+						children: V(t ? "form.cancel" : "form.close")
+					}), t && Z($, {
+						type: "submit",
+						primary: !0,
+						disabled: n,
+						children: t
+					})]
+				})
+			]
+		})
+	});
+}
+var rm = ({ text: e }) => e ? Z("p", {
+	class: "error-line",
+	role: "alert",
+	children: e
+}) : null;
+function im({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+	return Z("label", {
+		class: "option",
+		children: [
+			Z("input", {
+				type: "radio",
+				...i,
+				onChange: e
+			}),
+			Z("span", {
+				class: "grow",
+				children: [Z("span", {
+					class: "cut",
+					dir: "auto",
+					children: r
+				}), t && Z("span", {
+					class: "small-text soft",
+					children: t
+				})]
+			}),
+			n && Z("span", {
+				class: "small-text soft",
+				children: n
+			})
+		]
+	});
+}
+// src/i18n/staff/errors.ts
+var am = {
+	offer_over: "refused.offerOver",
+	not_assigned: "refused.notAssigned",
+	not_in_session: "refused.notAssigned",
+	not_signed_in: "refused.signedOut",
+	token_missing: "refused.signedOut",
+	token_bad: "refused.signedOut",
+	token_expired: "refused.signedOut",
+	sign_in_failed: "refused.signIn",
+	too_many_attempts: "refused.attempts",
+	agent_state: "refused.state",
+	no_target: "refused.target",
+	no_disposition: "refused.disposition",
+	not_allowed: "refused.notAllowed",
+	at_capacity: "refused.atCapacity",
+	already_assigned: "refused.alreadyAssigned",
+	already_invited: "refused.alreadyInvited",
+	no_consult: "refused.noConsult",
+	not_async: "refused.notAsync",
+	unread_messages: "refused.unreadMessages",
+	no_tag: "refused.noTag",
+	no_contact: "refused.noContact",
+	same_contact: "refused.sameContact",
+	not_merged: "refused.notMerged",
+	version_conflict: "refused.versionConflict",
+	reply_window_closed: "refused.replyWindowClosed",
+	opted_out: "refused.optedOut",
+	no_channel: "refused.noChannel",
+	no_template: "refused.noTemplate",
+	no_message: "refused.noMessage",
+	not_failed: "refused.notFailed",
+	already_sent: "refused.alreadySent",
+	retract_expired: "refused.retractExpired",
+	no_identifier: "refused.noIdentifier",
+	on_hold: "refused.onHold",
+	session_erased: "refused.erased",
+	level_too_low: "refused.levelTooLow"
+};
+function om(e) {
+	let t = e.code && am[e.code];
+	return t ? V(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || da(e);
+}
+// src/staff/requests.ts
+var sm = (e, t = om) => e instanceof K ? t(e.details) : String(e), cm = class {
+	constructor(e) {
+		this.data = L(null), this.problem = L(null), this.generation = 0, this.read = e;
+	}
+	async load() {
+		this.generation += 1;
+		let { generation: e } = this;
+		for (let t = 0; e === this.generation; t += 1) try {
+			let t = await this.read();
+			if (e !== this.generation) return;
+			this.data.value = t, this.problem.value = null;
+			return;
+		} catch (n) {
+			if (!(n instanceof K)) throw n;
+			if (!n.retryable) {
+				e === this.generation && (this.problem.value = n);
+				return;
+			}
+			await fo(Math.max(n.retryAfterMs, uo(t)));
+		}
+	}
+	cancel() {
+		this.generation += 1;
+	}
+};
+function lm(e, t, n = null) {
+	let r = dt(() => new cm(e), [t]);
+	return N(() => (r.load(), () => r.cancel()), [r, n]), r;
+}
+function um(e = om) {
+	let t = R(!1), n = R("");
+	return {
+		busy: t,
+		error: n,
+		run: async (r) => {
+			if (t.peek()) return !1;
+			t.value = !0, n.value = "";
+			try {
+				return await r(), !0;
+			} catch (t) {
+				return n.value = sm(t, e), !1;
+			} finally {
+				t.value = !1;
+			}
+		}
+	};
+}
+// src/staff/customerName.ts
+var dm = (e) => e && e !== "Customer" ? e : "", fm = (e, t) => dm(e) || V("customer.visitor", { code: t.slice(-4).toUpperCase() }), pm = 4, mm = 8;
+function hm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
+		let t = l.current?.getBoundingClientRect();
+		if (!t) return;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + pm;
+		e.style.left = `${Math.max(mm, Math.min(i, innerWidth - n - mm))}px`, e.style.top = `${a + r > innerHeight - mm ? Math.max(mm, t.top - pm - r) : a}px`;
+	};
+	return Z(S, { children: [Z("span", {
+		ref: l,
+		class: "opener",
+		children: Z($, {
+			small: !0,
+			bare: !!n,
+			popovertarget: c,
+			...n ? {} : { iconLabel: e },
+			title: e,
+			class: a,
+			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
+				class: "word",
+				children: e
+			})]
+		})
+	}), Z("div", {
+		id: c,
+		popover: "auto",
+		role: "group",
+		"aria-label": e,
+		class: "menu",
+		onToggle: (e) => {
+			let t = e.currentTarget;
+			t.matches(":popover-open") && (u(t), gm(t));
+		},
+		onClick: (e) => {
+			!r && e.target.closest("button") && e.currentTarget.hidePopover();
+		},
+		onKeyDown: (e) => {
+			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
+			let t = [...e.currentTarget.querySelectorAll("button")];
+			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
+		},
+		children: o
+	})] });
+}
+function gm(e) {
+	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
+}
+var _m = (e) => {
+	let t = document.getElementById(e);
+	t?.togglePopover() && gm(t);
+}, eh = 9e5;
+function th(e, { field: t, ranges: n }) {
+	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? cp(i, n) : i]));
 	if (e.type === "message" && t !== "text") {
 		let { template: t, attributes: n, ...r } = e;
 		return r;
@@ -2512,7 +2479,7 @@ function gm(e, { field: t, ranges: n }) {
 		...e,
 		party: {
 			...e.party,
-			nick: im(e.party.nick, n)
+			nick: cp(e.party.nick, n)
 		}
 	} : e.type === "data" ? {
 		...e,
@@ -2523,7 +2490,7 @@ function gm(e, { field: t, ranges: n }) {
 		data: r("data", e.data)
 	} : e;
 }
-var _m = class extends mm {
+var nh = class extends em {
 	constructor(...e) {
 		super(...e), this.originalTimers = new Map();
 	}
@@ -2540,24 +2507,43 @@ var _m = class extends mm {
 		};
 		this.redact(t), this.options.onEvent?.(t), this.events.value = [...this.eventList];
 	}
+	showStored(e) {
+		let t = new Map(e.map((e) => [e.seq, e]));
+		this.eventList = this.eventList.map((e) => t.get(e.seq) ?? e), this.showRedaction({
+			of: 0,
+			ranges: [],
+			field: "nick"
+		});
+	}
 	dispose() {
 		for (let e of this.originalTimers.values()) clearTimeout(e);
 		super.dispose();
 	}
 	redact(e) {
-		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? gm(t, e) : t);
+		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? th(t, e) : t);
 		for (let t of e.field === "nick" ? this.eventList : []) t.type === "joined" && this.addParty(t.party), t.type === "notice" && this.applyNotice(t);
 		this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), hm);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), eh);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, eh = {
+}, rh = "system.deferred", ih = [
+	"closed",
+	"unstaffed",
+	"full",
+	"slow"
+], ah = (e) => ih.find((t) => t === e[rh]), oh = (e) => ah(e) !== void 0;
+function sh(e) {
+	let t = ah(e);
+	return t ? V(`deferred.${t}`) : null;
+}
+// src/i18n/fold.ts
+var ch = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2566,18 +2552,18 @@ var _m = class extends mm {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, th = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => eh[e] ?? e).trim(), nh = 8;
-function rh(e) {
-	return e.code === "wrong_password" ? V("password.wrong") : e.code === "no_password" ? V("password.none") : up(e);
+}, lh = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => ch[e] ?? e).trim(), uh = 8;
+function dh(e) {
+	return e.code === "wrong_password" ? V("password.wrong") : e.code === "no_password" ? V("password.none") : om(e);
 }
-function ih() {
-	let { busy: e, error: t, run: n } = mp(rh);
+function fh() {
+	let { busy: e, error: t, run: n } = um(dh);
 	return {
 		busy: e,
 		error: t,
 		submit: async (e, r, i) => {
 			let a = String(e.get("new") ?? "");
-			if ([...a].length < nh) t.value = V("password.short", { length: nh });
+			if ([...a].length < uh) t.value = V("password.short", { length: uh });
 			else if (a !== e.get("again")) t.value = V("password.differs");
 			else if (a === r) t.value = V("password.same");
 			else return n(() => cc(i, r, a));
@@ -2585,7 +2571,7 @@ function ih() {
 		}
 	};
 }
-var ah = ({ agent: e }) => Z(S, { children: [
+var ph = ({ agent: e }) => Z(S, { children: [
 	Z("input", {
 		hidden: !0,
 		readOnly: !0,
@@ -2593,15 +2579,15 @@ var ah = ({ agent: e }) => Z(S, { children: [
 		autocomplete: "username",
 		value: e
 	}),
-	Z(hf, {
+	Z(gf, {
 		label: V("password.new"),
-		hint: V("password.hint", { length: nh }),
+		hint: V("password.hint", { length: uh }),
 		name: "new",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	}),
-	Z(hf, {
+	Z(gf, {
 		label: V("password.again"),
 		name: "again",
 		type: "password",
@@ -2609,11 +2595,11 @@ var ah = ({ agent: e }) => Z(S, { children: [
 		required: !0
 	})
 ] });
-function oh({ onClose: e }) {
-	let { busy: t, error: n, submit: r } = ih(), i = R(!1), a = async (e) => {
+function mh({ onClose: e }) {
+	let { busy: t, error: n, submit: r } = fh(), i = R(!1), a = async (e) => {
 		await r(e, String(e.get("current") ?? ""), J.peek()?.token ?? "") && (i.value = !0);
 	};
-	return Z(op, {
+	return Z(nm, {
 		title: V("password.change"),
 		action: i.value ? void 0 : V("password.save"),
 		disabled: t.value,
@@ -2623,17 +2609,17 @@ function oh({ onClose: e }) {
 		children: i.value ? Z("p", {
 			role: "status",
 			children: V("password.done")
-		}) : Z(S, { children: [Z(hf, {
+		}) : Z(S, { children: [Z(gf, {
 			label: V("password.current"),
 			name: "current",
 			type: "password",
 			autocomplete: "current-password",
 			required: !0
-		}), Z(ah, { agent: J.value?.agent ?? "" })] })
+		}), Z(ph, { agent: J.value?.agent ?? "" })] })
 	}, i.value);
 }
-function sh({ signIn: { agent: e, token: t, password: n } }) {
-	let { busy: r, error: i, submit: a } = ih(), o = ut(null);
+function hh({ signIn: { agent: e, token: t, password: n } }) {
+	let { busy: r, error: i, submit: a } = fh(), o = ut(null);
 	return N(() => o.current?.querySelector("[name=new]")?.focus(), []), Z("form", {
 		ref: o,
 		id: "sign-in",
@@ -2642,8 +2628,8 @@ function sh({ signIn: { agent: e, token: t, password: n } }) {
 		},
 		children: [
 			Z("p", { children: V("password.temporary") }),
-			Z(ah, { agent: e }),
-			Z(sp, { text: i.value }),
+			Z(ph, { agent: e }),
+			Z(rm, { text: i.value }),
 			Z($, {
 				type: "submit",
 				primary: !0,
@@ -2658,47 +2644,47 @@ function sh({ signIn: { agent: e, token: t, password: n } }) {
 	});
 }
 // src/staff/Frame.tsx
-var ch = [
+var gh = [
 	{
 		page: "",
-		icon: _l,
+		icon: eu,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: eu,
+		icon: tu,
 		word: "page.watch",
 		isShown: () => _s.value
 	},
 	{
 		page: "history",
-		icon: tu,
+		icon: nu,
 		word: "page.history"
 	},
 	{
 		page: "reports",
-		icon: nu,
+		icon: ru,
 		word: "page.reports"
 	},
 	{
 		page: "responses",
-		icon: sd,
+		icon: cd,
 		word: "page.responses",
 		isShown: () => _s.value || ec.value
 	},
 	{
 		page: "admin",
-		icon: ru,
+		icon: iu,
 		word: "page.admin",
 		isShown: () => ec.value
 	}
-], lh = (e) => new URL(e || ".", U).href, uh = "holdfast-desk", dh = "holdfast-beside", fh = (e, t) => ({
-	href: `${lh(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? dh : t === "" ? uh : void 0
+], _h = (e) => new URL(e || ".", U).href, eg = "holdfast-desk", tg = "holdfast-beside", ng = (e, t) => ({
+	href: `${_h(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? tg : t === "" ? eg : void 0
 });
-function ph({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return N(() => rp(() => t.lastReceivedAt), [t]), N(() => {
-		e === "" && (window.name = uh);
+function rg({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return N(() => ip(() => t.lastReceivedAt), [t]), N(() => {
+		e === "" && (window.name = eg);
 	}, [e]), Z("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -2706,18 +2692,18 @@ function ph({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 				class: "rail",
 				"aria-label": V("page.all"),
 				children: [
-					Z(gl, { class: "mark" }),
-					ch.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...fh(e, t),
+					Z(_l, { class: "mark" }),
+					gh.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...ng(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [Z(n, { size: "large" }), Z("span", { children: V(r) })]
 					}, t)),
-					Z(hh, {})
+					Z(ag, {})
 				]
 			}),
 			a,
 			Z("footer", {
-				class: `status ${tp.value ? "" : "lost"}`,
+				class: `status ${np.value ? "" : "lost"}`,
 				children: [
 					n,
 					Z("span", { class: "grow" }),
@@ -2731,26 +2717,26 @@ function ph({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(mh, { state: t.state.value })
+					Z(ig, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function mh({ state: e }) {
-	let t = ga(np.value);
+function ig({ state: e }) {
+	let t = ga(rp.value);
 	return Z(S, { children: [Z("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Z("span", { class: `dot ${tp.value ? "on" : ""}` }), V(tp.value ? "status.current" : "status.lost", { time: t })]
+		children: [Z("span", { class: `dot ${np.value ? "on" : ""}` }), V(np.value ? "status.current" : "status.lost", { time: t })]
 	}), Z("span", {
 		class: "unseen",
 		role: "status",
-		children: tp.value ? "" : V("status.away")
+		children: np.value ? "" : V("status.away")
 	})] });
 }
-function hh() {
+function ag() {
 	let e = J.value?.nick ?? J.value?.agent ?? "", t = R(!1);
 	return Z("div", {
 		class: "self",
@@ -2760,7 +2746,7 @@ function hh() {
 				popovertarget: "self",
 				"aria-label": V("self.menu", { name: e }),
 				title: e,
-				children: Z(gf, {
+				children: Z(_f, {
 					name: e,
 					highlighted: !0
 				})
@@ -2787,45 +2773,45 @@ function hh() {
 					})
 				]
 			}),
-			t.value && Z(oh, { onClose: () => t.value = !1 })
+			t.value && Z(mh, { onClose: () => t.value = !1 })
 		]
 	});
 }
 // src/staff/sso/popup.ts
-var gh = "popup-", _h = 500, eg = () => window.parent !== window, tg = () => window.open("", "_blank", "popup,width=520,height=680");
-function ng(e) {
+var og = "popup-", sg = 500, cg = () => window.parent !== window, lg = () => window.open("", "_blank", "popup,width=520,height=680");
+function ug(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), _h);
+		}, i = setInterval(() => e.closed && n(null), sg);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var rg = 45e3, ig = 1e3, ag = () => Y("GET /v1/sign-in", { timeoutMs: rg });
-async function og(e) {
+var dg = 45e3, fg = 1e3, pg = () => Y("GET /v1/sign-in", { timeoutMs: dg });
+async function mg(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function sg(e) {
+async function hg(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (eg()) return cg(e);
-	let t = await lg(e, W());
+	if (cg()) return gg(e);
+	let t = await _g(e, W());
 	return "reason" in t ? t : (q.set("sso", t.pending), location.assign(t.url), null);
 }
-async function cg(e) {
-	let t = tg();
+async function gg(e) {
+	let t = lg();
 	if (!t) return { reason: "blocked" };
-	let n = await lg(e, gh + W());
+	let n = await _g(e, og + W());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await ng(t);
-	return r ? dg(r, n.pending, uc) : { reason: "denied" };
+	let r = await ug(t);
+	return r ? t_(r, n.pending, uc) : { reason: "denied" };
 }
-async function lg(e, t) {
-	let n = await ag().catch(() => null);
+async function _g(e, t) {
+	let n = await pg().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
@@ -2843,7 +2829,7 @@ async function lg(e, t) {
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await og(a),
+		code_challenge: await mg(a),
 		code_challenge_method: "S256",
 		...gs.get("signedOut") ? { max_age: "0" } : {}
 	};
@@ -2853,7 +2839,7 @@ async function lg(e, t) {
 		pending: o
 	};
 }
-async function ug() {
+async function e_() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
@@ -2861,16 +2847,16 @@ async function ug() {
 	}(e)) return;
 	let t = q.get("sso");
 	q.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
-	let n = await dg(e, t, lc);
+	let n = await t_(e, t, lc);
 	n && q.set("ssoFailure", n), location.reload();
 }
-async function dg(e, t, n) {
+async function t_(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, ig)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, fg)
 	};
 	try {
 		return n(await Y("POST /v1/sign-in", {
@@ -2882,7 +2868,7 @@ async function dg(e, t, n) {
 				redirect: U.href,
 				device: ic()
 			},
-			timeoutMs: rg
+			timeoutMs: dg
 		})), gs.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
@@ -2892,7 +2878,7 @@ async function dg(e, t, n) {
 	}
 }
 // src/staff/sso/i18n.ts
-var fg = {
+var n_ = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2906,7 +2892,7 @@ var fg = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, pg = {
+}, r_ = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2920,47 +2906,47 @@ var fg = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, mg = pi(fg, { de: async () => ({ default: pg }) }), hg = (e) => e && {
-	text: mg(e.reason),
+}, i_ = pi(n_, { de: async () => ({ default: r_ }) }), a_ = (e) => e && {
+	text: i_(e.reason),
 	detail: e.detail
 };
-function gg() {
+function o_() {
 	let e = ac.value;
 	return Z("main", {
 		class: "sign-in",
 		children: Z("div", {
 			class: "methods",
 			children: [
-				Z(gl, { class: "mark" }),
+				Z(_l, { class: "mark" }),
 				Z("h1", { children: V(e ? "password.choose" : "signIn.title") }),
-				e ? Z(sh, { signIn: e }) : Z(_g, {})
+				e ? Z(hh, { signIn: e }) : Z(s_, {})
 			]
 		})
 	});
 }
-function _g() {
+function s_() {
 	let { value: e } = R(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return N(() => {
-		e && ug();
+		e && e_();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: mg("finishing")
-	}) : Z(e_, {});
+		children: i_("finishing")
+	}) : Z(c_, {});
 }
-function e_() {
+function c_() {
 	let e = R(gs.get("methods")), t = R(null);
 	N(() => {
-		t.value = hg(function() {
+		t.value = a_(function() {
 			let e = q.get("ssoFailure");
 			return q.remove("ssoFailure"), e;
-		}()), go(ag).then((t) => {
+		}()), go(pg).then((t) => {
 			gs.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = tc.value, i = r && (r === "sign_out_unconfirmed" ? mg("unconfirmed") : up({ code: r })), a = Z(t_, {
+	let n = e.value?.providers ?? [], r = tc.value, i = r && (r === "sign_out_unconfirmed" ? i_("unconfirmed") : om({ code: r })), a = Z(l_, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2975,27 +2961,27 @@ function e_() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = hg(await sg(e)),
-			children: mg("continue", { title: n })
+			onClick: async () => t.value = a_(await hg(e)),
+			children: i_("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: mg("or")
+			children: i_("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: mg("admins")
+			children: i_("admins")
 		}), a] }) : a
 	] });
 }
-function t_({ isMain: e, onTrouble: t }) {
+function l_({ isMain: e, onTrouble: t }) {
 	let n = R(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
 			await oc(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof K) || e.status === 0 ? V("signIn.silent") : up(e.details)), n.value = !1;
+			t(!(e instanceof K) || e.status === 0 ? V("signIn.silent") : om(e.details)), n.value = !1;
 		}
 	};
 	return Z("form", {
@@ -3004,7 +2990,7 @@ function t_({ isMain: e, onTrouble: t }) {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			Z(hf, {
+			Z(gf, {
 				label: V("signIn.name"),
 				id: "agent",
 				name: "agent",
@@ -3014,7 +3000,7 @@ function t_({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			Z(hf, {
+			Z(gf, {
 				label: V("signIn.password"),
 				id: "password",
 				name: "password",
@@ -3032,10 +3018,10 @@ function t_({ isMain: e, onTrouble: t }) {
 	});
 }
 // src/staff/socket.ts
-var n_ = {
+var u_ = {
 	before: 18e5,
 	retry: 6e4
-}, r_ = 1e3, i_ = 2 ** 31 - 1, a_ = class {
+}, d_ = 1e3, f_ = 2 ** 31 - 1, p_ = class {
 	constructor(e, t) {
 		this.state = L("connecting"), this.models = L(new Map()), this.passwordChangesAtConnect = 0, this.passwordChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.socket = this.createSocket();
 	}
@@ -3052,7 +3038,7 @@ var n_ = {
 			onEnd: () => this.end("token_expired"),
 			onLost: (e) => this.isStillSignedIn(e),
 			busy: () => [...this.models.value.values()].some((e) => e.thread.busy),
-			pingAfterMs: r_
+			pingAfterMs: d_
 		});
 	}
 	start() {
@@ -3075,7 +3061,7 @@ var n_ = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new _m({
+		let a = new nh({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === J.value?.agent,
@@ -3152,7 +3138,7 @@ var n_ = {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(i_, Math.max(0, t - Math.min(n_.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(f_, Math.max(0, t - Math.min(u_.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -3165,33 +3151,33 @@ var n_ = {
 				});
 			} catch (e) {
 				if (!(e instanceof K) || !e.retryable) return;
-				await fo(n_.retry);
+				await fo(u_.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function o_() {
+function m_() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var s_ = L(o_());
-addEventListener("popstate", () => s_.value = o_());
-function c_(e, { step: t = !1 } = {}) {
+var h_ = L(m_());
+addEventListener("popstate", () => h_.value = m_());
+function g_(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...s_.peek(),
+		...h_.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), s_.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), h_.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function l_(e, t) {
+function __(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function u_(e) {
+function e1(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { df as $, mc as $t, rp as A, z as An, hl as At, nf as B, ft as Bn, tl as Bt, up as C, da as Cn, mu as Ct, ap as D, B as Dn, gu as Dt, cp as E, sa as En, tf as Et, hf as F, ln as Fn, ol as Ft, rd as G, st as Gn, cl as Gt, md as H, ut as Hn, _c as Ht, fd as I, ar as In, X as It, _d as J, A as Jn, Y as Jt, cd as K, N as Kn, fl as Kt, fu as L, ur as Ln, rl as Lt, ip as M, R as Mn, el as Mt, gf as N, li as Nn, ll as Nt, np as O, pi as On, af as Ot, $ as P, dn as Pn, il as Pt, lf as Q, rc as Qt, of as R, L as Rn, hc as Rt, pp as S, ha as Sn, cf as St, op as T, oa as Tn, dd as Tt, uu as U, lt as Un, ul as Ut, ef as V, pt as Vn, nl as Vt, _u as W, mt as Wn, sl as Wt, iu as X, b as Xn, _s as Xt, nd as Y, fe as Yn, ec as Yt, gd as Z, J as Zt, _p as _, eo as _n, od as _t, a_ as a, G as an, pu as at, dp as b, ma as bn, sd as bt, ph as c, W as cn, ld as ct, th as d, co as dn, ad as dt, dc as en, td as et, _m as f, so as fn, ff as ft, rm as g, io as gn, pf as gt, om as h, no as hn, pd as ht, s_ as i, go as in, hd as it, ep as j, gi as jn, Z as jt, tp as k, fi as kn, cu as kt, lh as l, fo as ln, du as lt, im as m, ga as mn, lu as mt, l_ as n, K as nn, rf as nt, gg as o, uo as on, sf as ot, nm as p, V as pn, ou as pt, id as q, S as qn, dl as qt, c_ as r, ho as rn, eu as rt, mh as s, U as sn, tu as st, u_ as t, hs as tn, ed as tt, fh as u, H as un, hu as ut, tm as v, ao as vn, au as vt, sp as w, la as wn, uf as wt, mp as x, ro as xn, su as xt, fp as y, _a as yn, ud as yt, mf as z, dt as zn, gc as zt };
+export { ef as $, S as $n, dl as $t, cp as A, la as An, fd as At, gf as B, dn as Bn, ol as Bt, lm as C, eo as Cn, ou as Ct, im as D, ro as Dn, lf as Dt, nm as E, ma as En, cu as Et, ip as F, fi as Fn, gl as Ft, rf as G, dt as Gn, gc as Gt, pu as H, ar as Hn, rl as Ht, tp as I, z as In, Z as It, du as J, ut as Jn, _c as Jt, tf as K, ft as Kn, tl as Kt, ap as L, gi as Ln, el as Lt, sp as M, sa as Mn, _u as Mt, rp as N, B as Nn, of as Nt, tm as O, ha as On, hu as Ot, np as P, pi as Pn, lu as Pt, ad as Q, N as Qn, fl as Qt, _f as R, R as Rn, ll as Rt, um as S, io as Sn, sd as St, rm as T, _a as Tn, cd as Tt, sf as U, ur as Un, hc as Ut, pd as V, ln as Vn, X as Vt, hf as W, L as Wn, pl as Wt, id as X, mt as Xn, sl as Xt, ed as Y, lt as Yn, ul as Yt, ld as Z, st as Zn, cl as Zt, _m as _, co as _n, pf as _t, p_ as a, mc as an, nd as at, cm as b, ga as bn, md as bt, rg as c, K as cn, tu as ct, lh as d, G as dn, cf as dt, Y as en, A as er, rd as et, rh as f, uo as fn, nu as ft, hm as g, H as gn, od as gt, nh as h, fo as hn, gu as ht, h_ as i, rc as in, ff as it, up as j, oa as jn, nf as jt, op as k, da as kn, df as kt, _h as l, ho as ln, gd as lt, oh as m, W as mn, fu as mt, __ as n, _s as nn, b as nr, _d as nt, o_ as o, dc as on, td as ot, sh as p, U as pn, ud as pt, hd as q, pt as qn, nl as qt, g_ as r, J as rn, uf as rt, ig as s, hs as sn, af as st, e1 as t, ec as tn, fe as tr, au as tt, ng as u, go as un, mu as ut, fm as v, so as vn, su as vt, om as w, ao as wn, dd as wt, sm as x, no as xn, mf as xt, dm as y, V as yn, uu as yt, $ as z, li as zn, il as zt };

@@ -1,4 +1,4 @@
-import { A as e, An as t, It as n, Jn as r, Jt as i, Kn as a, Mn as o, Ot as s, Rt as c, S as l, Zt as u, a as d, cn as f, fn as p, i as m, jn as h, jt as g, k as _, n as v, o as y, qn as b, s as x, t as S, tn as C, vn as w, zn as T, zt as E } from "./shared.js";
+import { $n as e, C as t, F as n, Gn as r, Gt as i, In as a, It as o, Ln as s, Nt as c, P as l, Qn as u, Rn as d, Ut as f, Vt as p, a as m, en as h, er as g, i as _, mn as v, n as y, o as b, rn as x, s as S, sn as C, t as w, vn as T, wn as E } from "./shared.js";
 import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
 // src/watch/wall/nightly.ts
 var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
@@ -10,45 +10,45 @@ function F(e) {
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: S(r.map((e) => e.service_level_target / 100)),
+		target: w(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var I = (e, n) => e.toLocaleString(t.value, {
+var I = (e, t) => e.toLocaleString(a.value, {
 	style: "percent",
-	minimumFractionDigits: n
+	minimumFractionDigits: t
 });
 function L({ queues: e }) {
-	let n = F(e), { target: r, asaMs: a } = n, o = l(() => i("GET /v1/statistics/metrics", {}), "").data.value, s = (e) => g("div", {
+	let n = F(e), { target: r, asaMs: i } = n, s = t(() => h("GET /v1/statistics/metrics", {}), "").data.value, c = (e) => o("div", {
 		"data-metric": e,
-		children: [g("dt", { children: O(`today.${e}`) }), g("dd", { children: n[e].toLocaleString(t.value) })]
+		children: [o("dt", { children: O(`today.${e}`) }), o("dd", { children: n[e].toLocaleString(a.value) })]
 	});
-	return g("section", {
+	return o("section", {
 		class: "card today",
-		children: [g("h2", { children: [O("today.title"), o?.sample && g("small", { children: O("today.sample") })] }), g("dl", { children: [
-			s("offered"),
-			s("answered"),
-			s("abandoned"),
-			g("div", {
+		children: [o("h2", { children: [O("today.title"), s?.sample && o("small", { children: O("today.sample") })] }), o("dl", { children: [
+			c("offered"),
+			c("answered"),
+			c("abandoned"),
+			o("div", {
 				"data-metric": "service_level",
-				children: [g("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), g("dd", { children: g(R, { queues: e }) })]
+				children: [o("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), o("dd", { children: o(R, { queues: e }) })]
 			}),
-			g("div", {
+			o("div", {
 				"data-metric": "asa",
-				children: [g("dt", { children: O("today.asa") }), g("dd", { children: a === null ? "–" : w(Math.round(a / 1e3)) })]
+				children: [o("dt", { children: O("today.asa") }), o("dd", { children: i === null ? "–" : E(Math.round(i / 1e3)) })]
 			})
 		] })]
 	});
 }
 function R({ queues: e }) {
-	let { serviceLevel: t, target: n } = F(e), r = v(t, n);
-	return g("span", {
+	let { serviceLevel: t, target: n } = F(e), r = y(t, n);
+	return o("span", {
 		class: `time ${r}`,
 		children: [
-			r && g(s, {}),
+			r && o(c, {}),
 			t === null ? "–" : I(t, 1),
-			r && g("span", {
+			r && o("span", {
 				class: "unseen",
 				children: [", ", O("today.missed")]
 			})
@@ -57,30 +57,30 @@ function R({ queues: e }) {
 }
 // src/watch/wall/Wall.tsx
 var z = 8;
-function B({ who: t }) {
-	let r = o(null), s = T(() => {
-		let e = new d(t, {
+function B({ who: e }) {
+	let t = d(null), i = r(() => {
+		let n = new m(e, {
 			store: new C("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (r.value = e.board);
+				e.board && (t.value = e.board);
 			},
 			onConnect: () => {
-				c(), e.send({
+				f(), n.send({
 					op: "follow",
-					id: f(),
+					id: v(),
 					what: "board"
 				});
 			}
 		});
-		return e;
+		return n;
 	}, []);
-	a(() => {
-		s.start();
-		let t = [
-			e(() => s.lastReceivedAt),
+	u(() => {
+		i.start();
+		let e = [
+			n(() => i.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					P(e, new Date()) && await i("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					P(e, new Date()) && await h("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -92,116 +92,116 @@ function B({ who: t }) {
 			}()
 		];
 		return () => {
-			s.stop();
-			for (let e of t) e();
+			i.stop();
+			for (let t of e) t();
 		};
 	}, []);
-	let l = m.value.unit ?? "", u = n.value?.units.find((e) => e.unit === l)?.title || l;
-	return g("main", {
-		class: `wall ${_.value ? "" : "lost"}`,
+	let a = _.value.unit ?? "", s = p.value?.units.find((e) => e.unit === a)?.title || a;
+	return o("main", {
+		class: `wall ${l.value ? "" : "lost"}`,
 		children: [
-			g("h1", {
+			o("h1", {
 				class: "unseen",
 				children: O("wall.title")
 			}),
-			r.value ? g(V, { board: j(r.value, l) }) : g("p", {
+			t.value ? o(V, { board: j(t.value, a) }) : o("p", {
 				role: "status",
 				children: O("board.waits")
 			}),
-			g("footer", { children: [
-				g(x, {}),
-				g("span", { class: "grow" }),
-				g("span", { children: u || O("wall.everything") })
+			o("footer", { children: [
+				o(S, {}),
+				o("span", { class: "grow" }),
+				o("span", { children: s || O("wall.everything") })
 			] })
 		]
 	});
 }
-function V({ board: e }) {
-	let t = e.today?.queues;
-	return g(b, { children: [
-		g(k, {
-			board: e,
+function V({ board: t }) {
+	let n = t.today?.queues;
+	return o(e, { children: [
+		o(k, {
+			board: t,
 			trend: {}
 		}),
-		t && g(L, { queues: t }),
-		g("section", {
+		n && o(L, { queues: n }),
+		o("section", {
 			class: "card",
-			children: g("table", { children: [g("thead", { children: g("tr", { children: [
-				g("th", {
+			children: o("table", { children: [o("thead", { children: o("tr", { children: [
+				o("th", {
 					scope: "col",
 					children: O("queues.name")
 				}),
-				g("th", {
+				o("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.line")
 				}),
-				g("th", {
+				o("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.longest")
 				}),
-				g("th", {
+				o("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.room")
 				}),
-				t && g(b, { children: [g("th", {
+				n && o(e, { children: [o("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueOffered")
-				}), g("th", {
+				}), o("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueLevel")
 				})] })
-			] }) }), g("tbody", { children: A(e.queues).slice(0, z).map((e) => g(H, {
+			] }) }), o("tbody", { children: A(t.queues).slice(0, z).map((e) => o(H, {
 				row: e,
-				today: t?.filter(({ queue: t }) => t === e.queue)
+				today: n?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function H({ row: { queue: e, waiting: t, longest_since: n, ready: r }, today: i }) {
-	let a = D(n);
-	return g("tr", {
-		class: a.heat,
+function H({ row: { queue: t, waiting: n, longest_since: r, ready: a }, today: s }) {
+	let c = D(r);
+	return o("tr", {
+		class: c.heat,
 		children: [
-			g("th", {
+			o("th", {
 				scope: "row",
-				children: [g("span", {
-					class: `tide ${a.heat}`,
-					style: { "--t": a.part }
-				}), g("span", {
+				children: [o("span", {
+					class: `tide ${c.heat}`,
+					style: { "--t": c.part }
+				}), o("span", {
 					dir: "auto",
-					children: E(e)
+					children: i(t)
 				})]
 			}),
-			g("td", {
+			o("td", {
 				class: "n",
-				children: t
+				children: n
 			}),
-			g("td", {
+			o("td", {
 				class: "n time",
-				children: n ? w(a.seconds) : "–"
+				children: r ? E(c.seconds) : "–"
 			}),
-			g("td", {
-				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
-				children: r
+			o("td", {
+				class: `n ${n > 0 && a === 0 ? "bad" : ""}`,
+				children: a
 			}),
-			i && g(b, { children: [g("td", {
+			s && o(e, { children: [o("td", {
 				class: "n",
-				children: i[0]?.offered ?? 0
-			}), g("td", {
+				children: s[0]?.offered ?? 0
+			}), o("td", {
 				class: "n",
-				children: g(R, { queues: i })
+				children: o(R, { queues: s })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var U = document.getElementById("page");
-await h(navigator.languages, p), U && r(g(function() {
-	let e = u.value;
-	return e ? g(B, { who: e }, e.agent) : g(y, {});
+await s(navigator.languages, T), U && g(o(function() {
+	let e = x.value;
+	return e ? o(B, { who: e }, e.agent) : o(b, {});
 }, {}), U);

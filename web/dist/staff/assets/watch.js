@@ -1,73 +1,73 @@
-import { C as e, D as t, En as n, F as r, Hn as i, Ht as a, In as o, It as s, J as c, Jn as l, Jt as u, Kn as d, Ln as f, Lt as p, M as ee, Mn as m, Mt as h, Nn as g, Ot as te, P as _, Qt as v, Rn as y, Rt as b, S as ne, T as re, Ut as x, Xt as ie, Zt as ae, _ as S, a as oe, b as se, c as ce, cn as C, et as le, fn as ue, i as w, j as T, jn as de, jt as E, kn as D, l as et, mn as tt, nn as nt, o as rt, qn as O, r as k, rt as it, tn as at, tt as ot, u as A, ut as j, vn as M, vt as N, yt as P, zn as F, zt as I } from "./shared.js";
-import { C as st, a as ct, g as lt, m as ut, r as dt, w as en } from "./talk.js";
-import { a as tn, c as L, d as nn, f as R, i as rn, l as an, m as z, n as on, o as B, p as sn, r as cn, s as ln, t as un, u as dn } from "./board.js";
-import { b as V, n as er, t as tr } from "./channels.js";
+import { $ as e, $n as t, B as n, C as r, Ct as i, E as a, Fn as o, Gn as s, Gt as c, Hn as l, Ht as u, I as d, It as f, Jn as p, Jt as m, L as ee, Ln as h, Lt as g, Mn as _, Nt as te, O as v, Qn as ne, Rn as y, Un as b, Ut as x, Vt as S, Wn as C, Yt as w, a as re, at as ie, bn as ae, c as oe, cn as se, ct as ce, en as le, er as ue, g as T, ht as E, i as D, in as O, l as de, mn as k, nn as et, o as tt, ot as nt, r as A, rn as rt, sn as it, u as j, v as M, vn as at, w as N, wn as P, wt as ot, x as st, z as F, zn as I } from "./shared.js";
+import { E as ct, T as lt, a as ut, g as dt, m as en, r as tn } from "./talk.js";
+import { a as nn, c as L, d as rn, f as R, i as an, l as on, m as z, n as sn, o as B, p as cn, r as ln, s as un, t as dn, u as er } from "./board.js";
+import { S as V, n as tr, t as nr } from "./channels.js";
 // src/watch/board/Routing.tsx
-var nr = 3e3;
-function rr({ session: e, name: t, onClose: n }) {
-	let { data: r, problem: i } = ne(() => u("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(T.value / nr)), { value: a } = r, o = i.value ? se(i.value) : "";
-	return E(re, {
-		title: z("routing.title", { name: D(t) }),
-		error: o,
+var rr = 3e3;
+function ir({ session: e, name: t, onClose: n }) {
+	let { data: i, problem: s } = r(() => le("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(d.value / rr)), { value: c } = i, l = s.value ? st(s.value) : "";
+	return f(a, {
+		title: z("routing.title", { name: o(t) }),
+		error: l,
 		onClose: n,
 		children: [
-			!a && !o && E("p", {
+			!c && !l && f("p", {
 				class: "soft",
 				children: z("board.waits")
 			}),
-			a?.waiting && E(ir, { wait: a.waiting }),
-			a && a.decisions.length > 0 && E("section", {
+			c?.waiting && f(ar, { wait: c.waiting }),
+			c && c.decisions.length > 0 && f("section", {
 				class: "routing",
-				children: [E("h3", { children: z("routing.whyAgent") }), a.decisions.toReversed().map((e) => E(ar, { decision: e }, e.seq))]
+				children: [f("h3", { children: z("routing.whyAgent") }), c.decisions.toReversed().map((e) => f(or, { decision: e }, e.seq))]
 			}),
-			a && !a.waiting && a.decisions.length === 0 && E("p", { children: z("routing.none") })
+			c && !c.waiting && c.decisions.length === 0 && f("p", { children: z("routing.none") })
 		]
 	});
 }
 var H = ({ queue: e, skills: t }) => {
-	let n = x(t);
-	return D(n ? `${I(e)} (${n})` : I(e));
+	let n = w(t);
+	return o(n ? `${c(e)} (${n})` : c(e));
 };
-function ir({ wait: e }) {
-	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return E("section", {
+function ar({ wait: e }) {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: s } = e, l = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return f("section", {
 		class: "routing",
 		children: [
-			E("h3", { children: z("routing.whyWaiting") }),
-			E("p", { children: [
+			f("h3", { children: z("routing.whyWaiting") }),
+			f("p", { children: [
 				z("routing.position", {
 					position: t,
-					queue: D(I(n))
+					queue: o(c(n))
 				}),
 				" ",
-				r !== null && z("routing.estimate", { time: M(r) })
+				r !== null && z("routing.estimate", { time: P(r) })
 			] }),
-			i?.agent && E("p", { children: z("routing.prefers", {
-				name: D(h(i.agent)),
-				time: M(i.remaining_s)
+			i?.agent && f("p", { children: z("routing.prefers", {
+				name: o(g(i.agent)),
+				time: P(i.remaining_s)
 			}) }),
-			E("p", { children: [
-				z("routing.targets", { targets: s.map(H).join(", ") }),
+			f("p", { children: [
+				z("routing.targets", { targets: l.map(H).join(", ") }),
 				" ",
 				a && z("routing.next", {
 					target: H(a.tier),
-					time: M(a.in_s)
+					time: P(a.in_s)
 				})
 			] }),
-			E("p", { children: E("b", { children: o ? z("routing.eligible", {
+			f("p", { children: f("b", { children: s ? z("routing.eligible", {
 				eligible: e.eligible,
-				signedIn: o
+				signedIn: s
 			}) : z("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => E("p", {
+			e.excluded.map(({ cause: e, agents: t }) => f("p", {
 				class: "row",
 				children: [
-					E("span", {
+					f("span", {
 						class: "grow",
 						children: z(`cause.${e}`)
 					}),
-					E("span", {
+					f("span", {
 						class: "full",
-						style: { "--t": t / o }
+						style: { "--t": t / s }
 					}),
 					t
 				]
@@ -75,43 +75,43 @@ function ir({ wait: e }) {
 		]
 	});
 }
-function ar({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = x(a?.levels), l = a?.tier ? [
+function or({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: s, skipped: l } = e, u = w(a?.levels), d = a?.tier ? [
 		z("routing.chosen", {
 			count: a.eligible,
-			idle: M(a.idle_s)
+			idle: P(a.idle_s)
 		}),
-		c && z("routing.skills", { skills: c }),
+		u && z("routing.skills", { skills: u }),
 		z("routing.tier", {
 			tier: a.tier,
-			queue: D(I(r)),
+			queue: o(c(r)),
 			ahead: a.ahead
 		}),
-		o && z("routing.runnerUp", { name: D(h(o)) })
+		s && z("routing.runnerUp", { name: o(g(s)) })
 	] : [z(a ? "routing.preferred" : "routing.unknown")];
-	return E("div", {
+	return f("div", {
 		class: "decision",
 		children: [
-			E("p", {
+			f("p", {
 				class: "row",
-				children: [E("b", {
+				children: [f("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: h(n ?? "")
-				}), E("span", {
+					children: g(n ?? "")
+				}), f("span", {
 					class: "soft",
 					children: [
 						z(`outcome.${i}`),
 						", ",
-						tt(Date.parse(t))
+						ae(Date.parse(t))
 					]
 				})]
 			}),
-			E("p", { children: l.filter(Boolean).join(" ") }),
-			s.map((e) => E("p", {
+			f("p", { children: d.filter(Boolean).join(" ") }),
+			l.map((e) => f("p", {
 				class: "soft",
 				children: z("routing.skipped", {
-					name: D(h(e.agent ?? "")),
+					name: o(g(e.agent ?? "")),
 					cause: z(`cause.${e.cause}`)
 				})
 			}, e.agent))
@@ -119,74 +119,74 @@ function ar({ decision: e }) {
 	});
 }
 // src/watch/Asks.tsx
-function or({ supervisor: e }) {
+function sr({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? E(rr, {
+	return t ? t.what === "routing" ? f(ir, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? E(cr, {
+	}) : t.what === "hand" ? f(lr, {
 		asks: t,
 		supervisor: e
-	}, t.session) : E(lr, {
+	}, t.session) : f(ur, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
-function sr() {
-	let e = s.value?.queues ?? [], t = s.value?.agents ?? [];
+function cr() {
+	let e = S.value?.queues ?? [], t = S.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: I(e),
+		label: c(e),
 		group: z("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(I).join(", "),
+		hint: n.map(c).join(", "),
 		group: z("hand.colleague")
 	}))];
 }
-function cr({ asks: { session: e, name: n }, supervisor: i }) {
-	let a = m(""), o = m(""), s = sr(), c = () => i.dialog.value = null, l = (t) => {
-		let n = new FormData(t), r = String(n.get("target") ?? "").trim(), a = ct(s, r);
-		if (!a) {
-			o.value = z("hand.unknown", { name: D(r) });
+function lr({ asks: { session: e, name: t }, supervisor: r }) {
+	let i = y(""), a = y(""), s = cr(), c = () => r.dialog.value = null, l = (t) => {
+		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), l = ut(s, i);
+		if (!l) {
+			a.value = z("hand.unknown", { name: o(i) });
 			return;
 		}
-		let [l = "", u = ""] = a.value.split(/ (.*)/s);
-		c(), i.transfer(e, l === "agent" ? { agent: u } : { queue: u }, a.label, String(n.get("word") ?? "").trim());
-	}, u = z("hand.title", { name: D(n) });
-	return E(t, {
+		let [u = "", d = ""] = l.value.split(/ (.*)/s);
+		c(), r.transfer(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(n.get("word") ?? "").trim());
+	}, u = z("hand.title", { name: o(t) });
+	return f(v, {
 		label: u,
 		class: "ask",
 		onClose: c,
-		children: E("form", {
+		children: f("form", {
 			onSubmit: (e) => {
 				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				E("h2", { children: u }),
-				E(dt, {
+				f("h2", { children: u }),
+				f(tn, {
 					name: "target",
 					label: z("hand.to"),
 					choices: s,
-					text: a.value,
+					text: i.value,
 					onText: (e) => {
-						a.value = e, o.value = "";
+						i.value = e, a.value = "";
 					},
-					trouble: o.value
+					trouble: a.value
 				}),
-				E(r, {
+				f(n, {
 					label: z("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				E("div", {
+				f("div", {
 					class: "row",
-					children: [E(_, {
+					children: [f(F, {
 						type: "submit",
 						primary: !0,
 						children: z("hand.go")
-					}), E(_, {
+					}), f(F, {
 						onClick: c,
 						children: z("dialog.cancel")
 					})]
@@ -195,27 +195,27 @@ function cr({ asks: { session: e, name: n }, supervisor: i }) {
 		})
 	});
 }
-function lr({ asks: { session: e, name: n }, supervisor: r }) {
-	let i = () => r.dialog.value = null, a = z("close.title", { name: D(n) });
-	return E(t, {
-		label: a,
+function ur({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = () => n.dialog.value = null, i = z("close.title", { name: o(t) });
+	return f(v, {
+		label: i,
 		class: "ask",
-		onClose: i,
-		children: E("form", {
+		onClose: r,
+		children: f("form", {
 			onSubmit: (t) => {
-				t.preventDefault(), i(), r.close(e);
+				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				E("h2", { children: a }),
-				E("p", { children: z("close.what") }),
-				E("div", {
+				f("h2", { children: i }),
+				f("p", { children: z("close.what") }),
+				f("div", {
 					class: "row",
-					children: [E(_, {
+					children: [f(F, {
 						type: "submit",
 						primary: !0,
 						children: z("act.close")
-					}), E(_, {
-						onClick: i,
+					}), f(F, {
+						onClick: r,
 						children: z("dialog.cancel")
 					})]
 				})
@@ -225,32 +225,32 @@ function lr({ asks: { session: e, name: n }, supervisor: r }) {
 }
 // src/watch/board/Agents.tsx
 function U({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...dn(e)].filter(([, e]) => e.length > 0);
-	return E("section", {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...er(e)].filter(([, e]) => e.length > 0);
+	return f("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			E("h2", {
+			f("h2", {
 				id: "agents",
 				children: [
 					z("agents.title"),
 					" ",
-					E("span", { children: z("agents.signedIn", { count: n }) })
+					f("span", { children: z("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && E("p", {
+			r.length === 0 && f("p", {
 				class: "none",
 				children: z("agents.none")
 			}),
-			r.map(([e, n]) => E("div", {
+			r.map(([e, n]) => f("div", {
 				class: "group",
-				children: [E("h3", { children: [
+				children: [f("h3", { children: [
 					z(`agents.${e}`),
 					" ",
-					E("span", { children: n.length })
-				] }), E("ul", {
+					f("span", { children: n.length })
+				] }), f("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => E(ur, {
+					children: n.map((n) => f(dr, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -260,71 +260,71 @@ function U({ agents: e, supervisor: t }) {
 		]
 	});
 }
-function ur({ row: e, group: t, supervisor: n }) {
-	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = D(i), d = nn(e), f = e.state === "ready" ? "not_ready" : "ready", m = x(e.skills);
-	return E("li", { children: [
-		E("button", {
+function dr({ row: e, group: t, supervisor: n }) {
+	let { agent: r, nick: i, busy: a, capacity: s, reason: c, since: l } = e, d = n.followed.value.includes(r), p = o(i), m = rn(e), h = e.state === "ready" ? "not_ready" : "ready", g = w(e.skills);
+	return f("li", { children: [
+		f("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": l,
-			title: z(l ? "agents.unfollow" : "agents.follow", { name: u }),
-			onClick: () => l ? n.unfollow(r) : n.follow(r),
-			children: [E("span", {
+			"aria-pressed": d,
+			title: z(d ? "agents.unfollow" : "agents.follow", { name: p }),
+			onClick: () => d ? n.unfollow(r) : n.follow(r),
+			children: [f("span", {
 				class: "cut",
 				dir: "auto",
 				children: i
-			}), E(le, { size: "small" })]
+			}), f(ie, { size: "small" })]
 		}),
-		t === "look" && E("span", {
+		t === "look" && f("span", {
 			class: "soft cut grow",
 			children: z("agents.lost", { count: a })
 		}),
-		t === "away" && E("span", {
+		t === "away" && f("span", {
 			class: "soft cut grow",
-			children: s === "no_answer" ? z("agents.noAnswer") : s
+			children: c === "no_answer" ? z("agents.noAnswer") : c
 		}),
-		t === "away" && d === 0 ? E("span", {
+		t === "away" && m === 0 ? f("span", {
 			class: "end soft",
-			children: c ? M(ee(c)) : ""
-		}) : E("button", {
+			children: l ? P(ee(l)) : ""
+		}) : f("button", {
 			type: "button",
 			class: "load end",
-			title: z("agents.listOf", { name: u }),
-			onClick: () => k({ agent: r }),
-			children: [E("span", {
+			title: z("agents.listOf", { name: p }),
+			onClick: () => A({ agent: r }),
+			children: [f("span", {
 				class: "full",
-				style: { "--t": o ? Math.min(1, d / o) : 1 }
+				style: { "--t": s ? Math.min(1, m / s) : 1 }
 			}), z("agents.load", {
-				busy: d,
-				capacity: o
+				busy: m,
+				capacity: s
 			})]
 		}),
-		t !== "look" && p() && E(S, {
-			label: z("agents.actions", { name: u }),
-			icon: j,
-			children: [m && E("p", {
+		t !== "look" && u() && f(T, {
+			label: z("agents.actions", { name: p }),
+			icon: E,
+			children: [g && f("p", {
 				class: "soft",
-				children: z("routing.skills", { skills: m })
-			}), E(_, {
+				children: z("routing.skills", { skills: g })
+			}), f(F, {
 				bare: !0,
-				onClick: () => void n.setAgentState(r, u, f),
-				children: z(`agents.${f}`)
+				onClick: () => void n.setAgentState(r, p, h),
+				children: z(`agents.${h}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function dr({ board: e }) {
+function ei({ board: e }) {
 	let t = R(e).filter(({ overdue: e }) => e).length;
-	return E("div", {
+	return f("div", {
 		role: "alert",
 		class: t ? "news bad" : "news",
-		children: [t > 0 && E("span", {
+		children: [t > 0 && f("span", {
 			class: "grow",
 			children: z("overdue.count", { count: t })
-		}), t > 0 && w.value.state !== "overdue" && E(_, {
+		}), t > 0 && D.value.state !== "overdue" && f(F, {
 			small: !0,
-			onClick: () => k({
+			onClick: () => A({
 				state: "overdue",
 				queue: "",
 				service: "",
@@ -336,7 +336,7 @@ function dr({ board: e }) {
 	});
 }
 // src/watch/board/still.ts
-function ei(e, t, n) {
+function ti(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -350,19 +350,19 @@ function ei(e, t, n) {
 	}))];
 }
 function W(e, t, n = "") {
-	let r = m(!1), a = i(e), o = i(n), s = o.current === n;
-	o.current = n;
-	let c = r.value && s ? ei(a.current, e, t) : e.map((e) => ({
+	let r = y(!1), i = p(e), a = p(n), o = a.current === n;
+	a.current = n;
+	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
-	a.current = c.map(({ row: e }) => e);
-	let l = (e) => () => r.value = e;
+	i.current = s.map(({ row: e }) => e);
+	let c = (e) => () => r.value = e;
 	return {
-		list: c,
+		list: s,
 		hands: {
-			onPointerEnter: l(!0),
-			onPointerLeave: l(!1),
+			onPointerEnter: c(!0),
+			onPointerLeave: c(!1),
 			onFocusIn: ({ target: e }) => {
 				e.matches(":focus-visible") && (r.value = !0);
 			},
@@ -374,7 +374,7 @@ function W(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var G = 50, ti = [
+var G = 50, ni = [
 	"",
 	"late",
 	"overdue",
@@ -382,43 +382,43 @@ var G = 50, ti = [
 	"open",
 	"after"
 ];
-function ni({ supervisor: e, board: t }) {
-	let n = m(G), r = w.value, i = an(R(t), r, {
-		late: T.value - B.value * 1e3,
-		unitOf: (e) => s.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: h
-	}), { list: a, hands: o } = W(i, ({ session: e }) => e, JSON.stringify(r)), c = [
+function ri({ supervisor: e, board: t }) {
+	let n = y(G), r = D.value, i = on(R(t), r, {
+		late: d.value - B.value * 1e3,
+		unitOf: (e) => S.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: g
+	}), { list: a, hands: o } = W(i, ({ session: e }) => e, JSON.stringify(r)), s = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => r[e]), l = t.more.waiting + t.more.open;
-	return E("section", {
+	].some((e) => r[e]), c = t.more.waiting + t.more.open;
+	return f("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			E("h2", {
+			f("h2", {
 				id: "people",
 				children: [
 					z("people.title"),
 					" ",
-					E("span", { children: [
+					f("span", { children: [
 						z("people.count", { count: i.length }),
 						" ",
-						l > 0 && z("people.more", { count: l })
+						c > 0 && z("people.more", { count: c })
 					] })
 				]
 			}),
-			E(ri, { board: t }),
-			a.length === 0 ? E("p", {
+			f(ii, { board: t }),
+			a.length === 0 ? f("p", {
 				class: "none",
 				children: [
-					z(c ? "people.noneFound" : "people.none"),
+					z(s ? "people.noneFound" : "people.none"),
 					" ",
-					c && E(_, {
+					s && f(F, {
 						small: !0,
-						onClick: () => k({
+						onClick: () => A({
 							state: "",
 							queue: "",
 							service: "",
@@ -428,28 +428,28 @@ function ni({ supervisor: e, board: t }) {
 						children: z("people.clear")
 					})
 				]
-			}) : E("table", {
+			}) : f("table", {
 				class: "waits",
 				...o,
-				children: [E("thead", { children: E("tr", { children: [
+				children: [f("thead", { children: f("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => E("th", {
+				].map((e) => f("th", {
 					scope: "col",
 					class: e,
-					children: E("span", {
+					children: f("span", {
 						class: "unseen",
 						children: z(`people.${e}`)
 					})
-				}, e)) }) }), E("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => E(ai, {
+				}, e)) }) }), f("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => f(oi, {
 					row: t,
 					gone: n,
 					supervisor: e
 				}, t.session)) })]
 			}),
-			a.length > n.value && E(_, {
+			a.length > n.value && f(F, {
 				bare: !0,
 				small: !0,
 				class: "rest",
@@ -459,40 +459,40 @@ function ni({ supervisor: e, board: t }) {
 		]
 	});
 }
-function ri({ board: e }) {
-	let t = (e) => e === "late" ? z("people.late", { time: M(B.value) }) : z(e ? `people.${e}` : "people.all"), n = s.value?.services ?? [];
-	return E("div", {
+function ii({ board: e }) {
+	let t = (e) => e === "late" ? z("people.late", { time: P(B.value) }) : z(e ? `people.${e}` : "people.all"), n = S.value?.services ?? [];
+	return f("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": z("people.title"),
 		children: [
-			E("label", {
+			f("label", {
 				class: "find",
-				children: [E(N, {}), E("input", {
+				children: [f(i, {}), f("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: z("people.find"),
 					"aria-label": z("people.find"),
-					value: w.value.text ?? "",
-					onInput: ({ currentTarget: e }) => k({ text: e.value })
+					value: D.value.text ?? "",
+					onInput: ({ currentTarget: e }) => A({ text: e.value })
 				})]
 			}),
-			E(K, {
+			f(K, {
 				name: "state",
 				label: z("people.state"),
-				all: ti.map((e) => [e, t(e)])
+				all: ni.map((e) => [e, t(e)])
 			}),
-			E(K, {
+			f(K, {
 				name: "queue",
 				label: z("people.queue"),
-				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, I(e)])]
+				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, c(e)])]
 			}),
-			n.length > 1 && E(K, {
+			n.length > 1 && f(K, {
 				name: "service",
 				label: z("people.service"),
-				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, a(e)])]
+				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, m(e)])]
 			}),
-			E(K, {
+			f(K, {
 				name: "agent",
 				label: z("people.agent"),
 				all: [["", z("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -501,88 +501,88 @@ function ri({ board: e }) {
 	});
 }
 function K({ name: e, label: t, all: n }) {
-	let r = w.value[e] ?? "";
-	return E("select", {
+	let r = D.value[e] ?? "";
+	return f("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => k({ [e]: t.value }),
-		children: n.map(([e, t]) => E("option", {
+		onChange: ({ currentTarget: t }) => A({ [e]: t.value }),
+		children: n.map(([e, t]) => f("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function ii({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? z("people.inLine", { queue: D(I(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: D(h(n)) }) : z("people.alone");
+function ai({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? z("people.inLine", { queue: o(c(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: o(g(n)) }) : z("people.alone");
 }
-function ai({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: o, state: s, since: c } = e, l = i || z("people.customer"), u = s === "waiting" ? L(c) : null, d = u?.seconds ?? (T.value - Date.parse(c)) / 1e3;
-	return E("tr", {
+function oi({ row: e, gone: t, supervisor: n }) {
+	let { session: r, nick: i, service: a, state: s, since: c } = e, l = M(i, r), u = s === "waiting" ? L(c) : null, p = u?.seconds ?? (d.value - Date.parse(c)) / 1e3;
+	return f("tr", {
 		class: t ? "gone" : "",
 		children: [
-			E("th", {
+			f("th", {
 				scope: "row",
-				children: E("button", {
+				children: f("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("act.lookAt", { name: D(l) }),
+					title: z("act.lookAt", { name: o(l) }),
 					disabled: t,
 					onClick: () => n.monitor(r),
 					children: l
 				})
 			}),
-			E("td", {
+			f("td", {
 				class: "middle",
-				children: [E("span", {
+				children: [f("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						E(V, { channel: e.channel }),
+						f(V, { channel: e.channel }),
 						" ",
-						a(o)
+						m(a)
 					]
-				}), !t && E(oi, {
+				}), !t && f(si, {
 					row: e,
 					name: l,
 					supervisor: n
 				})]
 			}),
-			E("td", {
+			f("td", {
 				class: "cut",
 				title: e.overdue ? z("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && E(te, {
+					e.overdue && !t && f(te, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !t && E("span", {
+					e.overdue && !t && f("span", {
 						class: "unseen",
 						children: z("people.overdue")
 					}),
-					t ? z("people.gone") : ii(e)
+					t ? z("people.gone") : ai(e)
 				]
 			}),
-			E("td", {
+			f("td", {
 				class: `n time ${u?.heat ?? ""}`,
-				children: t ? "–" : M(d)
+				children: t ? "–" : P(p)
 			})
 		]
 	});
 }
-function oi({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
+function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return E("span", {
+	return f("span", {
 		class: "acts",
 		children: [
-			E(_, {
+			f(F, {
 				small: !0,
 				onClick: () => i.monitor(e),
 				children: z("act.look")
 			}),
-			E(_, {
+			f(F, {
 				small: !0,
 				title: z("act.routingLong"),
 				onClick: () => i.dialog.value = {
@@ -592,7 +592,7 @@ function oi({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 				},
 				children: z("act.routing")
 			}),
-			t !== "after" && E(_, {
+			t !== "after" && f(F, {
 				small: !0,
 				onClick: () => i.dialog.value = {
 					what: "hand",
@@ -601,7 +601,7 @@ function oi({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 				},
 				children: z("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && E(_, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && f(F, {
 				small: !0,
 				disabled: o,
 				onClick: () => void a.go(e, n),
@@ -611,226 +611,226 @@ function oi({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 	});
 }
 // src/watch/board/Queues.tsx
-function si({ queues: e, trend: t }) {
-	let { list: n, hands: r } = W(sn(e), ({ queue: e }) => e);
-	return E("section", {
+function ci({ queues: e, trend: t }) {
+	let { list: n, hands: r } = W(cn(e), ({ queue: e }) => e);
+	return f("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [E("h2", {
+		children: [f("h2", {
 			id: "queues",
 			children: [
 				z("queues.title"),
 				" ",
-				E("span", { children: z("queues.order") })
+				f("span", { children: z("queues.order") })
 			]
-		}), e.length === 0 ? E("p", {
+		}), e.length === 0 ? f("p", {
 			class: "none",
 			children: z("queues.none")
-		}) : E("table", {
+		}) : f("table", {
 			class: "queues",
 			...r,
-			children: [E("thead", { children: E("tr", { children: [
-				E("th", {
+			children: [f("thead", { children: f("tr", { children: [
+				f("th", {
 					scope: "col",
-					children: E("span", {
+					children: f("span", {
 						class: "unseen",
 						children: z("queues.name")
 					})
 				}),
-				E("th", {
+				f("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.line")
 				}),
-				E("th", {
+				f("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.longest")
 				}),
-				E("th", {
+				f("th", {
 					scope: "col",
 					class: "n estimate",
 					children: z("queues.estimate")
 				}),
-				E("th", {
+				f("th", {
 					scope: "col",
 					class: "hour",
 					children: z("queues.hour")
 				}),
-				E("th", {
+				f("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.room")
 				}),
-				E("th", {
+				f("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.staffed")
 				})
-			] }) }), E("tbody", { children: n.map(({ row: e }) => E(ci, {
+			] }) }), f("tbody", { children: n.map(({ row: e }) => f(li, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function ci({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), c = I(n), l = w.value.queue === n;
-	return E("tr", {
+function li({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), l = c(n), u = D.value.queue === n;
+	return f("tr", {
 		class: s.heat,
 		children: [
-			E("th", {
+			f("th", {
 				scope: "row",
-				children: [E("span", {
+				children: [f("span", {
 					class: `tide ${s.heat}`,
 					style: { "--t": s.part }
-				}), E("button", {
+				}), f("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("queues.show", { queue: c }),
-					"aria-pressed": l,
-					onClick: () => k({ queue: l ? "" : n }),
-					children: c
+					title: z("queues.show", { queue: l }),
+					"aria-pressed": u,
+					onClick: () => A({ queue: u ? "" : n }),
+					children: l
 				})]
 			}),
-			E("td", {
+			f("td", {
 				class: "n",
 				children: r
 			}),
-			E("td", {
+			f("td", {
 				class: "n time",
-				children: i ? M(s.seconds) : "–"
+				children: i ? P(s.seconds) : "–"
 			}),
-			E("td", {
+			f("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? M(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? P(e.wait_s) : "–"
 			}),
-			E("td", {
+			f("td", {
 				class: "hour",
-				children: E(ui, { counts: rn(t, n, T.value) })
+				children: f(di, { counts: an(t, n, d.value) })
 			}),
-			E("td", {
+			f("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
 				children: a
 			}),
-			E("td", {
+			f("td", {
 				class: "n",
 				children: o
 			})
 		]
 	});
 }
-var q = 110, li = 20;
-function ui({ counts: e }) {
+var q = 110, ui = 20;
+function di({ counts: e }) {
 	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return E("svg", {
+	return f("svg", {
 		class: "spark",
-		viewBox: `0 0 ${q} ${li}`,
+		viewBox: `0 0 ${q} ${ui}`,
 		role: "img",
 		"aria-label": z("queues.hourIs", { most: t }),
-		children: E("path", { d: i })
+		children: f("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function di({ chat: e, socket: t, name: r }) {
-	let i = e.summary.value.mode === "open", a = m("all"), o = i ? a.value : "staff", s = D(r);
-	return E(en, {
-		class: o === "staff" ? "whispers" : "",
-		draft: e.draft(o),
-		label: o === "staff" ? z("write.coach", { name: s }) : n("write.label"),
-		hint: o === "staff" ? z("write.coach", { name: s }) : n("write.hint"),
-		onSend: (t) => e.model.send(t, { audience: o }),
+function ea({ chat: e, socket: t, name: n }) {
+	let r = e.summary.value.mode === "open", i = y("all"), a = r ? i.value : "staff", s = o(n);
+	return f(ct, {
+		class: a === "staff" ? "whispers" : "",
+		draft: e.draft(a),
+		label: a === "staff" ? z("write.coach", { name: s }) : _("write.label"),
+		hint: a === "staff" ? z("write.coach", { name: s }) : _("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: a }),
 		onTyping: (n) => {
-			o === "all" && t.send({
+			a === "all" && t.send({
 				op: "typing",
 				session: e.session,
 				on: n
 			});
 		},
-		before: i && E("fieldset", {
+		before: r && f("fieldset", {
 			class: "switch",
-			children: [E("legend", {
+			children: [f("legend", {
 				class: "unseen",
 				children: z("write.to")
-			}), ["all", "staff"].map((t) => E("label", { children: [
-				E("input", {
+			}), ["all", "staff"].map((t) => f("label", { children: [
+				f("input", {
 					type: "radio",
 					name: `to-${e.session}`,
-					checked: o === t,
-					onChange: () => a.value = t
+					checked: a === t,
+					onChange: () => i.value = t
 				}),
-				t === "staff" && E(ot, { size: "small" }),
-				E("span", {
+				t === "staff" && f(nt, { size: "small" }),
+				f("span", {
 					class: "cut",
 					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: s })
 				})
 			] }, t))]
 		}),
-		after: E(_, {
+		after: f(F, {
 			type: "submit",
 			primary: !0,
-			iconLabel: n("write.send"),
-			icon: P,
+			iconLabel: _("write.send"),
+			icon: ot,
 			class: "send"
 		})
-	}, o);
+	}, a);
 }
 // src/watch/monitored/ChatCard.tsx
-var ea = [
+var ta = [
 	"unseen",
 	"coach",
 	"open"
-], ta = {
+], na = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function na({ chat: t, supervisor: n }) {
-	let { model: r } = t, i = t.summary.value, o = i.nick || z("people.customer"), s = L(i.waitingSince), l = r.events.value.length === 0, u = i.queue ? I(i.queue) : i.service && a(i.service), d = i.agent === n.me;
-	return E("article", {
+function ra({ chat: t, supervisor: n }) {
+	let { model: r } = t, i = t.summary.value, a = M(i.nick, t.session), s = L(i.waitingSince), l = r.events.value.length === 0, u = i.queue ? c(i.queue) : i.service && m(i.service), d = i.agent === n.me;
+	return f("article", {
 		class: "seat",
-		"aria-label": z("seat.title", { name: D(o) }),
+		"aria-label": z("seat.title", { name: o(a) }),
 		children: [
-			E("header", {
+			f("header", {
 				class: `tide ${s.heat}`,
 				style: { "--t": s.part },
 				children: [
-					E("h3", {
+					f("h3", {
 						class: "cut",
 						dir: "auto",
-						children: l ? z("seat.loads") : o
+						children: l ? z("seat.loads") : a
 					}),
-					E(V, { channel: i.channel }),
-					E("span", {
+					f(V, { channel: i.channel }),
+					f("span", {
 						class: "soft cut grow small-text",
-						children: [u, i.agent && z("people.with", { agent: D(h(i.agent)) })].filter(Boolean).join(" · ")
+						children: [u, i.agent && z("people.with", { agent: o(g(i.agent)) })].filter(Boolean).join(" · ")
 					}),
-					i.waitingSince && E("span", {
+					i.waitingSince && f("span", {
 						class: "time",
-						title: z("seat.waits", { time: M(s.seconds) }),
-						children: M(s.seconds)
+						title: z("seat.waits", { time: P(s.seconds) }),
+						children: P(s.seconds)
 					}),
-					!i.isClosed && !l && E(ia, {
+					!i.isClosed && !l && f(aa, {
 						chat: t,
-						name: o,
+						name: a,
 						supervisor: n
 					}),
-					E(_, {
+					f(F, {
 						bare: !0,
 						small: !0,
 						iconLabel: z("seat.leave"),
-						icon: c,
+						icon: e,
 						onClick: () => n.leave(t)
 					})
 				]
 			}),
-			E(tr, {
+			f(nr, {
 				model: r,
 				canWrite: i.mode === "open" && !i.isClosed,
-				children: [E(ut, { model: r }), E(lt, {
+				children: [f(en, { model: r }), f(dt, {
 					model: r,
-					explain: e,
-					describeWrite: (e) => er(e) ?? z(ta[e.frame.op] ?? "seat.more"),
+					explain: N,
+					describeWrite: (e) => tr(e) ?? z(na[e.frame.op] ?? "seat.more"),
 					onEdit: (e, { frame: n }) => {
 						let r = t.draft(n.audience === "staff" ? "staff" : "all");
 						r.value = r.value ? `${e}
@@ -838,38 +838,38 @@ ${r.value}` : e;
 					}
 				})]
 			}),
-			i.isClosed ? E("p", {
+			i.isClosed ? f("p", {
 				class: "under",
 				children: z("seat.over")
-			}) : E("footer", { children: [d ? E("p", {
+			}) : f("footer", { children: [d ? f("p", {
 				class: "under",
 				children: [
 					z("seat.yours"),
 					" ",
-					E("a", {
-						...A("watch", ""),
+					f("a", {
+						...j("watch", ""),
 						children: z("seat.desk")
 					})
 				]
-			}) : E(ra, {
+			}) : f(ia, {
 				chat: t,
 				supervisor: n
-			}), (i.mode === "coach" || i.mode === "open") && E(di, {
+			}), (i.mode === "coach" || i.mode === "open") && f(ea, {
 				chat: t,
 				socket: n.socket,
-				name: o
+				name: a
 			})] })
 		]
 	});
 }
-function ra({ chat: e, supervisor: t }) {
+function ia({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
-	return E("fieldset", {
+	return f("fieldset", {
 		class: "switch",
-		children: [E("legend", {
+		children: [f("legend", {
 			class: "unseen",
 			children: z("seat.part")
-		}), ea.map((r) => E("label", { children: [E("input", {
+		}), ta.map((r) => f("label", { children: [f("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
@@ -877,13 +877,13 @@ function ra({ chat: e, supervisor: t }) {
 		}), z(`seat.${r}`)] }, r))]
 	});
 }
-function ia({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	let { take: i } = r, a = i.wanted.value.has(e);
-	return E(S, {
+	return f(T, {
 		label: z("seat.more"),
-		icon: j,
+		icon: E,
 		children: [
-			E(_, {
+			f(F, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "hand",
@@ -892,13 +892,13 @@ function ia({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 				},
 				children: z("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && E(_, {
+			t.value.agent !== r.me && (a || i.isPossible) && f(F, {
 				bare: !0,
 				disabled: a,
 				onClick: () => void i.go(e, t.value.agent || null),
 				children: z(a ? "act.taking" : "act.take")
 			}),
-			E(_, {
+			f(F, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "routing",
@@ -907,7 +907,7 @@ function ia({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 				},
 				children: z("act.routingLong")
 			}),
-			E(_, {
+			f(F, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "close",
@@ -920,37 +920,37 @@ function ia({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function aa({ supervisor: e }) {
+function oa({ supervisor: e }) {
 	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return E("section", {
+	return f("section", {
 		class: "seats",
 		"aria-label": z("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && E("header", { children: [
-			e.followed.value.map((t) => E("span", {
+		children: [(e.followed.value.length > 0 || n > 0) && f("header", { children: [
+			e.followed.value.map((t) => f("span", {
 				class: "chip",
-				children: [z("seats.of", { name: D(h(t)) }), E("button", {
+				children: [z("seats.of", { name: o(g(t)) }), f("button", {
 					type: "button",
 					class: "link",
-					"aria-label": z("agents.unfollow", { name: h(t) }),
+					"aria-label": z("agents.unfollow", { name: g(t) }),
 					onClick: () => e.unfollow(t),
 					children: z("seats.stop")
 				})]
 			}, t)),
-			E("span", { class: "grow" }),
-			n > 0 && E(_, {
+			f("span", { class: "grow" }),
+			n > 0 && f(F, {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
 				children: z("seats.clear", { count: n })
 			})
-		] }), E("div", {
+		] }), f("div", {
 			class: "grid",
-			children: [t.map((t) => E(na, {
+			children: [t.map((t) => f(ra, {
 				chat: t,
 				supervisor: e
-			}, t.session)), r.map((e) => E("p", {
+			}, t.session)), r.map((e) => f("p", {
 				class: "seat none",
-				children: z("seats.quiet", { name: D(h(e)) })
+				children: z("seats.quiet", { name: o(g(e)) })
 			}, e))]
 		})]
 	});
@@ -968,12 +968,12 @@ var J = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, oa = {
+}, sa = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function sa(e, t, n) {
+function ca(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -989,7 +989,7 @@ function sa(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: oa[String(s)] ?? "open"
+				mode: sa[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1044,12 +1044,12 @@ var Y = class {
 		this.next = J, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = sa(this.next, e, r);
+				this.next = ca(this.next, e, r);
 			}
-		}), this.summary = o(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = l(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
-		return st(this.store, `session.${this.session}.draft.${e}`);
+		return lt(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1066,24 +1066,24 @@ var Y = class {
 			}[e]
 		});
 	}
-}, ca = 3e4, la = class {
+}, la = 3e4, ua = class {
 	constructor(e) {
-		this.own = y(null), this.wanted = y(new Set()), this.before = null, this.supervisor = e;
+		this.own = C(null), this.wanted = C(new Set()), this.before = null, this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (p() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (u() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
 		await this.supervisor.report(z("take.done"), async () => {
 			let n = {
-				id: C(),
+				id: k(),
 				...t ? { from: t } : {}
 			};
-			await v("POST /v1/sessions/{session}/pull", {
+			await O("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
@@ -1093,21 +1093,21 @@ var Y = class {
 		await this.supervisor.report(z("take.comes"), async () => {
 			try {
 				let t = {
-					id: C(),
+					id: k(),
 					agent: this.supervisor.me
 				};
-				await v("POST /v1/sessions/{session}/transfer", {
+				await O("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), ca);
+			setTimeout(() => this.givesUp(e), la);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !p() && this.answer(t);
+		e && (this.own.value = e), t && !u() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,12 +1115,12 @@ var Y = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: C(),
+				id: k(),
 				session: t
 			}
 		};
-		if (!n) return void v("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(z("take.done"), () => v("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void O("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(z("take.done"), () => O("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
@@ -1134,30 +1134,30 @@ var Y = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await v("POST /v1/agents/me/state", { body: {
-			id: C(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await O("POST /v1/agents/me/state", { body: {
+			id: k(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await v("POST /v1/agents/me/state", { body: {
-			id: C(),
+		this.before = null, e && await O("POST /v1/agents/me/state", { body: {
+			id: k(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, X = 200, Z = new at("sessionStorage", "holdfast.watch."), ua = class {
+}, X = 200, Z = new it("sessionStorage", "holdfast.watch."), da = class {
 	constructor(e) {
-		this.board = y(null), this.chats = y([]), this.followed = y(Z.get("followed") ?? []), this.feedback = y(null), this.dialog = y(null), this.trends = new cn(Z), this.isUnsupported = y(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new oe(e, {
+		this.board = C(null), this.chats = C([]), this.followed = C(Z.get("followed") ?? []), this.feedback = C(null), this.dialog = C(null), this.trends = new ln(Z), this.isUnsupported = C(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new re(e, {
 			store: Z,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new la(this);
+		}), this.take = new ua(this);
 	}
 	start() {
-		let e = o(() => Math.floor(T.value / 6e4));
-		this.stopTrends = f(() => {
+		let e = l(() => Math.floor(d.value / 6e4));
+		this.stopTrends = b(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.monitor(e);
@@ -1174,7 +1174,7 @@ var Y = class {
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = f(() => {
+		let n = b(() => {
 			t.model.events.value.length && setTimeout(() => this.enter(t, n), X);
 		});
 	}
@@ -1190,10 +1190,10 @@ var Y = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: C(),
+			id: k(),
 			then: "keep"
 		};
-		v("POST /v1/sessions/{session}/leave", {
+		O("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var Y = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = C();
+		let t = k();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Y = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: C(),
+			id: k(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1221,18 +1221,18 @@ var Y = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(z("done.handed", { name: D(n) }), async () => {
+		await this.report(z("done.handed", { name: o(n) }), async () => {
 			let n = { session: e };
-			r && await v("POST /v1/sessions/{session}/notes", {
+			r && await O("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: C(),
+					id: k(),
 					text: r
 				}
-			}), await v("POST /v1/sessions/{session}/transfer", {
+			}), await O("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: C(),
+					id: k(),
 					...t
 				}
 			});
@@ -1241,36 +1241,36 @@ var Y = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: C() }
+			body: { id: k() }
 		};
-		await this.report(z("done.closed"), () => v("POST /v1/sessions/{session}/close", t));
+		await this.report(z("done.closed"), () => O("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: C(),
+				id: k(),
 				state: n
 			}
 		};
-		await this.report(z(`done.${n}`, { name: t }), () => v("POST /v1/agents/{agent}/state", r));
+		await this.report(z(`done.${n}`, { name: t }), () => O("POST /v1/agents/{agent}/state", r));
 	}
-	async report(t, n) {
+	async report(e, t) {
 		try {
-			await n(), this.feedback.value = {
-				text: t,
+			await t(), this.feedback.value = {
+				text: e,
 				isError: !1
 			};
-		} catch (t) {
-			if (!(t instanceof nt)) throw t;
+		} catch (e) {
+			if (!(e instanceof se)) throw e;
 			this.feedback.value = {
-				text: e(t.details),
+				text: N(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		b(), this.boardRequestId = C(), this.socket.send({
+		x(), this.boardRequestId = k(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1286,16 +1286,16 @@ var Y = class {
 			followed: n.agent
 		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
 	}
-	onRejected(t) {
-		let n = this.followRequests.get(t.id ?? "");
-		n && this.setFollowed(this.followed.value.filter((e) => e !== n)), this.feedback.value = {
-			text: e(t),
+	onRejected(e) {
+		let t = this.followRequests.get(e.id ?? "");
+		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
+			text: N(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(s.value?.queues.map(({ queue: e }) => e));
-		s.value && e.some(({ queue: e }) => !t.has(e)) && b();
+		let t = new Set(S.value?.queues.map(({ queue: e }) => e));
+		S.value && e.some(({ queue: e }) => !t.has(e)) && x();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1316,163 +1316,163 @@ var Y = class {
 		this.followed.value = e, Z.set("followed", e);
 	}
 };
-function da({ who: e }) {
-	let t = F(() => new ua(e), []);
-	d(() => (t.start(), () => t.stop()), []);
+function eo({ who: e }) {
+	let t = s(() => new da(e), []);
+	ne(() => (t.start(), () => t.stop()), []);
 	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return E(ce, {
+	return f(oe, {
 		page: "watch",
 		socket: t.socket,
-		status: E(ro, { supervisor: t }),
-		children: [E("main", {
+		status: f(io, { supervisor: t }),
+		children: [f("main", {
 			class: `page ${r ? "watching" : ""}`,
 			children: [
-				E("header", { children: [
-					E("h1", { children: z("title") }),
-					E(to, {}),
-					E(no, {}),
-					E("span", { class: "grow" }),
-					E("a", {
+				f("header", { children: [
+					f("h1", { children: z("title") }),
+					f(no, {}),
+					f(Q, {}),
+					f("span", { class: "grow" }),
+					f("a", {
 						class: "button bare low",
 						href: function() {
-							let e = w.value.unit;
-							return `${et("watch/wall")}?${new URLSearchParams({
+							let e = D.value.unit;
+							return `${de("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [E(it, {}), z("wall.open")]
+						children: [f(ce, {}), z("wall.open")]
 					})
 				] }),
-				E(Q, { supervisor: t }),
-				ie.value ? n ? E(eo, {
+				f(ro, { supervisor: t }),
+				et.value ? n ? f(to, {
 					supervisor: t,
 					board: n
-				}) : E(io, { isOld: t.isUnsupported.value }) : E(ao, {})
+				}) : f(ao, { isOld: t.isUnsupported.value }) : f(oo, {})
 			]
-		}), E(or, { supervisor: t })]
+		}), f(sr, { supervisor: t })]
 	});
 }
-function eo({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = un(t, w.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return E(O, { children: [
-		t.partial && E("p", {
+function to({ supervisor: e, board: n }) {
+	let r = e.trends.trend.value, i = dn(n, D.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return f(t, { children: [
+		n.partial && f("p", {
 			class: "notice",
 			role: "status",
 			children: z("board.partial")
 		}),
-		E(dr, { board: t }),
-		E(on, {
-			board: r,
-			trend: n
+		f(ei, { board: n }),
+		f(sn, {
+			board: i,
+			trend: r
 		}),
-		E("div", {
+		f("div", {
 			class: "split",
-			children: [E("div", {
+			children: [f("div", {
 				class: "stack",
 				children: [
-					E(si, {
-						queues: r.queues,
-						trend: n
+					f(ci, {
+						queues: i.queues,
+						trend: r
 					}),
-					E(ni, {
+					f(ri, {
 						supervisor: e,
-						board: t
+						board: n
 					}),
-					i && E(U, {
-						agents: r.agents,
+					a && f(U, {
+						agents: i.agents,
 						supervisor: e
 					})
 				]
-			}), i ? E(aa, { supervisor: e }) : E(U, {
-				agents: r.agents,
+			}), a ? f(oa, { supervisor: e }) : f(U, {
+				agents: i.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function to() {
-	let e = s.value?.units ?? [];
+function no() {
+	let e = S.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = z("filter.unit");
-	return E("select", {
+	return f("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: w.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => k({ unit: e.value }),
-		children: [E("option", {
+		value: D.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => A({ unit: e.value }),
+		children: [f("option", {
 			value: "",
 			children: z("filter.units")
-		}), e.map(({ unit: e, title: t }) => E("option", {
+		}), e.map(({ unit: e, title: t }) => f("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function no() {
-	let e = z("filter.limit"), t = [...new Set([...tn, B.value])].sort((e, t) => e - t);
-	return E("select", {
+function Q() {
+	let e = z("filter.limit"), t = [...new Set([...nn, B.value])].sort((e, t) => e - t);
+	return f("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			ln(Number(e.value)), k({ limit: "" });
+			un(Number(e.value)), A({ limit: "" });
 		},
-		children: t.map((e) => E("option", {
+		children: t.map((e) => f("option", {
 			value: e,
-			children: z("filter.limitIs", { time: M(e) })
+			children: z("filter.limitIs", { time: P(e) })
 		}, e))
 	});
 }
-function Q({ supervisor: e }) {
-	let t = e.feedback.value, n = m(0);
-	return g(() => {
-		e.feedback.value && (n.value = T.peek());
-	}), g(() => {
-		T.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), E("div", {
-		role: t?.isError ? "alert" : "status",
-		class: `news ${t?.isError ? "bad" : ""}`,
-		children: t && E(O, { children: [E("span", {
+function ro({ supervisor: n }) {
+	let r = n.feedback.value, i = y(0);
+	return I(() => {
+		n.feedback.value && (i.value = d.peek());
+	}), I(() => {
+		d.value - i.value > 8e3 && n.feedback.peek()?.isError === !1 && (n.feedback.value = null);
+	}), f("div", {
+		role: r?.isError ? "alert" : "status",
+		class: `news ${r?.isError ? "bad" : ""}`,
+		children: r && f(t, { children: [f("span", {
 			class: "grow",
-			children: t.text
-		}), E(_, {
+			children: r.text
+		}), f(F, {
 			bare: !0,
 			small: !0,
 			iconLabel: z("news.away"),
-			icon: c,
-			onClick: () => e.feedback.value = null
+			icon: e,
+			onClick: () => n.feedback.value = null
 		})] })
 	});
 }
-function ro({ supervisor: e }) {
+function io({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return E("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
+	return f("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
 }
-var io = ({ isOld: e }) => E("p", {
+var ao = ({ isOld: e }) => f("p", {
 	class: "empty",
 	role: "status",
 	children: z(e ? "board.old" : "board.waits")
-}), ao = () => E("div", {
+}), oo = () => f("div", {
 	class: "empty",
 	children: [
-		E("h2", { children: z("need.supervisor") }),
-		E("p", { children: z("need.how") }),
-		E("a", {
-			...A("watch", ""),
+		f("h2", { children: z("need.supervisor") }),
+		f("p", { children: z("need.how") }),
+		f("a", {
+			...j("watch", ""),
 			children: z("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await de(navigator.languages, ue), $ && l(E(
+await h(navigator.languages, at), $ && ue(f(
 	// src/watch/Watch.tsx
 	function() {
-		let e = ae.value;
-		return e ? E(da, { who: e }, e.agent) : E(rt, {});
+		let e = rt.value;
+		return e ? f(eo, { who: e }, e.agent) : f(tt, {});
 	},
 	{}
 ), $);
