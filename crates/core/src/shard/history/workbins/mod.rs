@@ -71,7 +71,11 @@ pub fn rows(
 
 /// Like [`rows`], in the layout of level 3.
 #[must_use]
-pub fn undated_rows(session: SessionId, before: Option<&WorkbinEntry>, now: Option<&WorkbinEntry>) -> Vec<Mutation> {
+pub fn undated_rows(
+    session: SessionId,
+    before: Option<&WorkbinEntry>,
+    now: Option<&WorkbinEntry>,
+) -> Vec<Mutation> {
     rows(session, (before, now), None)
 }
 
