@@ -57,6 +57,19 @@ fn another_threshold_counts_the_histogram_up_to_and_including_it() {
     }
 }
 
+/// Whether a measure that is only subtracted from the closed conversations changes a metric.
+fn lowers_a_base(measure: Measure) -> bool {
+    let values = |vector: &Vector| -> Vec<_> {
+        METRICS.iter().map(|metric| metric.evaluate(vector, Options::default())).collect()
+    };
+    let mut vector = Vector::default();
+    Measure::ALL.iter().filter(|each| !each.is_labeled()).for_each(|each| vector.add(*each, 1));
+    vector.add(Measure::Closed, 10);
+    let before = values(&vector);
+    vector.add(measure, 1);
+    values(&vector) != before
+}
+
 #[test]
 fn names_are_unique_and_every_measure_is_shown() {
     let names: BTreeSet<_> = descriptions().map(|description| description.name).collect();
@@ -70,7 +83,7 @@ fn names_are_unique_and_every_measure_is_shown() {
         }
         let is_shown = METRICS.iter().any(|metric| !metric.evaluate(&vector, options).is_empty())
             || BREAKDOWNS.iter().any(|breakdown| !breakdown.evaluate(&vector, options).is_empty());
-        assert!(is_shown, "no metric uses {measure:?}");
+        assert!(is_shown || lowers_a_base(measure), "no metric uses {measure:?}");
     }
 }
 
