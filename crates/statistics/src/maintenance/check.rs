@@ -29,6 +29,10 @@ const PAGE_DIFFERENCES: usize = 1_000;
 /// Milliseconds before `as_of` in which an event may be uncounted: owners announce some only every few minutes.
 const ANNOUNCED_WITHIN: u64 = 900_000;
 
+/// The oldest definition version of a release. Its figures cannot be recomputed, and are not differences: an
+/// upgrade must not make a scheduled check fail.
+const RELEASED_DEFINITION: u32 = 1;
+
 /// The pauses before a step is repeated because the task wrote during it.
 const REPEAT_AFTER: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(3)];
 
@@ -247,12 +251,15 @@ impl Checker {
         let id = &target.id;
         // A journal that is gone was erased, and its rows stay.
         let Some((mut events, _)) = self.deriver.events(id).await? else { return Ok(Vec::new()) };
-        if stored.definition != DEFINITION_VERSION {
+        if !(RELEASED_DEFINITION..=DEFINITION_VERSION).contains(&stored.definition) {
             return Ok(vec![Difference::Outdated(id.clone(), stored.definition)]);
         }
         let mut differences = Vec::new();
         if events.truncate(stored.seq).await?.is_some_and(|at| at < overdue) {
             differences.push(Difference::Uncounted(id.clone(), stored.seq));
+        }
+        if stored.definition != DEFINITION_VERSION {
+            return Ok(differences);
         }
         let center = self.center_of(stored, &events).await?;
         let context =
