@@ -149,7 +149,7 @@ pub async fn resend(
 
 /// Retract one of your own messages
 ///
-/// On a messaging channel, this cancels a message that is still waiting to be sent, whoever wrote it.
+/// On a messaging channel, this cancels a message from any author that is still waiting to be sent.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/retract", tag = "work",
     request_body = bodies::Bare, params(("seq" = u64, Path, description = "The seq of the message.")),
     responses((status = 200, body = Written), (status = 404, description = "no_message"),
