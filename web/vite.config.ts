@@ -11,6 +11,7 @@
  */
 
 import { fileURLToPath } from "node:url";
+import { normalizePath } from "vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { pages } from "./build/pages.ts";
 import { type Budgets, sizes } from "./build/sizes.ts";
@@ -39,11 +40,9 @@ const proxy = (door: "public" | "staff") => ({
 
 /** A part that loads later is named by its folder, too: `src/desk/i18n/de.ts` becomes desk-de.js. */
 const later = ({ name, facadeModuleId }: { name: string; facadeModuleId: string | null }) => {
-  const path =
-    facadeModuleId
-      ?.split("/src/")[1]
-      ?.split("/")
-      .filter((folder) => folder !== "i18n") ?? [];
+  const root = normalizePath(file("src/"));
+  const source = facadeModuleId?.startsWith(root) ? facadeModuleId.slice(root.length) : "";
+  const path = source.split("/").filter((folder) => folder !== "i18n");
   return `assets/${[...path.slice(-2, -1), name].join("-")}.js`;
 };
 

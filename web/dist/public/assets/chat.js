@@ -989,17 +989,17 @@ var gr = (function() {
 		return e().catch(i);
 	});
 }, ii = {
-	ar: () => W(() => import("./ar.js"), [], import.meta.url),
-	de: () => W(() => import("./de.js"), [], import.meta.url),
-	es: () => W(() => import("./es.js"), [], import.meta.url),
-	fr: () => W(() => import("./fr.js"), [], import.meta.url),
-	it: () => W(() => import("./it.js"), [], import.meta.url),
-	ja: () => W(() => import("./ja.js"), [], import.meta.url),
-	nl: () => W(() => import("./nl.js"), [], import.meta.url),
-	pl: () => W(() => import("./pl.js"), [], import.meta.url),
-	pt: () => W(() => import("./pt.js"), [], import.meta.url),
-	tr: () => W(() => import("./tr.js"), [], import.meta.url),
-	zh: () => W(() => import("./zh.js"), [], import.meta.url)
+	ar: () => W(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => W(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => W(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => W(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => W(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => W(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => W(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => W(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => W(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => W(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => W(() => import("./customer-zh.js"), [], import.meta.url)
 }, ai = ["en", ...Object.keys(ii)], G = pr(ur, ii), oi = [
 	"byte",
 	"kilobyte",
@@ -3361,7 +3361,7 @@ function oh(e, t) {
 // src/chat/notify/push.ts
 var sh = `push.${Y.service}`, ch = z(null);
 async function lh(e) {
-	e?.vapid_key && "PushManager" in window && (ch.value = await W(() => import("./subscription.js"), [], import.meta.url));
+	e?.vapid_key && "PushManager" in window && (ch.value = await W(() => import("./notify-subscription.js"), [], import.meta.url));
 }
 var uh = class {
 	constructor(e, t) {

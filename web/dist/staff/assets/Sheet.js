@@ -614,9 +614,9 @@ var u = {
 	words: "Handover words",
 	wrap_up_max: "Longest wrap-up",
 	zone: "Time zone"
-}, f = a(u, { de: () => r(() => import("./de2.js"), [], import.meta.url) }), p = a(d, { de: () => r(() => import("./labels-de.js"), [], import.meta.url) }), m = l({});
+}, f = a(u, { de: () => r(() => import("./admin-de.js"), [], import.meta.url) }), p = a(d, { de: () => r(() => import("./admin-labels-de.js"), [], import.meta.url) }), m = l({});
 c(() => {
-	e.value.toLowerCase().startsWith("de") && r(() => import("./help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
+	e.value.toLowerCase().startsWith("de") && r(() => import("./admin-help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
 });
 // src/admin/parts/Notice.tsx
 function h({ kind: e = "info", children: n }) {

@@ -1,4 +1,4 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./ImportPage.css","./AuditPage.js","./Link.js","./AuditPage.css","./PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
 import { $ as e, $n as t, B as n, C as r, E as i, En as a, Gn as o, Hn as s, In as c, It as l, Jn as u, Ln as d, Nn as f, Nt as p, Q as m, Qn as h, Rn as g, S as _, Sn as v, St as ee, T as y, Tn as b, Un as te, Vn as ne, Wn as x, Xn as re, Y as ie, Yn as ae, a as oe, at as se, b as ce, bt as le, c as ue, cn as S, d as de, en as C, er as et, et as tt, fn as nt, ft as rt, gn as it, hn as at, i as w, in as ot, it as st, jn as ct, jt as lt, l as ut, mn as dt, nr as en, nt as tn, o as nn, ot as rn, pt as an, qn as on, rn as sn, sn as cn, tn as ln, tr as un, un as dn, vn as er, w as tr, yn as nr, z as T } from "./shared.js";
 import { a as rr, i as ir, n as E, o as ar, r as D, t as O } from "./Sheet.js";
 import { n as or, t as k } from "./Link.js";
@@ -1170,17 +1170,17 @@ var ed = [
 	{
 		name: "import",
 		title: "page.import",
-		load: () => f(() => import("./ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)
+		load: () => f(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)
 	},
 	{
 		name: "audit",
 		title: "page.audit",
-		load: () => f(() => import("./AuditPage.js"), __vite__mapDeps([6,1,2,3,7,4,8]), import.meta.url)
+		load: () => f(() => import("./audit-AuditPage.js"), __vite__mapDeps([6,1,2,3,7,4,8]), import.meta.url)
 	},
 	{
 		name: "privacy",
 		title: "page.privacy",
-		load: () => f(() => import("./PrivacyPage.js"), __vite__mapDeps([9,1,2,3,10,4,11]), import.meta.url)
+		load: () => f(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([9,1,2,3,10,4,11]), import.meta.url)
 	}
 ], td = un({
 	section: "",

@@ -202,7 +202,7 @@ var dr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), R = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, z = ne(R, { de: () => ee(() => import("./de6.js"), [], import.meta.url) });
+}, z = ne(R, { de: () => ee(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
 function ei(e, t) {
 	if (!e) return null;

@@ -275,7 +275,7 @@ var J = ue({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => ie(() => import("./de8.js"), [], import.meta.url) }), io = {
+}, { de: () => ie(() => import("./desk-de.js"), [], import.meta.url) }), io = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",

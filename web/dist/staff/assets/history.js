@@ -166,7 +166,7 @@ var R = te({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => ee(() => import("./de9.js"), [], import.meta.url) }), cr = "system.sample", lr = S(!1), ur = (e) => e.some((e) => e.type === "created" && cr in e.data || e.type === "data" && cr in e.set), dr = [
+}, { de: () => ee(() => import("./history-de.js"), [], import.meta.url) }), cr = "system.sample", lr = S(!1), ur = (e) => e.some((e) => e.type === "created" && cr in e.data || e.type === "data" && cr in e.set), dr = [
 	"agent",
 	"queue",
 	"service",

@@ -64,7 +64,7 @@ var r = n({
 	"merge.current": "This contact",
 	"merge.value": "{name}: value to keep",
 	"merge.go": "Merge"
-}, { de: () => t(() => import("./de7.js"), [], import.meta.url) }), i = [
+}, { de: () => t(() => import("./contacts-de.js"), [], import.meta.url) }), i = [
 	"identity",
 	"channel",
 	"customer",

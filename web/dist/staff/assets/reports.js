@@ -197,7 +197,7 @@ var st = {
 	"metric.survey_scores": "Scores",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Not-ready reasons"
-}, j = p(st, { de: () => d(() => import("./de12.js"), [], import.meta.url) }), ct = (e) => e in st, lt = Object.keys(st).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), ut = p(Object.fromEntries(lt.map((e) => [e, ""])), { de: () => d(() => import("./definitions-de.js"), [], import.meta.url) }), dt = 36e5, en = new Map();
+}, j = p(st, { de: () => d(() => import("./reports-de.js"), [], import.meta.url) }), ct = (e) => e in st, lt = Object.keys(st).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), ut = p(Object.fromEntries(lt.map((e) => [e, ""])), { de: () => d(() => import("./reports-definitions-de.js"), [], import.meta.url) }), dt = 36e5, en = new Map();
 function tn(e, t) {
 	let n = `${a.value} ${JSON.stringify(t)}`;
 	return en.has(n) || en.set(n, new e(a.value, t)), en.get(n);

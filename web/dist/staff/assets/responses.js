@@ -32,7 +32,7 @@ var N = c({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => s(() => import("./de5.js"), [], import.meta.url) }), ee = [
+}, { de: () => s(() => import("./responses-de.js"), [], import.meta.url) }), ee = [
 	"ar",
 	"de",
 	"en",

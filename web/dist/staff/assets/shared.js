@@ -1078,17 +1078,17 @@ var _i = (function() {
 		return e().catch(i);
 	});
 }, aa = {
-	ar: () => B(() => import("./ar.js"), [], import.meta.url),
-	de: () => B(() => import("./de10.js"), [], import.meta.url),
-	es: () => B(() => import("./es.js"), [], import.meta.url),
-	fr: () => B(() => import("./fr.js"), [], import.meta.url),
-	it: () => B(() => import("./it.js"), [], import.meta.url),
-	ja: () => B(() => import("./ja.js"), [], import.meta.url),
-	nl: () => B(() => import("./nl.js"), [], import.meta.url),
-	pl: () => B(() => import("./pl.js"), [], import.meta.url),
-	pt: () => B(() => import("./pt.js"), [], import.meta.url),
-	tr: () => B(() => import("./tr.js"), [], import.meta.url),
-	zh: () => B(() => import("./zh.js"), [], import.meta.url)
+	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
 }, oa = ["en", ...Object.keys(aa)], sa = pi(pe, aa), ca = [
 	"byte",
 	"kilobyte",
@@ -1323,7 +1323,7 @@ var oo = {
 	"refused.onHold": "A legal hold protects this data. An admin must release it first.",
 	"refused.erased": "This conversation was erased.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
-}, so = ["en", "de"], V = pi(oo, { de: () => B(() => import("./de11.js"), [], import.meta.url) });
+}, so = ["en", "de"], V = pi(oo, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
 function H(e, t = e) {
 	if (t && t !== e) return t;

@@ -30,7 +30,7 @@ var w = s({
 	more: "Show older entries",
 	export: "Export CSV",
 	level: "The audit log needs storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => o(() => import("./de.js"), [], import.meta.url) }), T = [
+}, { de: () => o(() => import("./audit-de.js"), [], import.meta.url) }), T = [
 	"time",
 	"actor",
 	"action",

@@ -136,7 +136,7 @@ var D = (e) => E("passwords.csv", [["name", "password"], ...e.map(({ name: e, pa
 	"cause.several_contacts": "{message}",
 	"cause.unknown_name": "{message}",
 	"cause.invalid": "{message}"
-}, k = c(O, { de: () => s(() => import("./de3.js"), [], import.meta.url) }), A = (e) => e in O;
+}, k = c(O, { de: () => s(() => import("./import-de.js"), [], import.meta.url) }), A = (e) => e in O;
 function j(e) {
 	let t = e.indexOf(".") + 1, n = `field.${t ? e.slice(0, t) : e}`;
 	return A(n) ? k(n, { name: e.slice(t) }) : e;

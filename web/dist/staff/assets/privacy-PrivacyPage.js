@@ -118,7 +118,7 @@ var O = u({
 	"error.changed": "The list of conversations has changed. Check it again.",
 	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
 	"error.level": "This requires storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => l(() => import("./de4.js"), [], import.meta.url) }), ie = 1e3, k = {
+}, { de: () => l(() => import("./privacy-de.js"), [], import.meta.url) }), ie = 1e3, k = {
 	no_session: "error.noSession",
 	erasure_changed: "error.changed",
 	backfill_running: "error.backfill",
