@@ -20,9 +20,22 @@ export class Model {
     return { contact, verified, isNew: !match };
   }
 
+  /** The holders of the customer number whose address differs, if another holder has the right one. */
+  strangers(identifiers) {
+    const number = identifiers.find(({ kind }) => kind === "customer");
+    const holders = (number && this.holders.get(key(number))) ?? [];
+    const agrees = (contact) => {
+      const address = identifiers.find((one) => one !== number && contact.identifiers.some(({ kind }) => kind === one.kind));
+      return address && contact.identifiers.some((held) => key(held) === key(address));
+    };
+    return holders.some(agrees) ? holders.filter((contact) => agrees(contact) === false) : [];
+  }
+
   match(identifiers) {
+    const strangers = this.strangers(identifiers);
     for (const [rank, identifier] of identifiers.entries()) {
       const isOtherPerson = (contact) =>
+        strangers.includes(contact) ||
         identifiers.slice(0, rank).some(({ kind, value }) => {
           const held = contact.identifiers.filter((one) => one.kind === kind);
           return held.length > 0 && held.every((one) => one.value !== value);

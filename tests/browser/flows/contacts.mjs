@@ -35,7 +35,7 @@ function visit(number) {
     identifiers.push({ kind: "identity", value: `user-${person}` });
   }
   for (const [kind, share, value, spellings] of [
-    ["customer", 0.3, `k-${person}`, [`K-${person}`, ` k-${person}`]],
+    ["customer", 0.3, `kd-70-${person}`, [`KD-70-${person}`, ` kd-70-${person}`]],
     ["email", 0.6, `p${person}@example.com`, [`p${person}@example.com`, `P${person}@Example.COM `]],
     ["phone", 0.5, `+4930${line}`, [`030 ${line}`, `+49 (30) ${line}`, `004930${line}`]],
   ]) {

@@ -3,6 +3,8 @@
 
 use std::collections::BTreeMap;
 
+use super::coincidence::{StatedBy, is_stranger};
+use super::provenance::Supplied;
 use super::validate::{check_attributes, check_size, too_large};
 use super::{
     Contact, ContactError, ContactTags, Edit, Identifier, IdentifierKind, NAME_ATTRIBUTE, Profile, limits,
@@ -189,8 +191,13 @@ impl ContactRow {
         &self,
         candidates: impl Iterator<Item = &'a Contact>,
     ) -> Result<Option<&'a Contact>, ContactError> {
-        let mut found = candidates.filter(|contact| {
-            self.matched_profile(contact).is_some() && !contact.may_be_anothers(&self.identifiers)
+        let candidates: Vec<&Contact> = candidates.collect();
+        let name = self.attributes.get(NAME_ATTRIBUTE).cloned();
+        let row = Supplied { identifiers: self.identifiers.clone(), name };
+        let mut found = candidates.iter().copied().filter(|contact| {
+            self.matched_profile(contact).is_some()
+                && !contact.may_be_anothers(&self.identifiers)
+                && !is_stranger(contact, &candidates, &row, StatedBy::Staff)
         });
         match (found.next(), found.next()) {
             (first, None) => Ok(first),

@@ -57,14 +57,14 @@ pub(crate) fn select_in<'a>(
     Some(Match { contact, profile: profile.id, verified })
 }
 
-/// The identifiers in the order of matching. A typed customer number without a digit, such as `forgot`, may be
+/// The identifiers in the order of matching. A typed customer number such as `forgot` or `123` may be
 /// anyone's answer, so it goes last unless staff entered it in one of the candidates.
 pub(crate) fn ranked(identifiers: &[Identifier], candidates: &[Contact]) -> Vec<Identifier> {
     let is_doubtful = |one: &Identifier| {
         let mut confirmed = candidates.iter().flat_map(Contact::confirmed_identifiers);
         one.kind == IdentifierKind::Customer
             && !one.verified
-            && !one.value.contains(char::is_numeric)
+            && (!one.value.contains(char::is_numeric) || one.is_pattern())
             && !confirmed.any(|held| one.finds(held))
     };
     let mut ranked = identifiers.to_vec();

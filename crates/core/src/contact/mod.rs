@@ -10,6 +10,7 @@
 //! | `profile` | The stored values: profile, link, note and item |
 //! | `view` | A [`Contact`]: a profile together with the profiles that were merged into it |
 //! | [`matching`], [`scope`] | Selects the contact for a set of identifiers; the units in which a request looks |
+//! | `coincidence` | Whether two people typed the same number by chance |
 //! | [`provenance`], `withdrawal` | Where each value came from; what leaves a profile with a conversation |
 //! | [`signed`], [`disclosure`] | Identifiers in a signed identity; what a proof opens, and which tags a flow sees |
 //! | [`edit`], [`merge`] | Changes to profiles |
@@ -19,6 +20,7 @@
 mod address;
 pub mod attribute_sources;
 mod block;
+pub(crate) mod coincidence;
 pub mod disclosure;
 pub mod edit;
 mod identifier;

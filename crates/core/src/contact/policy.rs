@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::coincidence::is_pattern;
 use super::{
     ChannelAddress, Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading,
     limits,
@@ -127,8 +128,8 @@ impl<'a> Policy<'a> {
     pub fn identifies(&self, key: &str, value: &str) -> bool {
         let Some(kind) = IdentifierKind::of_attribute(key) else { return false };
         let reading = self.reading(kind, value);
-        let digits = || value.chars().filter(|c| c.is_numeric());
-        let is_number = || digits().count() >= LOCAL_DIGITS && digits().min() != digits().max();
+        let digits: String = value.chars().filter(|c| c.is_numeric()).collect();
+        let is_number = || digits.chars().count() >= LOCAL_DIGITS && !is_pattern(&digits);
         reading.is_ok() || (reading == Err(InvalidIdentifier::Phone) && is_number())
     }
 

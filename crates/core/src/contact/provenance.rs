@@ -61,6 +61,10 @@ impl Supplied {
         }
     }
 
+    pub(crate) fn unnamed(identifiers: &[Identifier]) -> Self {
+        Self { identifiers: identifiers.to_vec(), name: None }
+    }
+
     /// The identifiers that were signed, or that a channel supplied.
     pub fn proofs(&self) -> impl Iterator<Item = &Identifier> {
         self.identifiers.iter().filter(|identifier| identifier.verified)

@@ -139,3 +139,15 @@ async fn an_integration_adds_no_identifier_to_a_signed_in_customer_who_typed_the
         assert_eq!(written["contact_id"] == eve.contact, is_eve, "{identifiers}");
     }
 }
+
+#[tokio::test]
+async fn an_imported_or_signed_number_does_not_join_a_stranger_who_typed_it() {
+    let node = super::plan().start().await;
+    let stranger =
+        chat(&node, "Jo", Value::Null, json!({"customer": "123", "email": "jo@example.com"})).await;
+    import(&node, "123,Vera,vera@example.com,").await;
+    let vera = find(&node, "email=vera@example.com").await.remove(0);
+    assert_ne!(vera, stranger.contact);
+    let claims = json!({"sub": "vera", "customer": 123});
+    assert_eq!(chat(&node, "V.", claims, json!({"email": "new@example.com"})).await.contact, vera);
+}

@@ -248,7 +248,7 @@ impl Directory {
         head.last_agent.iter().chain(head.agents.iter().rev()).find(is_human).cloned()
     }
 
-    fn log_placeholder(&self, contact: ContactId) {
+    pub(super) fn log_placeholder(&self, contact: ContactId) {
         let mut logged = self.placeholders.lock();
         if logged.contains(&contact) {
             return;

@@ -3,6 +3,7 @@
 use futures_util::future::try_join_all;
 
 use super::{Attempt, Directory};
+use crate::contact::coincidence::{StatedBy, is_stranger};
 use crate::contact::provenance::{Supplied, Visit};
 use crate::contact::scope::Scope;
 use crate::contact::{
@@ -12,6 +13,8 @@ use crate::types::ContactId;
 
 /// Contacts that are tried for a free id, among those created from one identifier.
 const ORIGINS: u128 = 8;
+/// A number that this many other people have typed is logged.
+const STRANGERS_LOGGED: usize = 2;
 
 /// The contact that a request selected, as it is now stored.
 pub(super) struct Selection {
@@ -44,17 +47,22 @@ impl Directory {
         fill: impl FnOnce(&mut Profile, bool) + Send,
     ) -> Attempt<Selection> {
         let own_id = self.services.hasher.unidentified(request.id);
-        let ids = if identifiers.is_empty() { vec![own_id] } else { self.candidates(identifiers).await? };
+        let mut ids = self.candidates(identifiers).await?;
+        // Those who type a common number must not use up the ids under which its real owner is found.
+        let is_common =
+            conversation.is_some() && !ids.is_empty() && identifiers.iter().any(Identifier::is_guessable);
+        ids.extend((identifiers.is_empty() || is_common).then_some(own_id));
         let (_guard, mut candidates) = self.lock_candidates(&ids).await?;
         if let Some((before, profile, decision)) = earlier_attempt(&candidates, request)? {
             let mut after = before.clone();
             after.update(profile, |profile| fill(profile, false));
             return Ok(Selection { contact: self.store(Some(before), after).await?, profile, decision });
         }
-        let entered = || Supplied { identifiers: identifiers.to_vec(), name: None };
-        let supplied = conversation.map_or_else(entered, Supplied::by);
-        let is_lookup = conversation.is_none() && scope.is_staff();
-        candidates.retain(|it| scope.admits(it, &supplied) && (!is_lookup || it.accepts_lookup(identifiers)));
+        let supplied = conversation.map_or_else(|| Supplied::unnamed(identifiers), Supplied::by);
+        let by =
+            if conversation.is_none() && scope.is_staff() { StatedBy::Staff } else { StatedBy::Conversation };
+        candidates.retain(|it| scope.admits(it, &supplied));
+        self.drop_other_people(&mut candidates, &supplied, by);
         let ranked = conversation.map(|_| matching::ranked(identifiers, &candidates));
         let identifiers = ranked.as_deref().unwrap_or(identifiers);
         let mut found = matching::select_in(&[scope.unit.to_owned()], identifiers, &candidates);
@@ -64,7 +72,8 @@ impl Directory {
         let (mut after, profile, verified) = match (found, identifiers.first()) {
             (Some(found), _) => (found.contact.clone(), found.profile, found.verified),
             (None, Some(strongest)) => {
-                let id = self.free_id(strongest, request).await?;
+                let preferred = (is_common && strongest.is_guessable()).then_some(own_id);
+                let id = self.preferred_or_free_id(preferred, strongest, request).await?;
                 (matching::create(id, strongest), id, strongest.verified)
             }
             (None, None) if self.services.contacts().profile(own_id).await?.is_none() => {
@@ -104,6 +113,18 @@ impl Directory {
         Ok(Selection { contact, profile, decision })
     }
 
+    /// Removes the candidates that share an identifier with the request, but may describe someone else.
+    fn drop_other_people(&self, candidates: &mut Vec<Contact>, request: &Supplied, by: StatedBy) {
+        candidates.retain(|it| by != StatedBy::Staff || it.accepts_lookup(&request.identifiers));
+        let all: Vec<&Contact> = candidates.iter().collect();
+        let strangers: Vec<ContactId> =
+            candidates.iter().filter(|it| is_stranger(it, &all, request, by)).map(Contact::id).collect();
+        if strangers.len() >= STRANGERS_LOGGED {
+            self.log_placeholder(strangers[0]);
+        }
+        candidates.retain(|it| !strangers.contains(&it.id()));
+    }
+
     /// The contact that the identifiers select among those that the author may only read, unless they select one
     /// that the author may change.
     pub(super) async fn read_only_match(
@@ -115,10 +136,10 @@ impl Directory {
         if units.is_empty() {
             return Ok(None);
         }
-        let (_guard, candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
-        let (own, mut others): (Vec<_>, Vec<_>) =
-            candidates.into_iter().partition(|contact| scope.owns(contact));
-        others.retain(|contact| contact.is_visible_in(&units));
+        let (_guard, mut candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
+        candidates.retain(|contact| scope.owns(contact) || contact.is_visible_in(&units));
+        self.drop_other_people(&mut candidates, &Supplied::unnamed(identifiers), StatedBy::Staff);
+        let (own, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|contact| scope.owns(contact));
         let found =
             matching::select(identifiers, &others).filter(|_| matching::select(identifiers, &own).is_none());
         Ok(found.map(|found| found.contact.clone()))
@@ -145,6 +166,18 @@ impl Directory {
         ids.sort_unstable();
         ids.dedup();
         Ok(ids)
+    }
+
+    async fn preferred_or_free_id(
+        &self,
+        preferred: Option<ContactId>,
+        origin: &Identifier,
+        request: Applied,
+    ) -> Attempt<ContactId> {
+        match preferred {
+            Some(id) if self.services.contacts().profile(id).await?.is_none() => Ok(id),
+            Some(_) | None => self.free_id(origin, request).await,
+        }
     }
 
     /// The first id for this origin that has no profile. A retry, and an evicted directory's late write, thus

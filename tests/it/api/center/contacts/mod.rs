@@ -1,6 +1,7 @@
 //! Contacts through the public and staff APIs, and the fixture that these tests share.
 
 mod access;
+mod coincidence;
 mod editing;
 mod identification;
 mod identifiers;
