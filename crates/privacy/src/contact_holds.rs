@@ -89,7 +89,8 @@ impl ContactHolds {
             return Ok(held.profile(target).is_none());
         }
         let holders = reader.holders(identifiers).await?;
-        let is_only_match = holders.iter().all(|holder| holder.id() == held.id());
+        let is_only_match =
+            holders.iter().all(|holder| holder.id() == held.id()) && held.accepts_lookup(identifiers);
         Ok(!(is_only_match && identifiers.first().is_some_and(|strongest| held.holds(strongest))))
     }
 

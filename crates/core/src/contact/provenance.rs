@@ -2,6 +2,7 @@
 //! its source. A value that was stored below [`LEVEL`] has no source; the profile's requests are the only
 //! evidence for it.
 
+use super::coincidence::{StatedBy, is_stranger};
 use super::{Contact, Conversation, Identifier, NAME_ATTRIBUTE, Profile, limits, names};
 use crate::codec::{Redacted, Row};
 use crate::types::SessionId;
@@ -206,9 +207,14 @@ impl Contact {
         !confirmed.is_empty() && !confirmed.iter().any(|held| identifiers.iter().any(|one| one.finds(held)))
     }
 
-    /// Whether a lookup by staff may select the contact, which adds the identifiers that it lacks.
-    pub(crate) fn accepts_lookup(&self, identifiers: &[Identifier]) -> bool {
-        identifiers.iter().all(|one| self.holds(one)) || !self.may_be_anothers(identifiers)
+    /// Whether a lookup by staff may select the contact, which adds the identifiers that it lacks. What a
+    /// signed-in or channel customer only typed never selects their contact.
+    #[must_use]
+    pub fn accepts_lookup(&self, identifiers: &[Identifier]) -> bool {
+        let typed_values_suffice =
+            !self.has_verified_identifier() && identifiers.iter().all(|one| self.holds(one));
+        (typed_values_suffice || !self.may_be_anothers(identifiers))
+            && !is_stranger(self, &[], &Supplied::unnamed(identifiers), StatedBy::Staff)
     }
 
     /// Whether the contact was only typed, and would show nothing new to someone who has these values.

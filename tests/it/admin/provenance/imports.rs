@@ -4,7 +4,7 @@ use holdfast_simulator::Kind;
 use serde_json::{Value, json};
 
 use super::{
-    admin, center, chat, exported, find, get, identified, import, post, released_plan, released_tables,
+    admin, center, chat, exported, find, get, identified, import, item, post, released_plan, released_tables,
     string, tag,
 };
 use crate::messaging::support::Harness;
@@ -127,17 +127,53 @@ async fn a_split_returns_what_was_added_for_the_member_while_it_was_merged() {
 }
 
 #[tokio::test]
-async fn an_integration_adds_no_identifier_to_a_signed_in_customer_who_typed_the_address() {
-    let node = released_plan().start().await;
-    let eve = chat(&node, "Eve", json!({"sub": "eve"}), json!({"email": "vera@example.com"})).await;
-    let (email, number) =
-        (json!({"kind": "email", "value": "vera@example.com"}), json!({"kind": "customer", "value": "v-1"}));
-    for (identifiers, is_eve) in
-        [(json!([email]), true), (json!([number, email]), false), (json!([email]), false)]
-    {
-        let written = post(&node, "/v1/contacts", json!({"identifiers": identifiers})).await;
-        assert_eq!(written["contact_id"] == eve.contact, is_eve, "{identifiers}");
+async fn no_request_joins_a_signed_in_customer_who_typed_its_address() {
+    for plan in [released_plan(), released_plan().at_level_3()] {
+        let node = plan.start().await;
+        let guest = chat(&node, "Vera", Value::Null, json!({"email": "guest@example.com"})).await;
+        let identify = format!("/v1/sessions/{}/identify", guest.session);
+        let number = json!({"kind": "customer", "value": "v-1"});
+        for (case, path, mut body, mut identifiers) in [
+            ("item", "/v1/contacts/items", json!({"kind": "order", "title": "Order"}), vec![]),
+            ("lookup", "/v1/contacts", json!({}), vec![]),
+            ("number", "/v1/contacts", json!({}), vec![number]),
+            ("link", identify.as_str(), json!({}), vec![]),
+        ] {
+            let address = format!("{case}@example.com");
+            let eve = chat(&node, "Eve", json!({"sub": case}), json!({"email": address})).await;
+            identifiers.push(json!({"kind": "email", "value": address}));
+            body["identifiers"] = json!(identifiers);
+            let vera = post(&node, path, body.clone()).await["contact_id"].clone();
+            assert_ne!(vera, eve.contact, "{case}");
+            assert_eq!(post(&node, path, body).await["contact_id"], vera, "{case}");
+        }
     }
+}
+
+#[tokio::test]
+async fn an_item_reaches_a_signed_in_customer_by_a_signed_address_or_after_a_merge() {
+    let node = super::plan().start().await;
+    let ida = chat(&node, "Ida", json!({"sub": "ida", "email": "ida@example.com"}), json!({})).await;
+    assert_eq!(item(&node, "ida@example.com", "Order").await, ida.contact);
+    let jo = chat(&node, "Jo", json!({"sub": "jo"}), json!({"email": "jo@example.com"})).await;
+    let from = item(&node, "jo@example.com", "Order").await;
+    post(&node, &format!("/v1/contacts/{}/merge", jo.contact), json!({"from": from})).await;
+    assert_eq!(item(&node, "jo@example.com", "Return").await, jo.contact);
+}
+
+#[tokio::test]
+async fn a_link_by_a_typed_address_moves_neither_a_verified_nor_a_held_conversation() {
+    let node = released_plan().start().await;
+    let typed = json!({"email": "vera@example.com"});
+    let eve = chat(&node, "Eve", json!({"sub": "eve"}), typed.clone()).await;
+    let guest = chat(&node, "Vera", Value::Null, typed).await;
+    let identify = async |session: &str| {
+        let body = json!({"identifiers": [{"kind": "email", "value": "vera@example.com"}]});
+        admin(&node, "POST", &format!("/v1/sessions/{session}/identify")).json(&body).send().await
+    };
+    assert_eq!(identify(&eve.session).await.good()["contact_id"], eve.contact);
+    post(&node, "/v1/admin/holds", json!({"contact_id": eve.contact, "reason": "case"})).await;
+    assert_eq!(identify(&guest.session).await.code(), "on_hold");
 }
 
 #[tokio::test]

@@ -120,7 +120,7 @@ async fn history(node: &Node, contact: &str) -> Vec<String> {
         .as_array()
         .expect("entries")
         .iter()
-        .map(|entry| string(&entry["record"]["session"]))
+        .filter_map(|entry| entry.pointer("/record/session").map(string))
         .collect()
 }
 
@@ -128,6 +128,12 @@ async fn history(node: &Node, contact: &str) -> Vec<String> {
 async fn link(node: &Node, session: &str, number: &str) -> String {
     let body = json!({"identifiers": [{"kind": "customer", "value": number}]});
     string(&post(node, &format!("/v1/sessions/{session}/identify"), body).await["contact_id"])
+}
+
+/// Adds an item by an email address, and returns its contact.
+async fn item(node: &Node, address: &str, title: &str) -> String {
+    let body = json!({"identifiers": [{"kind": "email", "value": address}], "kind": "order", "title": title});
+    string(&post(node, "/v1/contacts/items", body).await["contact_id"])
 }
 
 async fn tag(node: &Node, contact: &str, through: Option<&str>, tag: &str) {

@@ -1,9 +1,9 @@
-//! Three people chat, often under each other's email address, while staff tag, link, merge, split, import and
-//! erase. `CONTACTS_SEED` selects other runs.
+//! Three people chat, often under each other's email address, while staff tag, link, merge, split, import, add
+//! items and erase. `CONTACTS_SEED` selects other runs.
 
 use serde_json::{Value, json};
 
-use super::{chat, erase, export, find, get, history, import, link, plan, post, string, tag, text};
+use super::{chat, erase, export, find, get, history, import, item, link, plan, post, string, tag, text};
 use crate::admin::erased::containing;
 use crate::support::Node;
 
@@ -24,6 +24,11 @@ impl Person {
 
     fn email(self) -> String {
         format!("zqmail{}x@example.com", self.0)
+    }
+
+    /// The title of their items.
+    fn order(self) -> String {
+        format!("zqorder{}x", self.0)
     }
 
     const fn tag(self) -> &'static str {
@@ -71,15 +76,22 @@ impl World {
         sessions
     }
 
-    /// Whether staff have given the contact another person's customer number.
+    async fn entries(&self, contact: &str) -> String {
+        get(&self.node, &format!("/v1/contacts/{contact}/history?limit=100")).await.to_string()
+    }
+
+    /// Whether staff have given the contact another person's customer number or item.
     async fn is_anothers(&self, person: Person, contact: &str) -> bool {
+        let entries = self.entries(contact).await;
         let identifiers =
             get(&self.node, &format!("/v1/contacts/{contact}")).await["identifiers"].to_string();
-        self.people.iter().any(|other| *other != person && identifiers.contains(&other.values()[3]))
+        let is_theirs =
+            |other: &Person| identifiers.contains(&other.values()[3]) || entries.contains(&other.order());
+        self.people.iter().any(|other| *other != person && is_theirs(other))
     }
 
     async fn step(&mut self) {
-        let kind = if self.chats.is_empty() { 0 } else { self.below(10) };
+        let kind = if self.chats.is_empty() { 0 } else { self.below(12) };
         if kind < 4 {
             return self.chat().await;
         }
@@ -90,6 +102,7 @@ impl World {
             6 => self.import(person).await,
             7 => self.merge(person, &session).await,
             8 => self.split().await,
+            9 | 10 => self.add_item(person).await,
             _ => self.check_export(person, &self.contact_of(&session).await).await,
         }
     }
@@ -119,11 +132,26 @@ impl World {
         let [name, _, _, number] = person.values();
         import(&self.node, &format!("{number},{name},{},", person.email())).await;
         for contact in find(&self.node, &format!("customer={number}")).await {
-            let profile = get(&self.node, &format!("/v1/contacts/{contact}")).await;
-            for held in profile["identifiers"].as_array().expect("identifiers") {
-                let is_own = person.values().contains(&string(&held["value"]));
-                assert!(is_own || held["verified"] == false, "{person:?} was imported into {profile}");
-            }
+            self.check_proofs(person, &contact).await;
+        }
+    }
+
+    /// Adds an item by the email address alone.
+    async fn add_item(&self, person: Person) {
+        let contact = item(&self.node, &person.email(), &person.order()).await;
+        self.check_proofs(person, &contact).await;
+        let identifiers =
+            get(&self.node, &format!("/v1/contacts/{contact}")).await["identifiers"].to_string();
+        for other in self.people.iter().filter(|other| **other != person) {
+            assert!(!identifiers.contains(&other.values()[3]), "{other:?} has an item of {person:?}");
+        }
+    }
+
+    async fn check_proofs(&self, person: Person, contact: &str) {
+        let profile = get(&self.node, &format!("/v1/contacts/{contact}")).await;
+        for held in profile["identifiers"].as_array().expect("identifiers") {
+            let is_own = person.values().contains(&string(&held["value"]));
+            assert!(is_own || held["verified"] == false, "data of {person:?} was added to {profile}");
         }
     }
 
@@ -180,7 +208,13 @@ impl World {
         for (_, session) in self.chats.iter().filter(|(who, session)| *who == person && *session != single) {
             link(&self.node, session, number).await;
         }
-        for contact in find(&self.node, &format!("customer={number}")).await {
+        let mut contacts = find(&self.node, &format!("customer={number}")).await;
+        for contact in find(&self.node, &format!("email={}", person.email())).await {
+            if !contacts.contains(&contact) && self.entries(&contact).await.contains(&person.order()) {
+                contacts.push(contact);
+            }
+        }
+        for contact in contacts {
             let exclude = self.foreign(person, &contact).await;
             erase(&self.node, json!({"contact_id": contact, "exclude": exclude})).await;
             self.merges.retain(|(survivor, _)| *survivor != contact);
@@ -199,7 +233,9 @@ impl World {
         assert!(!containing(&data, &self.chats[0].0.values()[0]).is_empty(), "the scan finds stored names");
         for person in &self.erased {
             let is_private = self.typed.iter().all(|(who, whose)| whose != person || who == person);
-            for value in person.values().into_iter().chain(is_private.then(|| person.email())) {
+            for value in
+                person.values().into_iter().chain([person.order()]).chain(is_private.then(|| person.email()))
+            {
                 let files = containing(&data, &value);
                 assert!(files.is_empty(), "{value} is in {files:?}");
             }
@@ -218,10 +254,12 @@ async fn run(seed: u64) {
         typed: Vec::new(),
         merges: Vec::new(),
     };
-    // Every run has an import of an address that another person has typed.
-    let [first, second, _] = world.people;
+    // Every run has an import and an item for an address that another person has typed.
+    let [first, second, third] = world.people;
     world.chat_as(first, second, json!({"sub": first.values()[2]})).await;
     world.import(second).await;
+    world.chat_as(first, third, json!({"sub": first.values()[2]})).await;
+    world.add_item(third).await;
     for step in 0..STEPS {
         world.step().await;
         if step == STEPS * 2 / 3 {

@@ -30,10 +30,15 @@ impl Directory {
         }
         let known =
             old.as_ref().and_then(|link| link.requests.iter().find(|known| known.id == request.id)).copied();
+        let verified = old.as_ref().filter(|link| link.verified).map(|link| link.contact);
         let (link, contact) = match old.zip(known) {
             Some((_, known)) if known.content != request.content => return Err(ContactError::IdReused.into()),
             Some((link, _)) => self.confirm_link(conversation, link).await?,
             None => {
+                let target = match (target, verified) {
+                    (None, Some(own)) => self.is_sole_holder(scope, own, identifiers).await?.then_some(own),
+                    (Some(_), _) | (None, None) => target,
+                };
                 let profile = self.relink_target(scope, conversation, (target, identifiers), request).await?;
                 self.replace_link(conversation, profile, request).await?
             }
@@ -45,6 +50,21 @@ impl Directory {
             link: Some(self.identification(conversation, &link, &contact).await?),
             ..Written::of(&contact)
         })
+    }
+
+    /// Whether a profile has all the identifiers, and no other contact has any. Its verified conversation then
+    /// stays, even if the customer only typed them.
+    async fn is_sole_holder(
+        &self,
+        scope: &Scope<'_>,
+        profile: ContactId,
+        identifiers: &[Identifier],
+    ) -> Attempt<bool> {
+        let mut holders = self.services.contacts().holders(identifiers).await?;
+        holders.retain(|contact| scope.owns(contact));
+        let [holder] = &holders[..] else { return Ok(false) };
+        let own = holder.profile(profile).cloned().map(Contact::single);
+        Ok(own.is_some_and(|own| identifiers.iter().all(|one| own.holds(one))))
     }
 
     /// Stores the target's profile with the conversation's year, and with its unit unless the author may only
