@@ -118,7 +118,8 @@ impl<'a> Scope<'a> {
 
     /// Whether a request with these values may select the contact. A customer also joins another unit's contact
     /// if a proof opens it, or if it has nothing but what they supplied again. Between separate units, only a
-    /// signed subject counts, because its realm is shared on purpose.
+    /// signed subject counts, because its realm is shared on purpose. A customer number never suffices, because each
+    /// unit may have its own series.
     pub fn admits(&self, contact: &Contact, supplied: &Supplied) -> bool {
         if self.except == Some(contact.id()) {
             return false;
@@ -128,9 +129,11 @@ impl<'a> Scope<'a> {
         }
         let Author::Customer { separates_units } = self.author else { return false };
         let mut proofs = supplied.identifiers.clone();
+        proofs.retain(|proof| proof.kind != IdentifierKind::Customer && !proof.is_guessable());
+        let shares_address = proofs.iter().any(|one| contact.holds(one));
         proofs.retain(|proof| !separates_units || proof.kind == IdentifierKind::Identity);
         contact.profiles().iter().any(|profile| profile.admits(&proofs))
-            || !separates_units && contact.has_only(supplied)
+            || !separates_units && shares_address && contact.has_only(supplied)
     }
 
     /// The units whose contacts the author may read but not change.

@@ -40,10 +40,14 @@ async fn patch(caller: &Agent, contact: &str, body: Value) -> String {
     caller.ask("PATCH", &path).header("if-match", &version).json(&body).send().await.code()
 }
 
-async fn signed(node: &Node, service: &str, subject: &str, address: &str) -> Customer {
+fn token(mut claims: Value) -> String {
+    claims["exp"] = json!(9_999_999_999_u64);
     let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes());
-    let claims = json!({"sub": subject, "exp": 9_999_999_999_u64});
-    let token = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
+    jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token")
+}
+
+async fn signed(node: &Node, service: &str, subject: &str, address: &str) -> Customer {
+    let token = token(json!({"sub": subject}));
     Customer::create_with(
         node,
         &json!({"service": service, "identity": token, "contact": {"email": address}}),
@@ -118,4 +122,18 @@ async fn a_link_does_not_let_a_unit_change_a_contact_that_it_only_reads() {
     expect_history(&audit, &contact, &[reopened["session"].as_str().expect("an id"), &chat.session]).await;
     assert_eq!(patch(&audit, &contact, json!({"set": {"plan": "free"}})).await, "not_allowed");
     assert_eq!(get(&staff, &path).await, before);
+}
+
+#[tokio::test]
+async fn a_customer_number_alone_shares_no_contact_between_units() {
+    let node = Plan::new().center(&(configuration() + "identity_claims = true\n")).start().await;
+    let [staff, other, _] = supervisors(&node);
+    let typed = json!({"customer": "KD-20577"});
+    let ours = contact_of(&staff, &customer(&node, "support", typed.clone()).await.session).await;
+    assert_ne!(contact_of(&other, &customer(&node, "other", typed).await.session).await, ours);
+
+    let alma = super::search::add(&staff, "Alma", &[("customer", "KD-31688")]).await;
+    let identity = token(json!({"sub": "berta", "customer": "KD-31688"}));
+    let berta = Customer::create_with(&node, &json!({"service": "other-portal", "identity": identity})).await;
+    assert_ne!(contact_of(&other, &berta.session).await, alma);
 }
