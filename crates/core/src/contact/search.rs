@@ -10,6 +10,9 @@ use crate::text::phone;
 const TITLES: &str = "herr herrn frau hr fr familie dr prof professor doktor med dipl ing mag mr mrs ms miss mx \
     monsieur madame mme mlle sr sra senor senora signor signora dhr mevr";
 
+/// A customer number with this many digits is also found without the letters before them.
+const UNPREFIXED_DIGITS: usize = 4;
+
 /// What a [`SearchKey`] was made from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyKind {
@@ -43,7 +46,7 @@ impl SearchKey {
     /// The keys of a profile's names and identifiers.
     pub fn of(profile: &Profile) -> impl Iterator<Item = Self> {
         let names = profile.names.iter().flat_map(|name| Self::of_name(name));
-        names.chain(profile.identifiers.iter().filter_map(Self::of_identifier))
+        names.chain(profile.identifiers.iter().flat_map(Self::of_identifier))
     }
 
     /// `Müller` has the keys of `Mueller` too.
@@ -65,17 +68,28 @@ impl SearchKey {
         (0..words.len().min(limits::NAME_KEYS)).map(key).collect()
     }
 
-    fn of_identifier(identifier: &Identifier) -> Option<Self> {
-        let (value, can_end) = match identifier.kind {
-            IdentifierKind::Identity | IdentifierKind::Channel => return None,
-            IdentifierKind::Customer => (identifier.value.as_str(), true),
+    fn of_identifier(identifier: &Identifier) -> Vec<Self> {
+        let value = &identifier.value;
+        let (forms, can_end) = match identifier.kind {
+            IdentifierKind::Identity | IdentifierKind::Channel => return Vec::new(),
+            IdentifierKind::Customer => {
+                let digits = value.trim_start_matches(|c: char| !c.is_numeric());
+                let is_long = digits.chars().filter(|c| c.is_numeric()).count() >= UNPREFIXED_DIGITS;
+                ([value.clone()].into_iter().chain(is_long.then(|| digits.to_owned())).collect(), true)
+            }
             // Addresses that differ in punctuation are different people's.
-            IdentifierKind::Email => (identifier.value.as_str(), false),
-            IdentifierKind::Phone => (phone::without_country_code(&identifier.value)?, true),
+            IdentifierKind::Email => (vec![value.clone()], false),
+            IdentifierKind::Phone => {
+                let numbers = [value.clone()].into_iter().chain(phone::alternative(value));
+                (numbers.flat_map(|number| phone::national_forms(&number)).collect(), true)
+            }
         };
-        let text = words(value).concat().trim_start_matches('0').to_owned();
-        let ends = if can_end { vec![text.chars().count()] } else { Vec::new() };
-        (!text.is_empty()).then_some(Self { kind: KeyKind::Identifier, text, ends })
+        let key = |form: String| {
+            let text = words(&form).concat().trim_start_matches('0').to_owned();
+            let ends = if can_end { vec![text.chars().count()] } else { Vec::new() };
+            (!text.is_empty()).then_some(Self { kind: KeyKind::Identifier, text, ends })
+        };
+        forms.into_iter().filter_map(key).collect()
     }
 }
 
@@ -118,6 +132,22 @@ impl SearchTerm {
         let texts = spellings(typed).filter(|text| !text.is_empty());
         let probes = texts.map(|text| Probe { kind: KeyKind::Name, text, is_prefix }).collect();
         Self { typed: typed.to_owned(), identifiers: Vec::new(), probes }
+    }
+
+    /// A whole phone number without a country code, if `typed` can be one.
+    pub(crate) fn national_number(typed: &str) -> Option<Self> {
+        let text = words(typed).concat();
+        let digits = text.strip_prefix('0').unwrap_or(&text);
+        let is_national = !typed.trim_start().starts_with('+')
+            && digits.starts_with(|c: char| c != '0')
+            && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let probes = vec![Probe::new(KeyKind::Identifier, digits, false)];
+        is_national.then(|| Self { typed: typed.to_owned(), identifiers: Vec::new(), probes })
+    }
+
+    pub(crate) fn matches_phone(&self, contact: &Contact) -> bool {
+        let phones = contact.held().filter(|held| held.kind == IdentifierKind::Phone);
+        phones.flat_map(SearchKey::of_identifier).any(|key| self.matches_key(&key))
     }
 
     /// Whether it consists of titles such as `Herr` or `Dr.`.

@@ -48,6 +48,13 @@ pub fn without_country_code(number: &str) -> Option<&str> {
     number.strip_prefix(&format!("+{country}"))
 }
 
+/// The ways to write an E.164 number without its country code: bare, and as it is dialed within its country.
+pub(crate) fn national_forms(number: &str) -> Vec<String> {
+    let Some(parsed) = parse(number) else { return Vec::new() };
+    let bare = number.strip_prefix(&format!("+{}", parsed.country_code)).map(str::to_owned);
+    bare.into_iter().chain([parsed.format_as(PhoneNumberFormat::National).into_owned()]).collect()
+}
+
 /// The E.164 form that was most likely meant. Providers and spreadsheets omit the plus sign, so digits that are
 /// implausible in `region` are read as an international number. Without a region, `+` or `00` is required.
 /// Reading the result again does not change it.

@@ -51,9 +51,12 @@ pub async fn find_contacts(
     units: &[String],
 ) -> Result<Vec<crate::contact::Contact>, Problem> {
     let (kind, term) = search_term(params)?;
+    let identifiers = typed_identifiers(center, kind, term);
+    if kind == Some(IdentifierKind::Phone) {
+        return reader.search_phone(&identifiers, &term.typed, units).await.map_err(unavailable);
+    }
     let name = kind.is_none().then_some(term.form.as_str());
-    let found =
-        reader.search(&typed_identifiers(center, kind, term), name, units).await.map_err(unavailable)?;
+    let found = reader.search(&identifiers, name, units).await.map_err(unavailable)?;
     let terms = name.filter(|_| found.is_empty()).map(|name| contact_terms(center, name)).unwrap_or_default();
     if terms.len() < 2 {
         return Ok(found);

@@ -44,7 +44,12 @@ pub async fn linked_conversations(
     let mut identifiers = typed_identifiers(center, Some(kind), value);
     // Earlier releases joined strangers under a placeholder.
     identifiers.retain(|one| policy.identifies(key, &one.value));
-    for contact in reader.search(&identifiers, None, units).await.map_err(unavailable)? {
+    let contacts = if kind == IdentifierKind::Phone && policy.identifies(key, &value.form) {
+        reader.search_phone(&identifiers, &value.typed, units).await
+    } else {
+        reader.search(&identifiers, None, units).await
+    };
+    for contact in contacts.map_err(unavailable)? {
         let limit = PER_PART_MAX.saturating_sub(found.len());
         found.extend(reader.listed_conversations(&contact, units, limit).await.map_err(unavailable)?);
     }

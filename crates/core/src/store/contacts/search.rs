@@ -58,6 +58,24 @@ impl ContactReader {
         self.collect_or_scan(listed, is_indexed, is_wanted).await
     }
 
+    /// The contacts of these units that hold one of the `readings` of a phone number. If there are none, those
+    /// that have it as a national number of any country.
+    pub async fn search_phone(
+        &self,
+        readings: &[Identifier],
+        typed: &str,
+        units: &[String],
+    ) -> Result<Vec<Contact>, ReadError> {
+        let exact = self.search(readings, None, units).await?;
+        let Some(term) = SearchTerm::national_number(typed).filter(|_| exact.is_empty()) else {
+            return Ok(exact);
+        };
+        let is_indexed = self.prefix_progress().await?.is_finished();
+        let listed = Vec::from_iter(self.listing(&term, is_indexed).await?.ids);
+        let is_wanted = |contact: &Contact| contact.is_visible_in(units) && term.matches_phone(contact);
+        self.collect_or_scan(listed, is_indexed, is_wanted).await
+    }
+
     /// The contacts of these units that match any of the terms. Those that match more or rarer terms come first.
     pub async fn matching_any(
         &self,

@@ -101,6 +101,7 @@ async fn a_conversation_is_found_by_its_contact_within_the_callers_rights() {
         "491713920061",
         "0171392*",
         "kd310077",
+        "310077",
     ] {
         assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
         assert_eq!(found(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
@@ -234,5 +235,35 @@ async fn a_filter_on_an_identifier_finds_the_conversations_of_its_contact() {
             listed(&other, filter).await.is_empty() && listed(&agent, filter).await.is_empty(),
             "{filter}"
         );
+    }
+}
+
+#[tokio::test]
+async fn every_search_finds_a_phone_number_without_its_country_code() {
+    let numbers = ["+491713920061", "+447400123457", "+36201234568", "+554187650101"];
+    let mut identifiers = numbers.map(|number| ("phone", number)).to_vec();
+    identifiers.push(("email", "rv@example.com"));
+    let text = super::center().replace("phone_region = \"DE\"", "");
+    let node = Plan::new().center(&text).start().await;
+    let (staff, other) = (Agent::with_token(&node, KEY), Agent::with_token(&node, OTHER_KEY));
+    let contact = add(&staff, "Vogt", &identifiers).await;
+    let session = chat(&node, &staff, "rv@example.com", "toaster").await;
+    let by_phone = async |caller: &Agent, typed: &str| {
+        column(&get(caller, &format!("/v1/contacts?phone={typed}")).await["contacts"], "/contact_id")
+    };
+    for typed in ["0171 3920061", "1713920061", "07400 123457", "06 20 123 4568", "(41) 98765-0101"] {
+        assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
+        for path in ["/v1/contacts", "/v1/admin/contacts"] {
+            assert_eq!(found(&staff, path, typed).await, [contact.as_str()], "{typed}");
+        }
+        let typed = typed.replace(' ', "+");
+        assert_eq!(by_phone(&staff, &typed).await, [contact.as_str()], "{typed}");
+        assert!(by_phone(&other, &typed).await.is_empty(), "{typed}");
+        let page = get(&staff, &format!("/v1/records?contact.phone={typed}")).await;
+        assert_eq!(column(&page["records"], "/session"), [session.as_str()], "{typed}");
+    }
+    add(&staff, "Roth", &[("customer", "1713920062")]).await;
+    for typed in ["+1713920061", "001713920061", "0171392006", "01713920062", "0"] {
+        assert!(by_phone(&staff, typed).await.is_empty(), "{typed}");
     }
 }
