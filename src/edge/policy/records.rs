@@ -16,7 +16,9 @@ use crate::edge::staff::admin::audit::outcome;
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::edge::staff::records::by_contact::{TextQuery, linked_conversations};
 use crate::edge::staff::records::changed;
-use crate::edge::staff::records::contact_links::{link_page, listed_contact, records_of};
+use crate::edge::staff::records::contact_links::{
+    add_late_identifiers, link_page, listed_contact, records_of,
+};
 use crate::edge::staff::records::search::{excerpts, has_missed};
 use crate::edge::staff::search::contact_entries;
 use crate::json::errors::{Code, Problem};
@@ -166,6 +168,11 @@ impl Records {
     /// Sets the contacts of a page, and returns the stamps of their links.
     pub async fn link(&self, page: &mut RecordPage) -> Result<BTreeMap<SessionId, u128>, Problem> {
         link_page(self.router(), page).await
+    }
+
+    /// Adds the identifiers from userdata to the attributes of a page, after [`Self::link`].
+    pub async fn add_late_identifiers(&self, page: &mut RecordPage) -> Result<(), Problem> {
+        add_late_identifiers(self.router(), page).await
     }
 
     /// Whether a listed conversation missed a deadline of this kind.

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
 
+use super::search::readable;
 use crate::center::Center;
-use crate::contact::{LEVEL, limits};
+use crate::contact::{LEVEL, Policy, limits};
 use crate::edge::http::Params;
 use crate::edge::policy::contacts::{find_contact, require_level};
 use crate::edge::policy::through::RelatedAccess;
@@ -20,6 +21,8 @@ use crate::types::{AgentId, ContactId, SessionId};
 
 /// Links that are read at the same time.
 const CONCURRENT_READS: usize = 32;
+/// Conversations that are read at the same time.
+const CONCURRENT_SCANS: usize = 8;
 /// Pages of history that are read to fill one page of records.
 const HISTORY_PAGES_MAX: usize = 50;
 
@@ -51,6 +54,36 @@ pub(in crate::edge) async fn link_page(
         stamps.extend(chunk.iter().zip(found).filter_map(|((session, _), stamp)| Some((*session, stamp?))));
     }
     Ok(stamps)
+}
+
+/// Adds to a linked page the identifiers that customers without an email attribute gave later, for example to a
+/// flow. Heads lack userdata, so those conversations are read. One without a link has no identifier at all.
+pub(in crate::edge) async fn add_late_identifiers(
+    router: &dyn StaffRouter,
+    page: &mut RecordPage,
+) -> Result<(), Problem> {
+    for chunk in page.heads.chunks_mut(CONCURRENT_SCANS) {
+        let mut reads = Vec::with_capacity(chunk.len());
+        for (_, head) in chunk {
+            reads.push(add_from_userdata(router, head));
+        }
+        try_join_all(reads).await?;
+    }
+    Ok(())
+}
+
+async fn add_from_userdata(router: &dyn StaffRouter, head: &mut Head) -> Result<(), Problem> {
+    let center = router.center();
+    let policy = Policy::new(&center, Some(head.service.as_str()));
+    let is_known = |key: &str| head.contact.get(key).is_some_and(|value| policy.identifies(key, value));
+    if head.contact_id.is_none() || is_known("email") || is_known("mail") {
+        return Ok(());
+    }
+    let Some(scan) = readable(router.journals().scan(head.id).await)? else { return Ok(()) };
+    let mut late = scan.state.identifying_attributes();
+    late.retain(|key, value| !is_known(key) && policy.identifies(key, value));
+    head.contact.extend(late);
+    Ok(())
 }
 
 /// A head that was stored below level 3 does not name its last human agent.

@@ -170,6 +170,9 @@ async fn respond(
     let mut list = List { shared: Arc::clone(shared), records, query, criteria };
     let mut listed = list.first(params).await?;
     let stamps = list.records.link(&mut listed.page).await?;
+    if as_csv {
+        list.records.add_late_identifiers(&mut listed.page).await?;
+    }
     Ok(match (as_csv, is_paged) {
         (false, _) => json_page(&listed, &stamps),
         (true, true) => csv_page(&listed.page, bom, separator),
@@ -283,6 +286,7 @@ impl List {
         let failed = |problem: Problem| StreamError::from(problem.detail.into_owned());
         let mut page = self.page().await.map_err(failed)?.page;
         self.records.link(&mut page).await.map_err(failed)?;
+        self.records.add_late_identifiers(&mut page).await.map_err(failed)?;
         Ok(page)
     }
 }

@@ -161,3 +161,28 @@ async fn crm_links_encode_their_values_and_are_omitted_without_one() {
     assert_eq!(found["links"][0]["url"], "https://crm.example.com/accounts/42?from=support");
     assert_eq!(found["verified"], true);
 }
+
+#[tokio::test]
+async fn the_csv_has_the_address_that_a_flow_asked_for_until_it_is_redacted() {
+    let flow = "[service.ask]\nunit = 'demo'\nqueue = 'support'\nflow = 'ask'\n\
+                [[flow.ask]]\nstep = 'email'\nask = 'Your email?'\nsave = 'customer.email'\n\
+                [[flow.ask]]\nstep = 'agent'\nqueue = 'support'\n";
+    let node = Plan::new().center(&(super::center() + flow)).start().await;
+    let staff = Agent::with_token(&node, KEY);
+    let is_listed = async || {
+        let csv = staff.ask("GET", "/v1/records?format=csv").send().await.text;
+        csv.contains(r#"""email"":""cleo@example.com"""#)
+    };
+    // The second conversation is linked before the answer, and is redacted while it is open.
+    for (attributes, ends) in [(json!({}), true), (json!({"phone": "030 901820"}), false)] {
+        let chat = customer(&node, "ask", attributes).await;
+        greeting(&chat).await;
+        let seq = chat.send("answer", "cleo@example.com").await.good()["seq"].clone();
+        if ends {
+            finish(&staff, &chat, None).await;
+        }
+        until("the address", || async { is_listed().await.then_some(()) }).await;
+        post(&staff, &format!("/v1/sessions/{}/messages/{seq}/redact", chat.session), json!({})).await.good();
+        assert!(!is_listed().await);
+    }
+}

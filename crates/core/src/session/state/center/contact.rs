@@ -70,7 +70,8 @@ impl Session {
     }
 
     /// The customer's attributes, with identifiers from the userdata in place of earlier ones.
-    pub(crate) fn identifying_attributes(&self) -> BTreeMap<String, String> {
+    #[must_use]
+    pub fn identifying_attributes(&self) -> BTreeMap<String, String> {
         let mut attributes = self.birth.as_ref().map(|birth| birth.contact.clone()).unwrap_or_default();
         let later = |(name, key): &(&str, &str)| Some(((*name).to_owned(), self.data.get(*key)?.clone()));
         attributes.extend(IDENTIFYING.iter().filter_map(later));
