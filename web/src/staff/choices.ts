@@ -40,6 +40,9 @@ export const serviceOf = (service: string): ServiceChoice | undefined =>
 /** Whether the server stores level 3, which contacts, consults, pulls and tags need. */
 export const hasLevel3 = (): boolean => choices.value?.contacts === true;
 
+/** Whether the server can redact more than messages and notes. */
+export const canRedactFields = (): boolean => choices.value?.redact_fields === true;
+
 export const channelOf = (channel: string): ChannelChoice | undefined =>
   choices.value?.channels?.find((one) => one.channel === channel);
 

@@ -77,6 +77,7 @@ choices.value = {
   channels: [],
   tags: [],
   contacts: true,
+  redact_fields: true,
 };
 const supervisor = new SupervisorState({ token: "", agent: "sue" });
 

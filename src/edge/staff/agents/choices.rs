@@ -26,6 +26,8 @@ struct Choices<'a> {
     version: u64,
     /// Whether the contact routes are available, which requires storage level 3.
     contacts: bool,
+    /// Whether texts other than messages and notes can be redacted, which requires storage level 4.
+    redact_fields: bool,
     /// The caller's units.
     units: Vec<UnitChoice<'a>>,
     /// Their queues.
@@ -194,6 +196,7 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
         version: center.version,
         tags: tags(center, units),
         contacts: center.level >= crate::contact::LEVEL,
+        redact_fields: center.level >= crate::session::redaction::FIELD_LEVEL,
         units: of_units().map(|(unit, known)| UnitChoice { unit, title: &known.title }).collect(),
         queues: queues
             .map(|(queue, known)| QueueChoice {

@@ -10,7 +10,7 @@ import { whisperLabel } from "../../conversation/staff.ts";
 import { type RowProps, TimelineRow } from "../../conversation/timeline/Timeline.tsx";
 import { fullTime, time } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
-import { serviceOf } from "../../staff/choices.ts";
+import { canRedactFields, serviceOf } from "../../staff/choices.ts";
 import { clock } from "../../transport/index.ts";
 import { Button, EyeOffIcon, ReplyIcon } from "../../ui/index.tsx";
 import { tChannel } from "../i18n.ts";
@@ -39,7 +39,7 @@ export function Entry(props: RowProps) {
   const { row, model } = props;
   const options = useContext(EntryContext);
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
-  if (!("event" in row) || (row.kind === "line" && !isPlaceholder && !(options.onRedact && targetOf(row.event))))
+  if (!("event" in row) || (row.kind === "line" && !isPlaceholder && !(options.onRedact && targetOf(row.event, canRedactFields()))))
     return <TimelineRow {...props} />;
   const { event } = row;
   const { amendments, deliveries, channel } = viewOf(model).value;
@@ -176,7 +176,7 @@ function Notes({ event, amendment: { reactions, isEdited, isRetracted } }: { eve
 }
 
 function Redact({ event, amendment, onRedact }: { event: Event; amendment: Amendment; onRedact: (message: Redactable) => void }) {
-  const target = targetOf(event, amendment);
+  const target = targetOf(event, canRedactFields(), amendment);
   if (!target) return null;
   return (
     <Button

@@ -174,8 +174,10 @@ async fn contacts_of_level_3_are_found_before_and_after_the_raise() {
     check().await;
     let is_indexed = || node.log().contains("all contacts are indexed");
     assert!(!is_indexed());
+    assert_eq!(get(&staff, "/v1/choices").await["redact_fields"], false);
     extend("[storage]\nlevel = 4").await;
     until("the backfill", || async { is_indexed().then_some(()) }).await;
+    assert_eq!(get(&staff, "/v1/choices").await["redact_fields"], true);
     check().await;
 }
 
