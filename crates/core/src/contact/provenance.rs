@@ -151,6 +151,13 @@ impl Profile {
             || was_imported && self.source(&Value::Identifier(held.clone())).is_none()
     }
 
+    /// Whether a conversation created the profile, and this is its first identifier of that kind.
+    fn is_original(&self, identifier: &Identifier) -> bool {
+        let first = self.identifiers.iter().find(|held| held.is_comparable(identifier));
+        self.creation().is_none_or(|request| !request.is_by_staff())
+            && first.is_some_and(|held| identifier.finds(held))
+    }
+
     pub(super) fn is_origin(&self, identifier: &Identifier) -> bool {
         self.origin.as_ref().is_some_and(|origin| origin.is_same(identifier))
     }
@@ -207,12 +214,12 @@ impl Contact {
         !confirmed.is_empty() && !confirmed.iter().any(|held| identifiers.iter().any(|one| one.finds(held)))
     }
 
-    /// Whether a lookup by staff may select the contact, which adds the identifiers that it lacks. What a
-    /// signed-in or channel customer only typed never selects their contact.
+    /// Whether a lookup by staff may select the contact, which adds the identifiers that it lacks. What was
+    /// only typed into the contact of a signed-in, channel or imported customer does not select it.
     #[must_use]
     pub fn accepts_lookup(&self, identifiers: &[Identifier]) -> bool {
-        let typed_values_suffice =
-            !self.has_verified_identifier() && identifiers.iter().all(|one| self.holds(one));
+        let is_original = |one: &Identifier| self.profiles().iter().any(|profile| profile.is_original(one));
+        let typed_values_suffice = !self.has_verified_identifier() && identifiers.iter().all(is_original);
         (typed_values_suffice || !self.may_be_anothers(identifiers))
             && !is_stranger(self, &[], &Supplied::unnamed(identifiers), StatedBy::Staff)
     }

@@ -172,7 +172,7 @@ async fn a_link_by_a_typed_address_moves_neither_a_verified_nor_a_held_conversat
         admin(&node, "POST", &format!("/v1/sessions/{session}/identify")).json(&body).send().await
     };
     assert_eq!(identify(&eve.session).await.good()["contact_id"], eve.contact);
-    post(&node, "/v1/admin/holds", json!({"contact_id": eve.contact, "reason": "case"})).await;
+    post(&node, "/v1/admin/holds", json!({"contact_id": eve.contact, "reference": "case"})).await;
     assert_eq!(identify(&guest.session).await.code(), "on_hold");
 }
 
@@ -186,4 +186,24 @@ async fn an_imported_or_signed_number_does_not_join_a_stranger_who_typed_it() {
     assert_ne!(vera, stranger.contact);
     let claims = json!({"sub": "vera", "customer": 123});
     assert_eq!(chat(&node, "V.", claims, json!({"email": "new@example.com"})).await.contact, vera);
+}
+
+#[tokio::test]
+async fn a_call_joins_the_chat_that_gave_its_number_but_no_imported_profile_into_which_it_was_typed() {
+    let node = released_plan().start().await;
+    import(&node, VERA).await;
+    for (address, phone, joins) in
+        [("ida@example.com", "+4930901820", true), ("vera@example.com", "+4930901821", false)]
+    {
+        let contact =
+            chat(&node, "Guest", Value::Null, json!({"email": address, "phone": phone})).await.contact;
+        assert_eq!(item(&node, address, "Order").await, contact);
+        let call =
+            json!({"identifiers": [{"kind": "phone", "value": phone}], "kind": "call", "title": "Call"});
+        assert_eq!(
+            post(&node, "/v1/contacts/items", call).await["contact_id"] == contact,
+            joins,
+            "{address}"
+        );
+    }
 }

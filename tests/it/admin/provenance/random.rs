@@ -163,8 +163,10 @@ impl World {
         if from == survivor {
             return;
         }
-        let is_mistake =
-            self.is_anothers(person, &from).await || !self.foreign(person, &from).await.is_empty();
+        let identifiers = get(&self.node, &format!("/v1/contacts/{from}")).await["identifiers"].to_string();
+        let is_mistake = identifiers.contains('@') && !identifiers.contains(&person.email())
+            || self.is_anothers(person, &from).await
+            || !self.foreign(person, &from).await.is_empty();
         post(&self.node, &format!("/v1/contacts/{survivor}/merge"), json!({"from": from})).await;
         self.merges.push((survivor, from));
         if is_mistake {

@@ -39,7 +39,10 @@ export function Entry(props: RowProps) {
   const { row, model } = props;
   const options = useContext(EntryContext);
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
-  if (!("event" in row) || (row.kind === "line" && !isPlaceholder && !(options.onRedact && targetOf(row.event, canRedactFields()))))
+  if (
+    !("event" in row) ||
+    (row.kind === "line" && !isPlaceholder && !(options.onRedact && targetOf(row.event, canRedactFields())))
+  )
     return <TimelineRow {...props} />;
   const { event } = row;
   const { amendments, deliveries, channel } = viewOf(model).value;
