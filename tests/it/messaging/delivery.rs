@@ -63,6 +63,13 @@ async fn conversation(harness: &Harness, kind: Kind) -> (Phone, String) {
     (phone, session)
 }
 
+/// Waits until the provider has accepted a reply, whose receipts it holds back.
+async fn reply_with_late_receipts(harness: &Harness, kind: Kind, session: &str) {
+    harness.simulator.inject(kind, Fault::LateReceipts, 1);
+    let seq = harness.reply(session, "Later").await;
+    harness.event(session, |event| event["of"] == seq && event["outcome"] == "sent").await;
+}
+
 fn copies(phone: &Phone, text: &str) -> usize {
     phone.received().iter().filter(|message| message.text == text).count()
 }
@@ -94,9 +101,7 @@ async fn errors_in_receipts_are_retried_or_shown_as_the_channels_health() {
         assert_eq!(copies(&phone, "Again"), 1, "{kind:?}");
 
         harness.simulator.inject(kind, Fault::AccountErrorInReceipt, 1);
-        harness.simulator.inject(kind, Fault::LateReceipts, 1);
-        let seq = harness.reply(&session, "Never").await;
-        harness.event(&session, |event| event["of"] == seq && event["outcome"] == "sent").await;
+        reply_with_late_receipts(&harness, kind, &session).await;
         harness.simulator.release_receipts().await;
         let channel = until("the channel's error", || async {
             let list = harness.staff("GET", "/v1/channels").send().await.good();
@@ -122,4 +127,18 @@ async fn an_agent_cancels_a_waiting_message() {
     harness.reply(&session, "Right").await;
     harness.received(&phone, |message| message.text == "Right").await;
     assert_eq!(copies(&phone, "Wrong"), 0);
+}
+
+#[tokio::test]
+async fn a_colleague_gets_a_parked_chat_whose_reply_fails_after_its_agent_signed_out() {
+    let harness = Harness::builder(&[Kind::Twilio]).service_keys("wake_prefer_for = '1h'").start().await;
+    let (_, session) = conversation(&harness, Kind::Twilio).await;
+    let ann = harness.agent(&session).await;
+    harness.simulator.inject(Kind::Twilio, Fault::AccountErrorInReceipt, 1);
+    reply_with_late_receipts(&harness, Kind::Twilio, &session).await;
+    ann.ask("POST", &format!("/v1/sessions/{session}/park")).json(&json!({})).send().await.good();
+    assert!(ann.ask("POST", "/v1/sign-out").send().await.status < 300);
+    let ben = harness.ready_agent("ben").await;
+    harness.simulator.release_receipts().await;
+    harness.accept(&ben, &session).await;
 }

@@ -33,7 +33,7 @@ const en = {
   "event.parkedToClose": "Parked; closes on {due}",
   "event.unparked": "Resumed",
   "event.unparked.message": "No longer parked: the customer wrote",
-  "event.unparked.due": "No longer parked: the due time was reached",
+  "event.unparked.due": "No longer parked: it is due, or a reply failed",
   "event.tags": "Tags: {changes}",
   "event.contactTags": "Contact tags: {changes}",
   "event.followedUp": "Followed up in a later conversation",

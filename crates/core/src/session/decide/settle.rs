@@ -142,7 +142,7 @@ impl Session {
     /// The flow's next command, if it has one.
     pub(super) fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if self.paused().is_some() {
-            return self.wake_move().map(Next::Wake);
+            return self.wake_move(rules).map(Next::Wake);
         }
         if let Some(position) = self.flow_position(rules) {
             let closing = || {

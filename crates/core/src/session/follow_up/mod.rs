@@ -171,6 +171,11 @@ impl Session {
         *verdict == Some(Verdict::Unanswered) && (!exchange.has_reply || exchange.is_on_hold)
     }
 
+    /// Whether a reply could not be delivered. Automatic messages do not count.
+    pub(super) fn has_failed_reply(&self) -> bool {
+        self.follow_up.has_email_failed || !self.follow_up.failed.is_empty()
+    }
+
     /// The verdict if `by` closes the chat now.
     pub(super) fn verdict(&self, by: &Actor, why: CloseWhy, service: &Service) -> Verdict {
         let exchange = &self.follow_up.exchange;
@@ -244,8 +249,7 @@ impl Session {
             Verdict::Answered => {
                 // Without an address, the reply to a left message can only wait in the widget.
                 let is_unseen = state.has_unseen_reply && (state.has_vanished || self.may_email_customer());
-                let has_failed = state.has_email_failed || !state.failed.is_empty();
-                (is_unseen || has_failed).then_some(FollowUpReason::Undelivered)
+                (is_unseen || self.has_failed_reply()).then_some(FollowUpReason::Undelivered)
             }
         }
     }

@@ -40,6 +40,7 @@ impl Session {
             unread: false,
             alert_until: None,
         }));
+        self.park.has_failure = false;
         self.line.waiting = false;
         self.line.prefer = None;
         self.line.changed = event.seq;

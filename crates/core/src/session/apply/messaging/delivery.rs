@@ -190,6 +190,7 @@ impl Session {
             self.messaging.delivery.undelivered.retain(|known| known.name != name);
             self.messaging.delivery.undelivered.push(Undelivered { name, recorded: event.seq });
         }
+        self.park.has_failure |= self.is_parked() && matches!(kind, TargetKind::Channel | TargetKind::Email);
         let parked = self.park.current.as_mut().filter(|parking| parking.stage == ParkStage::Parked);
         if let Some(parking) = parked.filter(|parking| kind == TargetKind::Channel && !parking.unread) {
             // The workbin row is replaced, because its key is never reused.

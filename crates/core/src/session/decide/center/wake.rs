@@ -1,7 +1,7 @@
 //! Wakes a parked conversation, alerts its agent, and sends it back to its flow or queue.
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::event::{Actor, CloseWhy, EventKind, OnDue, UnparkWhy, Unparked};
+use crate::session::event::{Actor, CloseWhy, EventKind, FOLLOW_UP_LEVEL, OnDue, UnparkWhy, Unparked};
 use crate::session::{Decision, DecisionContext, Draft, ParkStage, Parking, Session};
 use crate::types::routing::Preference;
 use crate::types::{AgentId, Audience, Seq, Time};
@@ -9,22 +9,33 @@ use crate::types::{AgentId, Audience, Seq, Time};
 /// What must follow from the state of a parked or woken conversation.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::session::decide) enum WakeMove {
-    /// Staff have it again.
+    /// Staff have it again, or a failed reply makes it due.
     Unpark(UnparkWhy),
     /// It has woken without an alert.
     Route,
 }
 
 impl Session {
-    pub(in crate::session::decide) fn wake_move(&self) -> Option<WakeMove> {
+    pub(in crate::session::decide) fn wake_move(&self, rules: &DecisionContext<'_>) -> Option<WakeMove> {
         let parking = self.paused()?;
         if parking.stage == ParkStage::Woken {
             parking.alert_until.is_none().then_some(WakeMove::Route)
         } else if self.line.work.is_some() {
             Some(WakeMove::Unpark(UnparkWhy::Pull))
+        } else if self.line.waiting || self.served_but(None) {
+            Some(WakeMove::Unpark(UnparkWhy::Staff))
         } else {
-            (self.line.waiting || self.served_but(None)).then_some(WakeMove::Unpark(UnparkWhy::Staff))
+            self.is_due_by_failure(rules).then_some(WakeMove::Unpark(UnparkWhy::Due))
         }
+    }
+
+    /// Whether a reply failed while it was in a personal workbin. Colleagues do not see that workbin, and its
+    /// agent may sign out at any time, so a mark there is not enough.
+    fn is_due_by_failure(&self, rules: &DecisionContext<'_>) -> bool {
+        self.park.has_failure
+            && self.has_failed_reply()
+            && self.paused().and_then(Parking::agent).is_some()
+            && rules.has_level(FOLLOW_UP_LEVEL)
     }
 
     /// When it is due, or when its alert ends. No other deadline of the chat runs until then.
@@ -124,7 +135,9 @@ impl DecisionBuilder<'_> {
 
     fn route_woken(&mut self) {
         let by_customer = self.state.paused().is_some_and(|parking| parking.unread);
-        if self.enter_wake_step(if by_customer { "message" } else { "due" }) {
+        // The flow would take it for the due time, and remind a customer who never got the reply.
+        let needs_agent = self.state.is_due_by_failure(self.rules);
+        if !needs_agent && self.enter_wake_step(if by_customer { "message" } else { "due" }) {
             return;
         }
         // The first time, a service that takes messages sends the notice with the deferral.

@@ -16,6 +16,9 @@ pub(crate) struct ParkState {
     /// The customer has written, but only choices and an email address.
     #[store(110)]
     pub(crate) lacks_message: bool,
+    /// A delivery to the customer failed during the latest parking.
+    #[store(111)]
+    pub(crate) has_failure: bool,
 }
 
 /// A conversation that is parked, or that has woken and has no agent yet.

@@ -177,6 +177,28 @@ fn a_failure_marks_a_parked_conversation_as_unread_without_waking_it() {
 }
 
 #[test]
+fn at_level_4_each_failed_reply_wakes_a_conversation_in_a_personal_workbin_once() {
+    let mut play = on_channel();
+    play.center.level = 4;
+    for is_in_receipt in [false, true] {
+        let seq = say(&mut play, "bye");
+        play.ask(play.by("eve"), Act::Park(Park::default()));
+        play.script("+1s journals answer");
+        assert!(play.session.is_parked(), "the agent has seen the earlier failure");
+        if is_in_receipt {
+            record(&mut play, seq, DeliveryOutcome::Sent);
+            receipt(&mut play, ReceiptStatus::Failed, Ok(seq));
+        } else {
+            record(&mut play, seq, DeliveryOutcome::Failed);
+        }
+        assert_eq!((play.session.paused(), play.session.queue()), (None, Some("support")));
+        assert!(play.session.next_send().is_none(), "the customer gets no notice");
+        assert_restorable(&play);
+        play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer");
+    }
+}
+
+#[test]
 fn stopped_waits_briefly_for_a_receipt_that_may_report_a_failure() {
     let keys = "'twilio'\naccount_sid = 'AC1'\nauth_token = 't'\nfrom = '+15550100123'";
     let tables = TABLES.replace("\"telegram\"", keys).replace("token = \"1:key\"", "");
