@@ -64,8 +64,9 @@ impl<'a> Simulation<'a> {
         if let Some(answer) = self.session_input(chat, &Input::Agent(reserved)) {
             self.agent_input(agent, &AgentInput::Told { reservation, answer });
         }
-        // Missed offers would make an agent not ready in a queue that limits them.
-        if self.random.chance(MISSED) && settings.missed_max == 0 {
+        // Consecutive missed offers would make the agent not ready.
+        let may_miss = settings.missed_max == 0 && self.agents[agent].day.saved().missed == 0;
+        if self.random.chance(MISSED) && may_miss {
             return;
         }
         let reaction = self.random.delay(6.5 * self.agents[agent].habits.pace, 0.55);

@@ -61,7 +61,8 @@ export default {
   "queue.skill_weight":
     "Die Leerlaufzeit, die beim Vergleich von Agenten einer Skill-Stufe entspricht. Bei 0 zählt nur der längste Leerlauf.",
   "queue.cooldown": "Zeit ohne Angebote, nachdem ein Agent ein Gespräch dieser Warteschlange abgeschlossen hat.",
-  "queue.missed_max": "Nach so vielen verpassten Angeboten in Folge wird ein Agent auf „nicht bereit“ gesetzt. 0 bedeutet nie.",
+  "queue.missed_max":
+    "Nach so vielen verpassten Angeboten in Folge wird ein Agent auf „nicht bereit“ gesetzt. Bei 0 gilt `routing.missed_max`.",
   "queue.pull": "Ob Agenten wartende Gespräche selbst auswählen dürfen. Supervisoren dürfen es immer.",
   "queue.service_level": "Berichte zählen ein Gespräch zum Servicelevel, wenn es innerhalb dieser Zeit angenommen wird.",
   "queue.service_level_target": "Unter diesem Servicelevel in Prozent heben Berichte die Warteschlange hervor.",
@@ -225,6 +226,8 @@ export default {
   "contacts.phone_region": "Das Land nationaler Telefonnummern, etwa `DE`. Ohne Angabe zählen nur Nummern mit `+`.",
   "contacts.ignore": "Platzhalter, die nie jemanden identifizieren, etwa `none@example.com`.",
   "routing.priority_aging": "Die Wartezeit, die einem Prioritätspunkt entspricht. Standardmäßig gilt die Priorität strikt.",
+  "routing.missed_max":
+    "Nach so vielen verpassten Angeboten in Folge wird ein Agent auf „nicht bereit“ gesetzt, sofern die Warteschlange keine eigene Grenze hat. 0 bedeutet nie.",
   "routing.balance_load":
     "Angebote gehen an den Agenten mit dem geringsten Anteil belegter Kapazität. Bei gleichem Anteil entscheiden Leerlauf und Skill-Stufen.",
   "workbin.unit": "Die Einheit, deren Agenten hier Gespräche parken und fortsetzen dürfen.",

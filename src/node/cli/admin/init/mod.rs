@@ -178,9 +178,11 @@ key_sha256 = "{key_hash}"
 roles = ["admin"]
 units = ["main"]
 
-# Offers go to the agent with the lowest share of capacity in use.
 [routing]
+# Offers go to the agent with the lowest share of capacity in use.
 balance_load = true
+# An agent who misses this many offers in a row becomes unavailable.
+missed_max = 3
 
 # For every service that does not set these keys: take a message when nobody can reply, keep the opening
 # hours and the greeting with a flow, and ask for a rating. To email replies, add [mail] and [messaging].

@@ -7,7 +7,7 @@ pub mod skill;
 pub mod workbin;
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Duration, Flag, HOUR, SECOND};
+use crate::center::reader::formats::{Duration, Flag, HOUR, Integer, SECOND};
 
 /// `[routing]`: rules for all queues. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -20,4 +20,8 @@ pub struct Routing {
     /// then decide between equal shares.
     #[key(Flag)]
     pub balance_load: bool,
+    /// Consecutive missed offers after which an agent is set to not ready, for queues without their own
+    /// `missed_max`. 0 means never.
+    #[key(Integer(0..=100))]
+    pub missed_max: u32,
 }

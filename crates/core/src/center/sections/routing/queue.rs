@@ -50,7 +50,8 @@ pub struct Queue {
     /// Time without offers after an agent concludes a conversation of this queue.
     #[key(Duration(0..=HOUR))]
     pub cooldown: u64,
-    /// Consecutive missed offers after which an agent is set to not ready. 0 means never.
+    /// Consecutive missed offers after which an agent is set to not ready. With 0, `routing.missed_max`
+    /// applies.
     #[key(Integer(0..=100))]
     pub missed_max: u32,
     /// Whether agents may pick waiting conversations themselves. Supervisors always may.
