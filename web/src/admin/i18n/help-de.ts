@@ -145,6 +145,7 @@ export default {
   "texts.survey": "Die Frage nach 1 bis 5 Sternen.",
   "texts.survey_comment": "Die Frage nach einem Kommentar.",
   "texts.survey_thanks": "Wird am Ende der Umfrage gesendet.",
+  "texts.file_unavailable": "Ersetzt den Standardtext für abgelehnte Dateien, wenn der Abruf beim Anbieter fehlschlägt.",
   "texts.file_rejected": "Wird auf einem Messaging-Kanal gesendet, wenn eine Datei des Kunden abgelehnt wird.",
   "texts.blocked": "Wird an einen gesperrten Besucher gesendet, bevor der Chat endet.",
   "texts.resume_subject": "Der Betreff einer Fortsetzungs-E-Mail.",

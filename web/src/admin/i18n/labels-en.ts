@@ -67,6 +67,7 @@ export default {
   file_rejected: "File rejected",
   file_too_large: "File too large",
   file_too_many: "Too many files",
+  file_unavailable: "File not received",
   files: "Files",
   first_reply: "First reply within",
   flow: "Flow",

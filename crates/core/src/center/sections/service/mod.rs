@@ -193,6 +193,7 @@ impl Service {
             ServiceText::FileRejected => Some(&self.texts.file_rejected),
             ServiceText::FileTooLarge => Some(&self.texts.file_too_large),
             ServiceText::FileTooMany => Some(&self.texts.file_too_many),
+            ServiceText::FileUnavailable => Some(&self.texts.file_unavailable),
             ServiceText::Blocked => Some(&self.texts.blocked),
             ServiceText::ClosedReply => Some(&self.texts.closed_reply),
             ServiceText::NextOpening => Some(&self.texts.next_opening),

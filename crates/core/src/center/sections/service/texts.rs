@@ -78,6 +78,12 @@ pub struct Texts {
     /// Sent instead of the default `file_rejected` if there are too many files. Their limit follows it.
     #[key(message(), default = "We could not accept your file. Maximum number of files per conversation:")]
     pub file_too_many: Label,
+    /// Sent instead of the default `file_rejected` if the file could not be downloaded from the provider.
+    #[key(
+        message(),
+        default = "We did not receive your file because of a technical problem. Please send it again."
+    )]
+    pub file_unavailable: Label,
     /// Sent to a blocked web visitor before the chat is closed.
     #[key(message(), default = "Chat is not available. Please contact us in another way.")]
     pub blocked: Label,
@@ -163,6 +169,8 @@ pub enum ServiceText {
     FileTooLarge,
     /// `texts.file_too_many`
     FileTooMany,
+    /// `texts.file_unavailable`
+    FileUnavailable,
     /// `texts.blocked`
     Blocked,
     /// `texts.closed_reply`
@@ -207,6 +215,7 @@ impl ServiceText {
             Self::FileRejected => "texts.file_rejected",
             Self::FileTooLarge => "texts.file_too_large",
             Self::FileTooMany => "texts.file_too_many",
+            Self::FileUnavailable => "texts.file_unavailable",
             Self::Blocked => "texts.blocked",
             Self::ClosedReply => "texts.closed_reply",
             Self::NextOpening => "texts.next_opening",

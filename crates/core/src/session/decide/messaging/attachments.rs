@@ -103,19 +103,21 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Names the limit that a file exceeded, unless the service has only its own general text.
+    /// Names the cause, such as the limit that a file exceeded, unless the service has only its own general text.
     fn explain_rejection(&mut self, why: AttachmentFailure, largest: Option<u64>) {
         let service = self.rules.service;
         let count = Files::or_default(service.files.as_ref(), true).count;
         let is_full =
             why == AttachmentFailure::NotAllowed && count > 0 && self.state.files_sent().count >= count;
-        let limit = match largest {
-            Some(bytes) => Some((ServiceText::FileTooLarge, write_size(bytes))),
-            None => is_full.then(|| (ServiceText::FileTooMany, count.to_string())),
+        let cause = match largest {
+            Some(bytes) => Some((ServiceText::FileTooLarge, Some(write_size(bytes)))),
+            None if why == AttachmentFailure::Unavailable => Some((ServiceText::FileUnavailable, None)),
+            None => is_full.then(|| (ServiceText::FileTooMany, Some(count.to_string()))),
         };
         let has_own_text = service.is_customized(ServiceText::FileRejected);
-        let text = match limit.filter(|(which, _)| !has_own_text || service.is_customized(*which)) {
-            Some((which, limit)) => format!("{} {limit}", self.service_text(which)),
+        let text = match cause.filter(|(which, _)| !has_own_text || service.is_customized(*which)) {
+            Some((which, None)) => self.service_text(which),
+            Some((which, Some(limit))) => format!("{} {limit}", self.service_text(which)),
             None => self.service_text(ServiceText::FileRejected),
         };
         self.say(&text);

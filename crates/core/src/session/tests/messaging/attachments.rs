@@ -37,6 +37,10 @@ fn stored(attachment: Seq, mime: &str) -> Act {
     Act::AttachmentStored(Box::new(AttachmentStored { attachment, file, name, bytes: 10, mime }))
 }
 
+fn unavailable(attachment: Seq) -> Act {
+    Act::AttachmentFailed(AttachmentFailed { attachment, why: AttachmentFailure::Unavailable, largest: None })
+}
+
 fn downloads(play: &Play) -> Vec<Seq> {
     let effects = play.session.effects().into_iter();
     effects
@@ -83,8 +87,7 @@ fn only_the_first_result_of_the_system_counts() {
     play.ask(Actor::System, stored(seqs[0], "image/jpeg"));
     let last = play.session.seq();
     play.ask(Actor::System, stored(seqs[0], "image/png"));
-    let failed = AttachmentFailed { attachment: seqs[0], why: AttachmentFailure::Unavailable, largest: None };
-    play.ask(Actor::System, Act::AttachmentFailed(failed));
+    play.ask(Actor::System, unavailable(seqs[0]));
     assert_eq!((play.session.seq(), play.session.files_sent().count), (last, 1));
 }
 
@@ -105,6 +108,19 @@ fn the_file_rules_apply_and_an_album_gets_one_notice() {
     assert_eq!(rejection_notices(&play), 2);
     let said = |event: &EventKind| matches!(event, EventKind::Message { text, .. } if text.ends_with("conversation: 1"));
     assert!(play.events.iter().any(|event| said(&event.what)), "the last notice names the limit");
+}
+
+#[test]
+fn a_failed_download_asks_for_the_file_again_unless_the_service_has_its_own_text() {
+    for own in [None, Some("Please call us.")] {
+        let (mut play, seqs) = with_pending(1);
+        if let Some(own) = own {
+            play.service.texts.file_rejected = own.into();
+        }
+        play.ask(Actor::System, unavailable(seqs[0]));
+        let transcript = play.transcript();
+        assert!(transcript.contains(own.unwrap_or("Please send it again.")), "{transcript}");
+    }
 }
 
 #[test]
