@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use futures_util::future::try_join_all;
-use holdfast_channels::ErrorClass;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -14,7 +13,7 @@ use crate::edge::policy::{Caller, Permission};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
-use crate::outbound::channels::{Activity, Channels, Topic, is_expiring};
+use crate::outbound::channels::{Channels, Fault, LatestActivity, Topic, is_expiring};
 use crate::types::Time;
 
 pub(in crate::edge) fn routes() -> Routes {
@@ -51,7 +50,7 @@ struct ChannelStatus {
     /// When a webhook request was last rejected for its signature.
     #[schema(required)]
     last_bad_signature_at: Option<Moment>,
-    /// The latest failed send, or why the channel is `disconnected`.
+    /// The error that causes the status, or else the latest failed send.
     #[schema(required)]
     last_error: Option<ChannelError>,
     /// The URL to enter at the provider; for admins.
@@ -73,8 +72,8 @@ struct ChannelTemplateSummary {
 }
 
 /// The health of a channel. It is `failing` or `credentials_rejected` from such an error until the next
-/// accepted message, `secrets_unreadable` if the responding node cannot read its secret files, and
-/// `disconnected` if that node has no SMPP bind.
+/// accepted message, or the next delivered one if a receipt reported the error. It is `secrets_unreadable` if the
+/// responding node cannot read its secret files, and `disconnected` if that node has no SMPP bind.
 #[derive(Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum ChannelHealth {
@@ -112,7 +111,7 @@ async fn list_channels(shared: SharedState, caller: Caller) -> Result<Json<Chann
     };
     let visible: BTreeMap<_, _> =
         center.configured_channels().filter(|(_, channel)| is_visible(channel)).collect();
-    let reads: Vec<_> = visible.keys().map(|name| channels.activity(name)).collect();
+    let reads: Vec<_> = visible.keys().map(|name| channels.latest_activity(name)).collect();
     let activities = try_join_all(reads).await.map_err(|_| Code::Unknown)?;
     let statuses = visible.into_iter().zip(activities).map(|((name, channel), activity)| ChannelStatus {
         webhook_url: rights
@@ -138,13 +137,9 @@ fn webhook_url(channels: &Channels, center: &Center, name: &str) -> Option<Strin
     Some(account.adapter.setup(&channels.context(&account)).webhook_url)
 }
 
-fn status(
-    name: &str,
-    channel: &Channel,
-    health: ChannelHealth,
-    latest: &BTreeMap<Topic, Activity>,
-) -> ChannelStatus {
-    let at = |topic| latest.get(&topic).map(|activity| Moment(Time(activity.at)));
+fn status(name: &str, channel: &Channel, health: ChannelHealth, latest: &LatestActivity) -> ChannelStatus {
+    let at = |topic| latest.get(topic).map(|activity| Moment(Time(activity.at)));
+    let error = latest.fault().map(|(_, error)| error).or_else(|| latest.get(Topic::Failed));
     let templates = channel.templates.iter().map(|(key, template)| ChannelTemplateSummary {
         key: key.clone(),
         language: template.language.clone(),
@@ -162,7 +157,7 @@ fn status(
         last_received_at: at(Topic::Received),
         last_sent_at: at(Topic::Sent),
         last_bad_signature_at: at(Topic::BadSignature),
-        last_error: latest.get(&Topic::Failed).cloned().map(|error| ChannelError {
+        last_error: error.cloned().map(|error| ChannelError {
             at: Moment(Time(error.at)),
             class: error.class,
             detail: error.text,
@@ -172,20 +167,12 @@ fn status(
     }
 }
 
-fn health(center: &Center, name: &str, latest: &BTreeMap<Topic, Activity>, now: Time) -> ChannelHealth {
+fn health(center: &Center, name: &str, latest: &LatestActivity, now: Time) -> ChannelHealth {
     let Some(channel) = center.channels.get(name) else { return ChannelHealth::SecretsUnreadable };
-    let sent_at = latest.get(&Topic::Sent).map_or(0, |sent| sent.at);
-    let error = latest.get(&Topic::Failed).filter(|error| error.at > sent_at);
-    let is_any = |classes: [ErrorClass; 2]| {
-        error.is_some_and(|error| classes.iter().any(|class| class.name() == error.class))
-    };
-    if is_any([ErrorClass::AuthExpired, ErrorClass::ConfigError]) {
-        ChannelHealth::CredentialsRejected
-    } else if is_any([ErrorClass::Transient, ErrorClass::UnknownOutcome]) {
-        ChannelHealth::Failing
-    } else if is_expiring(channel, now) {
-        ChannelHealth::CredentialsExpiring
-    } else {
-        ChannelHealth::Ok
+    match latest.fault() {
+        Some((Fault::Credentials, _)) => ChannelHealth::CredentialsRejected,
+        Some((Fault::Outage, _)) => ChannelHealth::Failing,
+        None if is_expiring(channel, now) => ChannelHealth::CredentialsExpiring,
+        None => ChannelHealth::Ok,
     }
 }

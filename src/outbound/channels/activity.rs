@@ -3,15 +3,17 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Weak};
+use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_channels::Reason;
+use holdfast_channels::{ErrorClass, Reason};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use super::Channels;
 use crate::center::messaging::Channel;
 use crate::metrics;
+use crate::outbound::delivery::RECEIPT_ERROR_HOLD;
 use crate::runtime::Runtime;
 use crate::store::journal::record::index_partition;
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
@@ -38,6 +40,77 @@ pub enum Topic {
     Test,
 }
 
+/// The key of a row. A fault is an error of the whole channel. It has its own row, because the next error of a
+/// single recipient replaces [`Topic::Failed`].
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Key {
+    ResponseFault,
+    ReceiptFault,
+    /// A receipt reported a delivery.
+    Delivered,
+    #[serde(untagged)]
+    Topic(Topic),
+}
+
+impl Key {
+    /// Whether a later row with the key `success` ends this error.
+    const fn is_ended_by(self, success: Self) -> bool {
+        matches!(
+            (self, success),
+            (Self::ResponseFault | Self::Topic(Topic::Failed), Self::Topic(Topic::Sent))
+                | (Self::ReceiptFault, Self::Delivered)
+        )
+    }
+}
+
+/// How the provider reported an error.
+#[derive(Clone, Copy)]
+pub(super) enum ErrorSource {
+    Response,
+    Receipt,
+}
+
+/// What is wrong with a channel as a whole.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Fault {
+    Outage,
+    Credentials,
+}
+
+impl Fault {
+    fn of(error: &Activity) -> Option<Self> {
+        let is_any = |classes: [ErrorClass; 2]| classes.iter().any(|class| class.name() == error.class);
+        if is_any([ErrorClass::AuthExpired, ErrorClass::ConfigError]) {
+            Some(Self::Credentials)
+        } else {
+            is_any([ErrorClass::Transient, ErrorClass::UnknownOutcome]).then_some(Self::Outage)
+        }
+    }
+}
+
+/// The rows of one channel.
+pub(crate) struct LatestActivity(BTreeMap<Key, Activity>);
+
+impl LatestActivity {
+    pub(crate) fn get(&self, topic: Topic) -> Option<&Activity> {
+        self.0.get(&Key::Topic(topic))
+    }
+
+    /// The most serious fault that has not ended, with its error. Nodes of release 0.3.0 report theirs only as
+    /// [`Topic::Failed`].
+    pub(crate) fn fault(&self) -> Option<(Fault, &Activity)> {
+        let sent_at = self.get(Topic::Sent).map_or(0, |sent| sent.at);
+        let has_ended = |key: Key, error: &Activity| {
+            self.0.iter().any(|(other, success)| key.is_ended_by(*other) && success.at > error.at)
+                || Duration::from_millis(sent_at.saturating_sub(error.at)) >= RECEIPT_ERROR_HOLD
+        };
+        let open = self.0.iter().filter(|(key, error)| !has_ended(**key, error));
+        let faults = open.filter_map(|(_, error)| Some((Fault::of(error)?, error)));
+        faults.max_by_key(|(fault, error)| (*fault, error.at))
+    }
+}
+
 /// The latest occurrence of a topic.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -58,7 +131,7 @@ pub(super) struct ActivityLog {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
     /// When this node last wrote each row.
-    written: Mutex<HashMap<String, BTreeMap<Topic, Time>>>,
+    written: Mutex<HashMap<String, BTreeMap<Key, Time>>>,
 }
 
 impl ActivityLog {
@@ -67,49 +140,50 @@ impl ActivityLog {
     }
 
     pub(super) fn note(&self, channel: &str, topic: Topic) {
-        if self.is_due(channel, topic) {
-            self.write(channel, topic, Activity::default());
-        }
+        self.write_if_due(channel, Key::Topic(topic), Activity::default());
     }
 
-    pub(super) fn note_error(&self, channel: &str, reason: &Reason) {
-        if self.is_due(channel, Topic::Failed) {
-            let (class, text) = (reason.class.name().to_owned(), reason.to_string());
-            self.write(
-                channel,
-                Topic::Failed,
-                Activity { class, text, fix: reason.fix.clone(), ..Activity::default() },
-            );
+    pub(super) fn note_delivery(&self, channel: &str) {
+        self.write_if_due(channel, Key::Delivered, Activity::default());
+    }
+
+    pub(super) fn note_error(&self, channel: &str, reason: &Reason, source: ErrorSource) {
+        let (class, text) = (reason.class.name().to_owned(), reason.to_string());
+        let error = Activity { class, text, fix: reason.fix.clone(), ..Activity::default() };
+        if Fault::of(&error).is_some() {
+            let key = match source {
+                ErrorSource::Response => Key::ResponseFault,
+                ErrorSource::Receipt => Key::ReceiptFault,
+            };
+            self.write_if_due(channel, key, error.clone());
         }
+        self.write_if_due(channel, Key::Topic(Topic::Failed), error);
     }
 
     pub(super) fn note_test(&self, channel: &str, phrase: &str, session: SessionId) {
         let (text, session) = (phrase.trim().to_ascii_lowercase(), Some(session.to_string()));
-        self.write(channel, Topic::Test, Activity { text, session, ..Activity::default() });
+        self.write(channel, Key::Topic(Topic::Test), Activity { text, session, ..Activity::default() });
     }
 
-    fn is_due(&self, channel: &str, topic: Topic) -> bool {
+    fn write_if_due(&self, channel: &str, key: Key, activity: Activity) {
         let (now, mut written) = (self.runtime.now(), self.written.lock());
         let times = written.entry(channel.to_owned()).or_default();
-        if times.get(&topic).is_some_and(|last| now.0.abs_diff(last.0) < WRITE_INTERVAL) {
-            return false;
+        if times.get(&key).is_some_and(|last| now.0.abs_diff(last.0) < WRITE_INTERVAL) {
+            return;
         }
-        // The order of these two decides the channel's status, so a change between them is always written.
-        match topic {
-            Topic::Sent => times.remove(&Topic::Failed),
-            Topic::Failed => times.remove(&Topic::Sent),
-            Topic::Received | Topic::BadSignature | Topic::Test => None,
-        };
-        times.insert(topic, now);
-        true
+        // The order of errors and successes decides the status, so a change between them is always written.
+        times.retain(|other, _| !other.is_ended_by(key) && !key.is_ended_by(*other));
+        times.insert(key, now);
+        drop(written);
+        self.write(channel, key, activity);
     }
 
-    fn write(&self, channel: &str, topic: Topic, activity: Activity) {
+    fn write(&self, channel: &str, key: Key, activity: Activity) {
         let at = self.runtime.now().0;
         let put = Mutation::Put {
             table: Table::RecordIndex,
             partition: partition(channel),
-            clustering: serde_json::to_vec(&topic).unwrap_or_default().into(),
+            clustering: serde_json::to_vec(&key).unwrap_or_default().into(),
             value: serde_json::to_vec(&Activity { at, ..activity }).unwrap_or_default().into(),
             timestamp: i64::try_from(at).unwrap_or(i64::MAX),
         };
@@ -129,6 +203,16 @@ impl Channels {
     /// # Errors
     /// The store is unavailable.
     pub async fn activity(&self, channel: &str) -> Result<BTreeMap<Topic, Activity>, ReadError> {
+        let rows = self.latest_activity(channel).await?.0.into_iter();
+        let topics = rows.filter_map(|(key, activity)| match key {
+            Key::Topic(topic) => Some((topic, activity)),
+            Key::ResponseFault | Key::ReceiptFault | Key::Delivered => None,
+        });
+        Ok(topics.collect())
+    }
+
+    /// Like [`Self::activity`], with the rows that decide the channel's status.
+    pub(crate) async fn latest_activity(&self, channel: &str) -> Result<LatestActivity, ReadError> {
         let slice = Slice {
             table: Table::RecordIndex,
             partition: partition(channel),
@@ -142,7 +226,7 @@ impl Channels {
         let parsed = rows.filter_map(|row| {
             serde_json::from_slice(&row.clustering).ok().zip(serde_json::from_slice(&row.value).ok())
         });
-        Ok(parsed.collect())
+        Ok(LatestActivity(parsed.collect()))
     }
 }
 

@@ -6,7 +6,7 @@ use std::sync::Weak;
 use holdfast_channels as adapter;
 use holdfast_channels::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
 
-use super::activity::{Topic, is_test_phrase};
+use super::activity::{ErrorSource, Topic, is_test_phrase};
 use super::send::{delivery_reason, outcome};
 use super::{Account, Channels, attachments, profiles};
 use crate::metrics;
@@ -14,7 +14,7 @@ use crate::outbound::delivery::observe_receipt;
 use crate::session::content::Answer;
 use crate::session::event::ReceiptStatus;
 use crate::shard::api::RequestError;
-use crate::shard::api::messaging::delivery::AMBIGUOUS_ATTEMPTS;
+use crate::shard::api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS, Sent};
 use crate::shard::api::messaging::inbound::{
     Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
@@ -41,6 +41,9 @@ impl Channels {
             return Ok(());
         };
         let is_message = matches!(event.kind, InboundKind::Message(_) | InboundKind::Choice { .. });
+        // A read receipt may concern a message that was delivered long ago.
+        let is_delivery =
+            matches!(&event.kind, InboundKind::Receipt(it) if it.status == ReceiptStatus::Delivered);
         let test_phrase = match &event.kind {
             InboundKind::Message(message) if is_test_phrase(&message.text) => Some(message.text.clone()),
             _ => None,
@@ -48,11 +51,11 @@ impl Channels {
         let address = failure.as_ref().and_then(|_| event.addresses.first().cloned());
         let acknowledged = self.router.receive(&account.name, event).await?;
         if let (Some(reason), Acknowledged::Stored(_)) = (failure, acknowledged) {
-            self.note_failure(account, address.as_deref(), &reason).await;
-            if let Some(outbound) = self.outbound.get().and_then(Weak::upgrade) {
-                let outcome = outcome(reason.into(), false);
-                observe_receipt(&outbound, &self.router.center(), &account.name, &outcome);
-            }
+            self.note_failure(account, address.as_deref(), &reason, ErrorSource::Receipt).await;
+            self.report_receipt(account, &outcome(reason.into(), false));
+        } else if is_delivery && !matches!(acknowledged, Acknowledged::Duplicate(_)) {
+            self.activity.note_delivery(&account.name);
+            self.report_receipt(account, &delivery::Outcome::Sent(Sent::default()));
         }
         if let (true, Acknowledged::Stored(Some(session))) = (is_message, acknowledged) {
             self.activity.note(&account.name, Topic::Received);
@@ -60,6 +63,12 @@ impl Channels {
             test_phrase.iter().for_each(|phrase| self.activity.note_test(&account.name, phrase, session));
         }
         Ok(())
+    }
+
+    fn report_receipt(&self, account: &Account, outcome: &delivery::Outcome) {
+        if let Some(outbound) = self.outbound.get().and_then(Weak::upgrade) {
+            observe_receipt(&outbound, &self.router.center(), &account.name, outcome);
+        }
     }
 
     /// Fetches content whose URL expires within seconds.

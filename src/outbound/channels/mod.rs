@@ -36,6 +36,7 @@ use tokio::sync::Semaphore;
 pub use self::account::Account;
 use self::activity::ActivityLog;
 pub use self::activity::{Activity, Topic, is_expiring, is_test_phrase};
+pub(crate) use self::activity::{Fault, LatestActivity};
 pub(super) use self::attachments::spawn_download;
 pub use self::attachments::{FileHost, ImportError, IncomingFile};
 pub use self::incoming::has_our_correlation;

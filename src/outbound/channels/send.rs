@@ -4,7 +4,7 @@ use holdfast_channels as adapter;
 use holdfast_channels::{Delivery, ErrorClass, Job, PartBody, render, sms};
 use holdfast_smpp::Segment;
 
-use super::activity::Topic;
+use super::activity::{ErrorSource, Topic};
 use super::outgoing::conversation_info;
 use super::{Account, Channels, JobError, NoAccount, adapters, smpp};
 use crate::metrics;
@@ -44,7 +44,7 @@ impl Channels {
             Ok(_) => JobError::unexpected(),
             Err(error) => error,
         };
-        self.note_failure(&account, Some(&message.address), &error.reason).await;
+        self.note_failure(&account, Some(&message.address), &error.reason, ErrorSource::Response).await;
         outcome(error, is_template)
     }
 
@@ -55,8 +55,9 @@ impl Channels {
         account: &Account,
         address: Option<&str>,
         reason: &adapter::Reason,
+        source: ErrorSource,
     ) {
-        self.activity.note_error(&account.name, reason);
+        self.activity.note_error(&account.name, reason, source);
         if let Some(address) = address.filter(|_| reason.class == ErrorClass::OptedOut) {
             // If this write is lost, the provider rejects the next message too.
             let _ = self.router.set_opted_out(&account.name, address, true).await;

@@ -5,6 +5,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
+use super::RECEIPT_ERROR_HOLD;
 use super::token_bucket::TokenBucket;
 use crate::metrics;
 use crate::outbound::circuit_breaker::{COOLDOWN, CircuitBreaker};
@@ -33,6 +34,8 @@ struct Health {
     /// Whether `holdfast_delivery_failing` is raised for it.
     is_failing: bool,
     next_warning: Duration,
+    /// When a receipt last reported a failure of the destination, unless a delivery has followed.
+    receipt_failed_at: Option<Duration>,
 }
 
 impl Destination {
@@ -63,32 +66,32 @@ impl Destination {
 
     /// Updates the circuit breaker, the metrics, the log and the health with the outcome of a request.
     pub(super) fn observe(&self, outcome: &Outcome, now: Duration, log: &HealthLog) {
-        match outcome {
-            Outcome::Sent(_) | Outcome::Gone => self.on_success(log),
-            Outcome::Retry { cause, .. } if cause.reason != DeliveryReason::RateLimited => {
-                self.on_failure(cause.reason, cause.code.as_deref(), now, log);
-            }
-            Outcome::Ambiguous { cause, .. } => {
-                self.on_failure(cause.reason, cause.code.as_deref(), now, log)
-            }
-            Outcome::Unknown => self.on_failure(DeliveryReason::Timeout, None, now, log),
-            Outcome::Failed(cause) if cause.reason == DeliveryReason::Credentials => {
-                self.on_failure(cause.reason, cause.code.as_deref(), now, log);
-            }
-            // These say nothing about the destination as a whole.
-            Outcome::Retry { .. }
-            | Outcome::Failed(_)
-            | Outcome::Deferred { .. }
-            | Outcome::Skipped(_)
-            | Outcome::NoMoreParts => {}
+        if matches!(outcome, Outcome::Sent(_) | Outcome::Gone) {
+            self.on_success(now, log);
+        } else if let Some((reason, code)) = failure(outcome) {
+            self.on_failure(reason, code, now, log);
         }
     }
 
-    fn on_success(&self, log: &HealthLog) {
-        let (kind, name) = Kind::of_target(self.kind, &self.name);
-        log.record(kind, name, Ok(()));
+    /// The same for a receipt, in which `Sent` means delivered.
+    pub(super) fn observe_receipt(&self, outcome: &Outcome, now: Duration, log: &HealthLog) {
+        if let Some((reason, code)) = failure(outcome) {
+            self.health.lock().receipt_failed_at = Some(now);
+            self.on_failure(reason, code, now, log);
+        } else if matches!(outcome, Outcome::Sent(_)) && self.health.lock().receipt_failed_at.take().is_some()
+        {
+            self.on_success(now, log);
+        }
+    }
+
+    fn on_success(&self, now: Duration, log: &HealthLog) {
         self.breaker.record_success();
         let mut health = self.health.lock();
+        if health.receipt_failed_at.is_some_and(|at| now < at + RECEIPT_ERROR_HOLD) {
+            return;
+        }
+        let (kind, name) = Kind::of_target(self.kind, &self.name);
+        log.record(kind, name, Ok(()));
         if std::mem::take(&mut health.is_failing) {
             self.set_failing("circuit_open", 0);
             self.set_failing("credentials_rejected", 0);
@@ -123,4 +126,20 @@ impl Destination {
     fn set_failing(&self, reason: &str, value: i64) {
         metrics::messaging().failing.with_label_values(&[self.kind.label(), &self.name, reason]).set(value);
     }
+}
+
+/// The reason and code of an outcome that is a failure of the destination as a whole.
+fn failure(outcome: &Outcome) -> Option<(DeliveryReason, Option<&str>)> {
+    let cause = match outcome {
+        Outcome::Retry { cause, .. } => (cause.reason != DeliveryReason::RateLimited).then_some(cause),
+        Outcome::Failed(cause) => (cause.reason == DeliveryReason::Credentials).then_some(cause),
+        Outcome::Ambiguous { cause, .. } => Some(cause),
+        Outcome::Unknown => return Some((DeliveryReason::Timeout, None)),
+        Outcome::Sent(_)
+        | Outcome::Gone
+        | Outcome::Deferred { .. }
+        | Outcome::Skipped(_)
+        | Outcome::NoMoreParts => None,
+    };
+    cause.map(|cause| (cause.reason, cause.code.as_deref()))
 }

@@ -21,6 +21,9 @@ use crate::shard::api::messaging::delivery::{Attempt, Deferral, Outcome, Payload
 const CONCURRENCY: usize = 256;
 /// How long an attempt waits for a token, and then for a permit. Meanwhile its session stays in memory.
 const WAIT_MAX: Duration = Duration::from_secs(1);
+/// For this long after an error in a receipt, only a delivery shows that a channel works, because the provider
+/// also accepted the failed message. Later an accepted message suffices, since some routes report no deliveries.
+pub(super) const RECEIPT_ERROR_HOLD: Duration = Duration::from_secs(3_600);
 
 /// The state of the configured destinations on this node.
 #[derive(Default)]
@@ -75,9 +78,13 @@ pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
     outcome
 }
 
-/// Counts an error in a channel's receipt like one in a response.
+/// Updates a channel's health with the delivery or the error that a receipt reports.
 pub(super) fn observe_receipt(shared: &Shared, center: &Center, name: &str, outcome: &Outcome) {
-    shared.deliveries.get(TargetKind::Channel, name, center).observe(outcome, shared.clock(), &shared.health);
+    shared.deliveries.get(TargetKind::Channel, name, center).observe_receipt(
+        outcome,
+        shared.clock(),
+        &shared.health,
+    );
 }
 
 /// Sends a typing indicator, unless it would have to wait or could delay a message.

@@ -142,3 +142,31 @@ async fn a_colleague_gets_a_parked_chat_whose_reply_fails_after_its_agent_signed
     harness.simulator.release_receipts().await;
     harness.accept(&ben, &session).await;
 }
+
+#[tokio::test]
+async fn after_an_error_in_a_receipt_only_a_delivery_restores_the_status() {
+    let kind = Kind::Twilio;
+    let harness = Harness::start(&[kind]).await;
+    let (_, session) = conversation(&harness, kind).await;
+    harness.event(&session, |event| event["status"] == "delivered").await;
+    let statuses = || async {
+        let channels = harness.staff("GET", "/v1/channels").send().await.good();
+        let all = harness.staff("GET", "/v1/admin/integrations").send().await.good();
+        let integration = all["integrations"].as_array().unwrap().iter().find(|it| it["kind"] == "channel");
+        [channels["channels"][0]["status"].clone(), integration.unwrap()["status"].clone()]
+    };
+    let failing = ["credentials_rejected", "failing"];
+    harness.simulator.inject(kind, Fault::AccountErrorInReceipt, 1);
+    reply_with_late_receipts(&harness, kind, &session).await;
+    harness.simulator.release_receipts().await;
+    until("the error", || async { (statuses().await == failing).then_some(()) }).await;
+
+    reply_with_late_receipts(&harness, kind, &session).await;
+    assert_eq!(statuses().await, failing, "after an accepted message");
+    harness.simulator.inject(kind, Fault::Undeliverable, 1);
+    harness.reply(&session, "Lost").await;
+    harness.event(&session, |event| event["reason"] == "unreachable").await;
+    assert_eq!(statuses().await, failing, "after the error of one recipient");
+    harness.simulator.release_receipts().await;
+    until("the recovery", || async { (statuses().await == ["ok", "ok"]).then_some(()) }).await;
+}
