@@ -1,5 +1,5 @@
 //! An amendment of a record is stopped after each of its writes. A successor then amends or erases the record,
-//! and the evicted owner's remaining writes arrive last.
+//! and the evicted owner's remaining writes arrive last. A seeded test interrupts several owners in a row.
 
 use std::pin::pin;
 
@@ -12,6 +12,7 @@ use crate::shard::api::messaging::inbound::{Acknowledged, InboundKind};
 use crate::shard::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
 use crate::shard::tests::life::{accepted, auditor, live};
 use crate::store::rows::doubles::Fault;
+use crate::store::rows::embedded::tests::disk::Dice;
 use crate::types::{JournalId, SessionId};
 
 async fn edit(owner: &Owner) -> Acknowledged {
@@ -79,4 +80,63 @@ fn an_evicted_owners_amendment_does_not_survive_an_erasure() {
         assert_eq!(new.store.find(CANARY).await, []);
         assert_eq!(new.eraser.remnants(JournalId::Session(id)).await, Ok(Vec::new()));
     });
+}
+
+async fn numbered_edit(owner: &Owner, number: usize) -> Acknowledged {
+    let edit =
+        InboundKind::Edit { target: "in-1".into(), text: format!("{CANARY} {number}"), revision: None };
+    receive(&*owner.node.router, 1, &format!("edit-{number}"), edit).await
+}
+
+/// Each owner is evicted after a random number of writes, the first one while it archives. Its remaining writes
+/// arrive under a random later owner.
+async fn amend_through_takeovers(seed: u64) {
+    const EDITS: usize = 4;
+    let (mut dice, mut owner, mut evicted) = (Dice::new(seed), Owner::new().await, Vec::new());
+    configure(&owner.node, CHANNEL).await;
+    let id = open_on_channel(&*owner.node.router, 1).await;
+    accepted(&owner.node.ask(&auditor(), id, ("close", None, Act::Close)).await);
+    let (mut unacknowledged, mut confirmed) = (Vec::new(), Vec::new());
+    for number in 0..EDITS {
+        owner.connection.after_writes(dice.index(12), Fault::Hold);
+        if matches!(
+            select(pin!(numbered_edit(&owner, number)), pin!(owner.connection.holds())).await,
+            Either::Right(_)
+        ) {
+            unacknowledged.push(number);
+        }
+        let successor = owner.successor().await;
+        evicted.push(std::mem::replace(&mut owner, successor));
+        if dice.one_in(2) {
+            evicted[dice.index(evicted.len())].connection.release().await;
+        }
+        if let Some(number) = unacknowledged.pop_if(|_| dice.one_in(2)) {
+            numbered_edit(&owner, number).await;
+            confirmed.push(owner.node.all(id).await.unwrap());
+        }
+    }
+    for number in unacknowledged {
+        numbered_edit(&owner, number).await;
+    }
+    for old in &evicted {
+        old.connection.release().await;
+    }
+    let last = owner.successor().await;
+    assert_eq!(settled(&last, id).await, (EDITS, 0));
+    let events = last.node.all(id).await.unwrap();
+    assert!(confirmed.iter().all(|earlier| events.starts_with(earlier)), "an acknowledged event changed");
+    for number in 0..EDITS {
+        assert_eq!(numbered_edit(&last, number).await, Acknowledged::Duplicate(id));
+    }
+    last.eraser.erase(JournalId::Session(id)).await.unwrap();
+    assert_eq!(last.store.find(CANARY).await, []);
+}
+
+#[test]
+fn each_amendment_is_stored_once_through_random_takeovers_and_late_writes() {
+    let seeds = std::env::var("HOLDFAST_AMENDMENT_SEEDS").map_or(8, |seeds| seeds.parse().unwrap());
+    for seed in 1..=seeds {
+        eprintln!("seed {seed}");
+        live(amend_through_takeovers(seed));
+    }
 }

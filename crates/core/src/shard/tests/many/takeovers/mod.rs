@@ -2,6 +2,7 @@
 
 mod contacts;
 mod deliveries;
+mod follow_ups;
 
 use std::collections::BTreeMap;
 

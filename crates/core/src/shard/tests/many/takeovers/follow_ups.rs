@@ -1,0 +1,81 @@
+//! The list "Needs follow-up" while owners crash.
+
+use std::collections::BTreeSet;
+
+use futures_util::future::{join, join_all};
+
+use super::super::super::delivery::until;
+use super::super::super::life::{Node, accepted, auditor, customer, session};
+use super::super::{fleet, node, play};
+use crate::session::event::{EventKind, FollowUpResolved};
+use crate::session::input::Act;
+use crate::shard::api::RequestError;
+use crate::shard::api::parking::Paging;
+use crate::types::SessionId;
+
+/// Waits until the node lists and counts exactly these conversations.
+async fn lists(node: &Node, expected: &BTreeSet<SessionId>) {
+    until("the follow-ups", async || {
+        node.router.forget_follow_ups("demo");
+        let count = node.router.follow_up_count(auditor().units).await.unwrap();
+        let page = node.router.follow_ups(auditor().units, Paging { limit: 50, cursor: None }).await.unwrap();
+        let mut listed: Vec<_> = page.heads.iter().map(|(id, _)| *id).collect();
+        listed.sort();
+        listed.iter().eq(expected) && count as usize == expected.len()
+    })
+    .await;
+}
+
+async fn resolve(node: &Node, id: SessionId, key: &str, resolved: FollowUpResolved) {
+    loop {
+        match node.ask(&auditor(), id, (key, None, Act::ResolveFollowUp(resolved))).await {
+            Ok(_) => return,
+            Err(RequestError::Unknown | RequestError::Busy { .. }) => {}
+            Err(error) => panic!("{key}: {error}"),
+        }
+    }
+}
+
+#[test]
+fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
+    play(async {
+        let (fleet, store, ships) = fleet(&["a", "b", "c", "d"]).await;
+        let [first, second] = [0, 1].map(|ship| node(&ships[ship], &store));
+        let owned_by = |name| (0..1_000).map(session).filter(|id| fleet.has(name, *id)).take(4).collect();
+        let owned: [Vec<SessionId>; 2] = ["c", "d"].map(owned_by);
+        let mut open = BTreeSet::new();
+        for id in owned.concat() {
+            lists(&first, &open).await;
+            accepted(&first.create(id).await);
+            accepted(&first.say(&customer(), id, ("m", None, "Where is my parcel?")).await);
+            accepted(&first.ask(&auditor(), id, ("close", None, Act::Close)).await);
+            open.insert(id);
+        }
+        // The owner may not have listed or archived the last conversation yet.
+        ships[3].kill();
+        fleet.depose("d");
+        lists(&second, &open).await;
+
+        // Two nodes race to resolve each entry, and another owner crashes as soon as one is resolved.
+        let race = async |(id, replied_in): (&SessionId, Option<SessionId>)| {
+            let resolved = FollowUpResolved { replied_in };
+            join(resolve(&first, *id, "one", resolved), resolve(&second, *id, "two", resolved)).await;
+        };
+        let races = || join_all(open.iter().zip([None, Some(session(1_000))].into_iter().cycle()).map(&race));
+        let resolutions = async |id: SessionId| {
+            let events = second.all(id).await.unwrap();
+            events.iter().filter(|event| matches!(event.what, EventKind::FollowUpResolved(_))).count()
+        };
+        let crash = async {
+            until("a resolution", async || resolutions(owned[0][0]).await > 0).await;
+            ships[2].kill();
+            fleet.depose("c");
+        };
+        join(races(), crash).await;
+        races().await;
+        for node in [&first, &second] {
+            lists(node, &BTreeSet::new()).await;
+        }
+        assert_eq!(join_all(open.iter().map(|id| resolutions(*id))).await, [1; 8]);
+    });
+}
