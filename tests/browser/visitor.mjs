@@ -101,7 +101,7 @@ test("an agent who parked the chat is not shown as online", async ({ startNode, 
   await ann.signIn(node.staff, "ann", PASSWORD);
   const customer = new Customer(await person(PHONE), "Cleo");
   const { page } = customer;
-  await customer.begin(node.public, "Cleo", "Where is my parcel?");
+  await customer.begin(node.public, "Cleopatra Papadopoulou-Lindqvist", "Where is my parcel?");
   await ann.accept();
   await expect(page.locator("header")).toContainText(/ann.*online/);
   await ann.write("I will ask the carrier.");
@@ -111,4 +111,9 @@ test("an agent who parked the chat is not shown as online", async ({ startNode, 
   await expect(page.locator("#queue")).toContainText("Our reply will be here when you return");
   await expect(page.locator("header")).not.toContainText(/ann|online/);
   await look(page, "visitor-parked");
+  await test.step("the workbin shows the whole name", async () => {
+    const name = ann.page.getByRole("region", { name: "My workbin" }).getByText("Cleopatra");
+    assert.ok(await name.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
+    await look(ann.page, "visitor-workbin");
+  });
 });
