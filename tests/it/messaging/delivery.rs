@@ -170,3 +170,21 @@ async fn after_an_error_in_a_receipt_only_a_delivery_restores_the_status() {
     harness.simulator.release_receipts().await;
     until("the recovery", || async { (statuses().await == ["ok", "ok"]).then_some(()) }).await;
 }
+
+#[tokio::test]
+async fn a_complaint_in_a_whatsapp_survey_is_listed_without_waiting_for_receipts() {
+    let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("ask_rating = true").start().await;
+    let (phone, session) = conversation(&harness, Kind::WhatsApp).await;
+    let ann = harness.agent(&session).await;
+    for (act, body) in [("messages", json!({"text": "It was shipped."})), ("conclude", json!({}))] {
+        ann.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
+    }
+    harness.simulator.inject_randomly(Kind::WhatsApp, Fault::NoReceipts, 1.0);
+    for (question, answer) in [("rate this chat", "1"), ("add a comment", "The parcel never arrived.")] {
+        harness.received(&phone, |message| message.text.contains(question)).await;
+        phone.text(answer).await;
+    }
+    let entry = || async { ann.ask("GET", "/v1/follow-ups").send().await.good()["entries"].get(0).cloned() };
+    assert_eq!(until("the follow-up", entry).await["session"], session);
+    assert!(harness.events(&session).await.iter().all(|event| event["type"] != "stopped"));
+}

@@ -3,7 +3,7 @@
 use super::questions::replies;
 use super::{Play, with};
 use crate::center::{AtClosing, Label, Source, parse};
-use crate::session::event::{Actor, Park, TargetKind};
+use crate::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Park, TargetKind};
 use crate::session::input::Act;
 use crate::session::{Deferral, Phase, ReplyOutlook};
 
@@ -148,6 +148,31 @@ fn an_address_in_a_sentence_is_used_if_it_is_the_customers_own() {
         "0:00 customer creates Hi\n+1s customer says Sure, my email address is ann@example.com thanks",
     );
     assert!(outlook(&play).by_email);
+}
+
+#[test]
+fn a_failed_email_sends_a_parked_chat_to_an_agent_and_not_to_the_wake_step() {
+    let flow =
+        "[flow]\nmain = [{ step = 'agent', queue = 'support' }, { step = 'remind', say = 'Any news?' }]";
+    let mut play = taking_messages(flow);
+    add_mail(&mut play);
+    (play.service.asynchronous.enabled, play.service.asynchronous.wake_step) = (true, Some("remind".into()));
+    play.script("0:00 customer creates Hi\n+1s customer sets customer.email ann@example.com");
+    play.script("+1s eve reserved\n+1s eve accepts\n+1s customer disconnects\n+120s eve says Hello");
+    play.ask(play.by("eve"), Act::Park(Park::default()));
+    assert!(play.session.is_parked());
+    let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email).unwrap();
+    let failed = DeliveryRecorded::new(target.id, target.pending_seq, DeliveryOutcome::Failed);
+    play.ask(Actor::System, Act::RecordDelivery(failed));
+    assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome", "Hello"], Some("support")));
+}
+
+#[test]
+fn a_closed_asynchronous_service_promises_a_reply_without_leave_message() {
+    let mut play = service("");
+    (play.open, play.service.asynchronous.enabled) = (false, true);
+    play.script("0:00 customer creates Hi");
+    assert_eq!((replies(&play), play.session.queue()), (vec![CLOSED], Some("support")));
 }
 
 #[test]
