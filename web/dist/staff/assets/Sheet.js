@@ -1,4 +1,4 @@
-import { In as e, It as t, Jn as n, Nn as r, Nt as i, Pn as a, Qn as o, St as s, Un as c, Wn as l } from "./shared.js";
+import { $n as e, Fn as t, Gn as n, It as r, Ln as i, Nt as a, Pn as o, St as s, Wn as c, Yn as l } from "./shared.js";
 // src/admin/i18n/en.ts
 var u = {
 	"change.title": "What will change",
@@ -435,6 +435,7 @@ var u = {
 	file_rejected: "File rejected",
 	file_too_large: "File too large",
 	file_too_many: "Too many files",
+	file_unavailable: "File not received",
 	files: "Files",
 	first_reply: "First reply within",
 	flow: "Flow",
@@ -614,48 +615,48 @@ var u = {
 	words: "Handover words",
 	wrap_up_max: "Longest wrap-up",
 	zone: "Time zone"
-}, f = a(u, { de: () => r(() => import("./admin-de.js"), [], import.meta.url) }), p = a(d, { de: () => r(() => import("./admin-labels-de.js"), [], import.meta.url) }), m = l({});
+}, f = t(u, { de: () => o(() => import("./admin-de.js"), [], import.meta.url) }), p = t(d, { de: () => o(() => import("./admin-labels-de.js"), [], import.meta.url) }), m = n({});
 c(() => {
-	e.value.toLowerCase().startsWith("de") && r(() => import("./admin-help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
+	i.value.toLowerCase().startsWith("de") && o(() => import("./admin-help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
 });
 // src/admin/parts/Notice.tsx
-function h({ kind: e = "info", children: n }) {
-	return t("div", {
+function h({ kind: e = "info", children: t }) {
+	return r("div", {
 		class: `admin-notice ${e}`,
 		role: e === "error" ? "alert" : void 0,
-		children: [e !== "info" && t(i, {}), t("div", {
+		children: [e !== "info" && r(a, {}), r("div", {
 			class: "grow",
-			children: n
+			children: t
 		})]
 	});
 }
 // src/admin/parts/Sheet.tsx
-function g({ title: e, parent: r, actions: i, class: a, children: c }) {
-	let l = n(null);
-	return o(() => {
-		document.title = `${e} · ${f("title")}`, document.activeElement === document.body && l.current?.focus();
-	}, [e]), t("section", {
+function g({ title: t, parent: n, actions: i, class: a, children: o }) {
+	let c = l(null);
+	return e(() => {
+		document.title = `${t} · ${f("title")}`, document.activeElement === document.body && c.current?.focus();
+	}, [t]), r("section", {
 		class: `admin-sheet ${a ?? ""}`,
 		"aria-labelledby": "sheet-title",
-		children: [t("header", { children: [
-			r,
-			r && t(s, {
+		children: [r("header", { children: [
+			n,
+			n && r(s, {
 				size: "small",
 				class: "soft",
 				mirror: !0
 			}),
-			t("h1", {
+			r("h1", {
 				id: "sheet-title",
-				ref: l,
+				ref: c,
 				tabIndex: -1,
 				class: "grow cut",
 				dir: "auto",
-				children: e
+				children: t
 			}),
 			i
-		] }), t("div", {
+		] }), r("div", {
 			class: "admin-body",
-			children: c
+			children: o
 		})]
 	});
 }

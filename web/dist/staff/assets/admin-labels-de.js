@@ -162,6 +162,7 @@ var e = {
 	file_rejected: "Datei abgelehnt",
 	file_too_large: "Datei zu groß",
 	file_too_many: "Zu viele Dateien",
+	file_unavailable: "Datei nicht erhalten",
 	files: "Dateien",
 	first_reply: "Erste Antwort innerhalb von",
 	flow: "Ablauf",

@@ -1,9 +1,9 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./Sheet.js","./saveFile.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css"])))=>i.map(i=>d[i]);
-import { $ as e, $n as t, B as n, C as r, E as i, En as a, Gn as o, Hn as s, In as c, It as l, Jn as u, Ln as d, Nn as f, Nt as p, Q as m, Qn as h, Rn as g, S as _, Sn as v, St as ee, T as y, Tn as b, Un as te, Vn as ne, Wn as x, Xn as re, Y as ie, Yn as ae, a as oe, at as se, b as ce, bt as le, c as ue, cn as S, d as de, en as C, er as et, et as tt, fn as nt, ft as rt, gn as it, hn as at, i as w, in as ot, it as st, jn as ct, jt as lt, l as ut, mn as dt, nr as en, nt as tn, o as nn, ot as rn, pt as an, qn as on, rn as sn, sn as cn, tn as ln, tr as un, un as dn, vn as er, w as tr, yn as nr, z as T } from "./shared.js";
-import { a as rr, i as ir, n as E, o as ar, r as D, t as O } from "./Sheet.js";
-import { n as or, t as k } from "./Link.js";
+import { $ as e, $n as t, B as n, C as r, Cn as i, Dn as a, E as o, En as s, Gn as c, Hn as l, It as u, Jn as d, Kn as f, Ln as p, Mn as m, Nt as h, Pn as g, Q as ee, Rn as _, S as v, St as te, T as ne, Un as y, Wn as re, Xn as ie, Y as ae, Yn as b, Zn as oe, _n as se, a as ce, an as le, at as ue, b as de, bn as et, bt as tt, c as nt, cn as rt, d as it, dn as at, er as x, et as ot, ft as st, gn as ct, hn as lt, i as ut, in as dt, it as en, jt as tn, l as nn, ln as rn, nn as an, nr as on, nt as sn, o as cn, ot as ln, pn as un, pt as dn, rr as er, tn as S, tr, w as nr, yn as rr, z as C, zn as w } from "./shared.js";
+import { a as ir, i as ar, n as T, o as or, r as E, t as D } from "./Sheet.js";
+import { n as sr, t as O } from "./Link.js";
 // src/admin/parts/poll.ts
-function sr(e, t) {
+function cr(e, t) {
 	let n = !1, r = setInterval(async () => {
 		n || document.hidden || (n = !0, await e.load(), n = !1);
 	}, t);
@@ -11,86 +11,86 @@ function sr(e, t) {
 		clearInterval(r), e.cancel();
 	};
 }
-function cr(e, t, n = null) {
-	let i = r(e, "", n);
-	return h(() => sr(i, t), [i]), i;
+function lr(e, n, i = null) {
+	let a = r(e, "", i);
+	return t(() => cr(a, n), [a]), a;
 }
 // src/admin/model/values.ts
-var A = (e) => typeof e == "object" && !Array.isArray(e), lr = (e) => A(e) ? e : {}, j = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], ur = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), dr = (e) => typeof e == "string" && e.startsWith("(hidden"), ei = (e) => typeof e == "string" && e.startsWith("file:"), M = (e, t) => A(e) && Object.hasOwn(e, t) ? e[t] : void 0, N = (e, t) => t.reduce(M, e);
-function P(e, t, n) {
+var k = (e) => typeof e == "object" && !Array.isArray(e), ur = (e) => k(e) ? e : {}, A = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], dr = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), ei = (e) => typeof e == "string" && e.startsWith("(hidden"), ti = (e) => typeof e == "string" && e.startsWith("file:"), j = (e, t) => k(e) && Object.hasOwn(e, t) ? e[t] : void 0, M = (e, t) => t.reduce(j, e);
+function N(e, t, n) {
 	let r = {
-		...lr(e),
+		...ur(e),
 		[t]: n ?? ""
 	};
 	return n === void 0 && delete r[t], r;
 }
-function ti(e, t, n) {
+function ni(e, t, n) {
 	let [r, ...i] = t;
-	return r === void 0 ? n : n === void 0 && N(e, t) === void 0 ? e : P(e, r, ti(M(e, r), i, n));
+	return r === void 0 ? n : n === void 0 && M(e, t) === void 0 ? e : N(e, r, ni(j(e, r), i, n));
 }
-var ni = (e) => Object.keys(e).length === 0;
-function F(e, t) {
-	return Array.isArray(e) && Array.isArray(t) ? e.length === t.length && e.every((e, n) => F(e, t[n])) : !A(e) || !A(t) ? e === t : Object.keys({
+var ri = (e) => Object.keys(e).length === 0;
+function P(e, t) {
+	return Array.isArray(e) && Array.isArray(t) ? e.length === t.length && e.every((e, n) => P(e, t[n])) : !k(e) || !k(t) ? e === t : Object.keys({
 		...e,
 		...t
-	}).every((n) => F(M(e, n), M(t, n)));
+	}).every((n) => P(j(e, n), j(t, n)));
 }
-function ri(e, t, n = []) {
-	return F(e, t) ? [] : A(t) && (A(e) || e === void 0 && !ni(t)) ? Object.keys({
-		...lr(e),
+function ii(e, t, n = []) {
+	return P(e, t) ? [] : k(t) && (k(e) || e === void 0 && !ri(t)) ? Object.keys({
+		...ur(e),
 		...t
-	}).flatMap((r) => ri(M(e, r), M(t, r), [...n, r])) : [n];
+	}).flatMap((r) => ii(j(e, r), j(t, r), [...n, r])) : [n];
 }
-var I = (e) => e.map((e) => /^[\w-]+$/.test(e) ? e : JSON.stringify(e)).join("."), ii = (e, t) => `${e}.`.startsWith(`${t}.`) || `${t}.`.startsWith(`${e}.`);
+var F = (e) => e.map((e) => /^[\w-]+$/.test(e) ? e : JSON.stringify(e)).join("."), ai = (e, t) => `${e}.`.startsWith(`${t}.`) || `${t}.`.startsWith(`${e}.`);
 // src/admin/model/schema.ts
-function L(e) {
+function I(e) {
 	return e["x-kind"] === "list" ? e.anyOf?.[1] ?? {} : e.items ?? (e.additionalProperties || e);
 }
-var ai = (e) => e?.anyOf?.[0]?.enum ?? [], R = (e) => !!(e["x-secret"] ?? L(e)["x-secret"]);
-function oi(e, t) {
+var oi = (e) => e?.anyOf?.[0]?.enum ?? [], L = (e) => !!(e["x-secret"] ?? I(e)["x-secret"]);
+function si(e, t) {
 	let n = e["x-tag"];
 	if (!n) return;
-	let r = String(M(t, n) ?? "").trim().toLowerCase();
+	let r = String(j(t, n) ?? "").trim().toLowerCase();
 	return e.anyOf?.find(({ title: e }) => e === r) ?? e.anyOf?.[0];
 }
-var si = (e) => e["x-kind"] ? [e] : (e.anyOf ?? []).flatMap(si);
-function ci(e, t, n) {
-	let r = si(e.properties?.[t] ?? {}), i = (e.anyOf ?? []).filter((e) => e["x-order"]?.includes(t)), a = n ? i.indexOf(n) - (i.length - r.length) : 0;
+var ci = (e) => e["x-kind"] ? [e] : (e.anyOf ?? []).flatMap(ci);
+function li(e, t, n) {
+	let r = ci(e.properties?.[t] ?? {}), i = (e.anyOf ?? []).filter((e) => e["x-order"]?.includes(t)), a = n ? i.indexOf(n) - (i.length - r.length) : 0;
 	return r[Math.max(0, a)] ?? {};
 }
-function li(e, t) {
-	let n = oi(e, t);
+function ui(e, t) {
+	let n = si(e, t);
 	return [e, ...n ? [n] : []].flatMap((t) => (t["x-order"] ?? []).map((r) => ({
 		name: r,
-		schema: ci(e, r, n),
+		schema: li(e, r, n),
 		required: t.required?.includes(r) ?? !1,
 		ofVariant: t === n
 	})));
 }
-function z(e, t) {
-	return t.reduce((e, t) => e.properties ? ci(e, t) : L(e), e);
+function R(e, t) {
+	return t.reduce((e, t) => e.properties ? li(e, t) : I(e), e);
 }
-function ui(e) {
+function di(e) {
 	return e.default !== void 0 || e["x-kind"] !== "list" ? e.default : (/By default (`[^`]+`(?:(?:, | and )`[^`]+`)*)\.$/.exec(e.description ?? "")?.[1])?.split("`").filter((e, t) => t % 2 == 1);
 }
-function di(e, t, n) {
-	return R(e) ? j(t).some(n) : Array.isArray(t) ? t.some((t) => di(L(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => di(z(e, [t]), r, n));
+function ea(e, t, n) {
+	return L(e) ? A(t).some(n) : Array.isArray(t) ? t.some((t) => ea(I(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => ea(R(e, [t]), r, n));
 }
 // src/admin/model/center.ts
-var ea = 5e3, B = 6e4, V = new ce(() => C("GET /v1/admin/config", { timeoutMs: B })), ta = new ce(async () => await C("GET /v1/admin/config/schema", {})), na = x(0), H = s(() => Math.max(na.value, V.data.value?.version ?? 0)), U = s(() => V.data.value?.mode === "read-only"), W = s(() => V.data.value?.level ?? 0);
-function ra(e) {
-	na.value = Math.max(na.peek(), e), V.load();
+var ta = 5e3, z = 6e4, B = new de(() => S("GET /v1/admin/config", { timeoutMs: z })), na = new de(async () => await S("GET /v1/admin/config/schema", {})), ra = c(0), V = y(() => Math.max(ra.value, B.data.value?.version ?? 0)), H = y(() => B.data.value?.mode === "read-only"), U = y(() => B.data.value?.level ?? 0);
+function ia(e) {
+	ra.value = Math.max(ra.peek(), e), B.load();
 }
-var ia = (e) => e.catch((e) => {
-	throw e instanceof S && e.status === 412 && ra(e.details.version), e;
-}), aa = (e) => ta.data.value?.properties?.[e] ?? {}, oa = (e) => aa(e)["x-kind"] === "table", G = (e) => L(aa(e)), sa = (e, t = {}) => C("GET /v1/admin/config/{section}", {
+var aa = (e) => e.catch((e) => {
+	throw e instanceof rn && e.status === 412 && ia(e.details.version), e;
+}), oa = (e) => na.data.value?.properties?.[e] ?? {}, sa = (e) => oa(e)["x-kind"] === "table", W = (e) => I(oa(e)), ca = (e, t = {}) => S("GET /v1/admin/config/{section}", {
 	path: { section: e },
 	query: t,
-	timeoutMs: B
+	timeoutMs: z
 });
-async function ca({ section: e, name: t }) {
+async function la({ section: e, name: t }) {
 	if (!t) {
-		let { version: n, entries: r } = await sa(e);
+		let { version: n, entries: r } = await ca(e);
 		return {
 			section: e,
 			name: t,
@@ -98,14 +98,14 @@ async function ca({ section: e, name: t }) {
 			base: r[0]?.values
 		};
 	}
-	let n = H.peek();
+	let n = V.peek();
 	try {
-		let n = await C("GET /v1/admin/config/{section}/{name}", {
+		let n = await S("GET /v1/admin/config/{section}/{name}", {
 			path: {
 				section: e,
 				name: t
 			},
-			timeoutMs: B
+			timeoutMs: z
 		}), r = e === "flow" ? { toml: n.toml } : n.values;
 		return {
 			section: e,
@@ -115,7 +115,7 @@ async function ca({ section: e, name: t }) {
 			graph: n.graph
 		};
 	} catch (r) {
-		if (r instanceof S && r.status === 404) return {
+		if (r instanceof rn && r.status === 404) return {
 			section: e,
 			name: t,
 			version: n
@@ -123,8 +123,8 @@ async function ca({ section: e, name: t }) {
 		throw r;
 	}
 }
-var la = (e) => V.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, K = (e, t) => e.section === t.section && e.name === t.name, ua = ({ base: e, values: t }) => t ? ri(e ?? {}, t) : [];
-function da(e) {
+var ua = (e) => B.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, G = (e, t) => e.section === t.section && e.name === t.name, da = ({ base: e, values: t }) => t ? ii(e ?? {}, t) : [];
+function eo(e) {
 	let { section: t, name: n, base: r, values: i } = e, a = n ? {
 		section: t,
 		name: n
@@ -141,8 +141,8 @@ function da(e) {
 		...o,
 		toml: String(i.toml)
 	};
-	for (let n of ua(e)) {
-		let [e, r] = [I(n), N(i, n)];
+	for (let n of da(e)) {
+		let [e, r] = [F(n), M(i, n)];
 		r === void 0 ? o.unset = [...o.unset ?? [], e] : t === "agent" && e === "password_hash" ? o.password = String(r) : o.set = {
 			...o.set,
 			[e]: r
@@ -150,73 +150,73 @@ function da(e) {
 	}
 	return o;
 }
-function eo(e, t) {
+function to(e, t) {
 	return {
 		...e,
-		values: ti(e.values, t, N(e.base, t))
+		values: ni(e.values, t, M(e.base, t))
 	};
 }
-function to(e, t) {
-	let n = (e) => e !== void 0 && !A(e), r = t.findIndex((r, i) => n(N(e, t.slice(0, i + 1))));
+function no(e, t) {
+	let n = (e) => e !== void 0 && !k(e), r = t.findIndex((r, i) => n(M(e, t.slice(0, i + 1))));
 	return r < 0 ? t : t.slice(0, r + 1);
 }
-function no(e, t, n) {
+function ro(e, t, n) {
 	let r = {
 		...e,
 		version: t.version,
 		base: t.base
 	};
 	if (!e.values || e.base && !t.base) {
-		let i = !F(e.base, t.base) || n.length > 0;
+		let i = !P(e.base, t.base) || n.length > 0;
 		return {
 			...r,
 			conflicts: i ? [[]] : e.conflicts
 		};
 	}
-	let i = t.base ?? {}, a = new Map(e.conflicts.map((e) => [I(e), e]));
-	for (let r of ua(e)) {
-		let o = to(t.base, r), [s, c, l] = [
+	let i = t.base ?? {}, a = new Map(e.conflicts.map((e) => [F(e), e]));
+	for (let r of da(e)) {
+		let o = no(t.base, r), [s, c, l] = [
 			e.base,
 			t.base,
 			e.values
-		].map((e) => N(e, o));
-		!n.some((e) => ii(e, I(o))) && F(s, c) || F(c, l) || a.set(I(o), o), i = ti(i, o, l);
+		].map((e) => M(e, o));
+		!n.some((e) => ai(e, F(o))) && P(s, c) || P(c, l) || a.set(F(o), o), i = ni(i, o, l);
 	}
 	return {
 		...r,
-		values: lr(i),
+		values: ur(i),
 		conflicts: [...a.values()]
 	};
 }
-function ro(e, t) {
-	let n = (e) => !dr(e) && !ei(e);
-	return ua(e).filter((r) => {
-		let i = N(e.values, r);
-		return I(r) === "password_hash" ? i !== void 0 : di(z(t, r), i, n);
-	}).reduce(eo, e);
+function io(e, t) {
+	let n = (e) => !ei(e) && !ti(e);
+	return da(e).filter((r) => {
+		let i = M(e.values, r);
+		return F(r) === "password_hash" ? i !== void 0 : ea(R(t, r), i, n);
+	}).reduce(to, e);
 }
 // src/admin/model/draft.ts
-var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
+var ao = 300, oo = (e) => e instanceof rn && e.status === 412, so = class {
 	constructor(e) {
-		this.entries = x([]), this.note = x(""), this.lostSecrets = x(!1), this.intervening = x(null), this.applying = x("no"), this.applyProblem = x(null), this.applied = x(null), this.generation = x(0), this.check = x(null), this.base = s(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = s(() => this.entries.value.map(da)), this.input = s(() => JSON.stringify([
+		this.entries = c([]), this.note = c(""), this.lostSecrets = c(!1), this.intervening = c(null), this.applying = c("no"), this.applyProblem = c(null), this.applied = c(null), this.generation = c(0), this.check = c(null), this.base = y(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = y(() => this.entries.value.map(eo)), this.input = y(() => JSON.stringify([
 			this.base.value,
-			H.value,
+			V.value,
 			this.edits.value
-		])), this.isChecked = s(() => this.check.value?.input === this.input.value), this.hasConflicts = s(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new cn("sessionStorage", `holdfast.admin.${e}.`);
+		])), this.isChecked = y(() => this.check.value?.input === this.input.value), this.hasConflicts = y(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new rt("sessionStorage", `holdfast.admin.${e}.`);
 		let t = this.store.get("draft");
 		this.entries.value = t?.entries ?? [], this.note.value = t?.note ?? "", this.lostSecrets.value = t?.hadSecrets ?? !1;
 	}
 	start() {
-		let e = te(() => {
-			let e = this.entries.value.map((e) => ro(e, G(e.section))), t = this.lostSecrets.value && e.length > 0 || e.some((e, t) => e !== this.entries.value[t]), n = e.filter(({ base: e, values: t }) => !F(e, t));
+		let e = re(() => {
+			let e = this.entries.value.map((e) => io(e, W(e.section))), t = this.lostSecrets.value && e.length > 0 || e.some((e, t) => e !== this.entries.value[t]), n = e.filter(({ base: e, values: t }) => !P(e, t));
 			this.store.set("draft", {
 				entries: n,
 				note: this.note.value,
 				hadSecrets: t
 			});
-		}), t = te(() => {
+		}), t = re(() => {
 			if (this.isChecked.value || this.applying.value !== "no" || !this.input.value) return;
-			let e = setTimeout(() => void this.validate(), io);
+			let e = setTimeout(() => void this.validate(), ao);
 			return () => clearTimeout(e);
 		});
 		return () => {
@@ -224,7 +224,7 @@ var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 		};
 	}
 	find(e) {
-		return this.entries.value.find((t) => K(t, e));
+		return this.entries.value.find((t) => G(t, e));
 	}
 	put({ section: e, name: t, version: n, base: r }, i) {
 		this.replace({
@@ -243,7 +243,7 @@ var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 	}
 	revert(e, t) {
 		let n = this.find(e);
-		n && this.replace(eo(n, t));
+		n && this.replace(to(n, t));
 	}
 	keep(e, t) {
 		let n = this.find(e);
@@ -253,12 +253,12 @@ var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 		});
 	}
 	discard() {
-		ne(() => {
+		l(() => {
 			this.setEntries([]), this.note.value = "", this.lostSecrets.value = !1;
 		});
 	}
 	async generateKey() {
-		let { key: e, key_sha256: t } = await C("POST /v1/admin/keys/generate", {});
+		let { key: e, key_sha256: t } = await S("POST /v1/admin/keys/generate", {});
 		return this.newKeys.set(t, e), t;
 	}
 	async apply() {
@@ -266,7 +266,7 @@ var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 		this.applying.value = "sending", this.applyProblem.value = null;
 		let e = {
 			"If-Match": String(this.base.peek()),
-			"Idempotency-Key": dt()
+			"Idempotency-Key": lt()
 		}, t = {
 			edits: this.edits.peek(),
 			note: this.note.peek().trim() || void 0
@@ -278,19 +278,19 @@ var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 			}] : [];
 		});
 		try {
-			let r = await dn(() => C("POST /v1/admin/config/changes", {
+			let r = await at(() => S("POST /v1/admin/config/changes", {
 				header: e,
 				body: t,
-				timeoutMs: B
+				timeoutMs: z
 			}), () => this.applying.value = "retrying");
-			this.newKeys.clear(), ne(() => {
+			this.newKeys.clear(), l(() => {
 				this.discard(), this.applied.value = {
 					outcome: r,
 					keys: n
-				}, this.generation.value += 1, ra(r.version);
+				}, this.generation.value += 1, ia(r.version);
 			});
 		} catch (e) {
-			if (!(e instanceof S)) throw e;
+			if (!(e instanceof rn)) throw e;
 			this.check.value = null, this.applyProblem.value = e;
 		} finally {
 			this.applying.value = "no";
@@ -298,13 +298,13 @@ var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 	}
 	replace(e) {
 		if (this.applying.peek() !== "no") return;
-		let t = this.entries.peek(), n = t.some((t) => K(t, e));
-		ne(() => {
-			this.setEntries(n ? t.map((t) => K(t, e) ? e : t) : [...t, e]), this.applied.value = null, this.applyProblem.value = null;
+		let t = this.entries.peek(), n = t.some((t) => G(t, e));
+		l(() => {
+			this.setEntries(n ? t.map((t) => G(t, e) ? e : t) : [...t, e]), this.applied.value = null, this.applyProblem.value = null;
 		});
 	}
 	setEntries(e) {
-		let t = ({ base: e, values: t }, n) => !F(N(e, n), N(t, n));
+		let t = ({ base: e, values: t }, n) => !P(M(e, n), M(t, n));
 		this.entries.value = e.filter((e) => t(e, [])).map((e) => ({
 			...e,
 			conflicts: e.conflicts.filter((n) => t(e, n))
@@ -322,10 +322,10 @@ var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 					input: e,
 					entries: n,
 					outcome: r
-				} : await at(nt(t));
+				} : await ct(un(t));
 			} catch (r) {
-				let i = r instanceof S ? r : new S(0);
-				i.retryable ? await at(Math.max(i.retryAfterMs, nt(t))) : this.check.value = {
+				let i = r instanceof rn ? r : new rn(0);
+				i.retryable ? await ct(Math.max(i.retryAfterMs, un(t))) : this.check.value = {
 					input: e,
 					entries: n,
 					problem: i
@@ -337,41 +337,41 @@ var io = 300, ao = (e) => e instanceof S && e.status === 412, oo = class {
 	async dryRun() {
 		let e = this.base.peek();
 		try {
-			return await C("POST /v1/admin/config/changes", {
+			return await S("POST /v1/admin/config/changes", {
 				query: { dry_run: !0 },
 				header: { "If-Match": String(e) },
 				body: { edits: this.edits.peek() },
-				timeoutMs: B
+				timeoutMs: z
 			});
 		} catch (t) {
-			if (!ao(t)) throw t;
+			if (!oo(t)) throw t;
 			await this.rebase(t.details, e);
 		}
 	}
 	async rebase({ version: e, changes: t, conflicts: n }, r) {
-		ra(e);
-		let i = await Promise.all(this.entries.peek().map(ca)), a = this.entries.peek().map((r) => {
-			let a = i.find((e) => K(e, r)), o = [...n, ...t].filter((e) => e.secret && K(e, r)).map(({ key: e = "" }) => e);
-			return a ? no(r, {
+		ia(e);
+		let i = await Promise.all(this.entries.peek().map(la)), a = this.entries.peek().map((r) => {
+			let a = i.find((e) => G(e, r)), o = [...n, ...t].filter((e) => e.secret && G(e, r)).map(({ key: e = "" }) => e);
+			return a ? ro(r, {
 				...a,
 				version: Math.min(e, a.version)
 			}, o) : r;
 		});
-		ne(() => {
+		l(() => {
 			e > r && (this.intervening.value = {
 				version: e,
 				changes: [...this.intervening.peek()?.changes ?? [], ...t]
 			}), this.setEntries(a);
 		});
 	}
-}, so = un(null);
-function q() {
-	let e = on(so);
+}, co = on(null);
+function K() {
+	let e = d(co);
 	if (!e) throw Error("useDraft needs a DraftContext");
 	return e;
 }
 // src/admin/model/amounts.ts
-var co = [
+var lo = [
 	{
 		symbol: "d",
 		factor: 864e5,
@@ -402,7 +402,7 @@ var co = [
 		name: "millisecond",
 		spellings: /^ms$/
 	}
-], lo = [
+], uo = [
 	{
 		symbol: "GiB",
 		factor: 2 ** 30,
@@ -427,15 +427,15 @@ var co = [
 		name: "byte",
 		spellings: /^(b|bytes?)$/
 	}
-], uo = (e) => e === "size" ? lo : co;
-function es(e, t, n) {
+], es = (e) => e === "size" ? uo : lo;
+function ts(e, t, n) {
 	let r = n.find(({ factor: n }) => n <= t.factor && e % n === 0) ?? t;
 	return {
 		count: e / r.factor,
 		unit: r
 	};
 }
-function ts(e, t) {
+function ns(e, t) {
 	let n = String(e).toLowerCase(), r = /(\d+(?:[.,]\d+)?)\s*([a-z]+)/g;
 	if (!/^[\s,]*$/.test(n.replace(r, ""))) return;
 	let i = 0, a;
@@ -443,60 +443,60 @@ function ts(e, t) {
 		if (!(a = t.find(({ spellings: e }) => e.test(o)))) return;
 		i += Number(e.replace(",", ".")) * a.factor;
 	}
-	return a && es(Math.round(i), a, t);
+	return a && ts(Math.round(i), a, t);
 }
-function ns(e, t, n) {
+function rs(e, t, n) {
 	let r = e.trim();
 	if (!r) return;
 	if (!/^\d+([.,]\d{0,2})?$/.test(r)) return /[a-z]/i.test(r) ? r : `${r} (${t.symbol})`;
-	let i = es(Math.round(Number(r.replace(",", ".")) * t.factor), t, n);
+	let i = ts(Math.round(Number(r.replace(",", ".")) * t.factor), t, n);
 	return `${i.count}${i.unit.symbol}`;
 }
 // src/admin/model/words.ts
-function rs(e, ...t) {
-	let n = t.find((e) => Object.hasOwn(ar, e));
-	return n ? ir(n) : it(e);
+function is(e, ...t) {
+	let n = t.find((e) => Object.hasOwn(or, e));
+	return n ? ar(n) : se(e);
 }
-var J = (e) => rs(e, `[${e}]`), is = (e) => rs(e, `[${e}.]`, `[${e}]`), as = ({ section: e, name: t }) => `${is(e)} ${t}`.trim();
-function os(e, t) {
-	let [n = "", r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse();
-	return rs(n, `${r}.${n}`, n);
-}
+var q = (e) => is(e, `[${e}]`), as = (e) => is(e, `[${e}.]`, `[${e}]`), os = ({ section: e, name: t }) => `${as(e)} ${t}`.trim();
 function ss(e, t) {
-	let n = (n) => z(G(e), t.slice(0, n)).properties;
-	return t.map((r, i) => n(i) ? os(e, t.slice(0, i + 1)) : r).filter(Boolean).join(" › ");
+	let [n = "", r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse();
+	return is(n, `${r}.${n}`, n);
 }
-var cs = (e) => rs(e, `=${e}`), ls = (e, t) => new Intl.NumberFormat(c.value, {
+function cs(e, t) {
+	let n = (n) => R(W(e), t.slice(0, n)).properties;
+	return t.map((r, i) => n(i) ? ss(e, t.slice(0, i + 1)) : r).filter(Boolean).join(" › ");
+}
+var ls = (e) => is(e, `=${e}`), us = (e, t) => new Intl.NumberFormat(p.value, {
 	style: "unit",
 	unit: e,
 	unitDisplay: "long"
-}).formatToParts(t), us = 160;
-function Y(e, t) {
+}).formatToParts(t), ds = 160;
+function J(e, t) {
 	let n = e["x-kind"];
-	if (t === void 0) return e.default === void 0 ? D("value.unset") : Y(e, e.default);
-	if (Array.isArray(t)) return t.map((t) => Y(L(e), t)).join(", ") || D("value.none");
-	if (A(t)) {
-		let n = Object.entries(t).map(([t, n]) => `${t && `${t}: `}${Y(z(e, [t]), n)}`);
-		return n.length > 0 ? `(${n.join(", ")})` : D("value.none");
+	if (t === void 0) return e.default === void 0 ? E("value.unset") : J(e, e.default);
+	if (Array.isArray(t)) return t.map((t) => J(I(e), t)).join(", ") || E("value.none");
+	if (k(t)) {
+		let n = Object.entries(t).map(([t, n]) => `${t && `${t}: `}${J(R(e, [t]), n)}`);
+		return n.length > 0 ? `(${n.join(", ")})` : E("value.none");
 	}
-	if (R(e) && !ei(t)) return D("value.secret");
-	if (n === "boolean") return D(ur(t) ? "value.yes" : "value.no");
-	if (n === "choice") return cs(String(t));
+	if (L(e) && !ti(t)) return E("value.secret");
+	if (n === "boolean") return E(dr(t) ? "value.yes" : "value.no");
+	if (n === "choice") return ls(String(t));
 	let r = [
 		"duration",
 		"size",
 		"either"
-	].includes(n ?? "") && ts(t, uo(n));
-	if (r) return ls(r.unit.name, r.count).reduce((e, t) => e + t.value, "");
+	].includes(n ?? "") && ns(t, es(n));
+	if (r) return us(r.unit.name, r.count).reduce((e, t) => e + t.value, "");
 	let i = String(t);
-	return i.length > us ? `${i.slice(0, us)}…` : i;
+	return i.length > ds ? `${i.slice(0, ds)}…` : i;
 }
-function X(e) {
-	return e.code === "config_read_only" ? D("readOnly") : e.code === "version_conflict" ? D("change.stale") : e.code === "level_too_low" ? D("level.low") : e.status === 401 ? nr("refused.signedOut") : e.code ? e.detail ?? e.title ?? tr(e) : D("unreachable");
+function Y(e) {
+	return e.code === "config_read_only" ? E("readOnly") : e.code === "version_conflict" ? E("change.stale") : e.code === "level_too_low" ? E("level.low") : e.status === 401 ? et("refused.signedOut") : e.code ? e.detail ?? e.title ?? nr(e) : E("unreachable");
 }
 // src/admin/parts/Copy.tsx
-function ds({ text: e, label: t }) {
-	let n = g(null);
+function ec({ text: e, label: t }) {
+	let n = w(null);
 	if (!navigator.clipboard) return null;
 	let r = async () => {
 		let t = await navigator.clipboard.writeText(e).then(() => !0, () => !1);
@@ -505,146 +505,146 @@ function ds({ text: e, label: t }) {
 			succeeded: t
 		};
 	}, i = n.value?.text === e ? n.value : null;
-	return l(T, {
+	return u(C, {
 		small: !0,
-		icon: i?.succeeded ? ie : tt,
+		icon: i?.succeeded ? ae : ot,
 		title: t,
 		onClick: () => void r(),
-		children: l("span", {
+		children: u("span", {
 			"aria-live": "polite",
-			children: D(i ? i.succeeded ? "copy.done" : "copy.failed" : "copy")
+			children: E(i ? i.succeeded ? "copy.done" : "copy.failed" : "copy")
 		})
 	});
 }
-function ec({ text: e, label: t }) {
-	return l("div", {
+function tc({ text: e, label: t }) {
+	return u("div", {
 		class: "admin-copy",
 		role: "group",
 		"aria-label": t,
-		children: [l("code", {
+		children: [u("code", {
 			class: "grow",
 			children: e
-		}), l(ds, {
+		}), u(ec, {
 			text: e,
 			label: t
 		})]
 	});
 }
 // src/admin/parts/Prose.tsx
-function Z({ text: e, lang: t = "en" }) {
+function X({ text: e, lang: t = "en" }) {
 	let n = e.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1").split("`");
-	return l("span", {
+	return u("span", {
 		lang: t,
-		children: n.map((e, t) => t % 2 == 1 ? l("code", { children: e }, t) : e)
+		children: n.map((e, t) => t % 2 == 1 ? u("code", { children: e }, t) : e)
 	});
 }
-var tc = {
+var nc = {
 	"agent.password_hash": "help.password",
 	"key.key_sha256": "help.key",
 	"hours.open": "help.open"
-}, nc = (e) => e.replace(/: `\{ [^`]*\}`\.$/, ".").replaceAll("name of the table", "name of the entry");
-function rc(e, t) {
-	let [n, r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse(), i = rr.value;
+}, rc = (e) => e.replace(/: `\{ [^`]*\}`\.$/, ".").replaceAll("name of the table", "name of the entry");
+function ic(e, t) {
+	let [n, r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse(), i = ir.value;
 	if (n === void 0) return i[e];
-	let a = tc[`${r}.${n}`];
-	return a ? D(a) : i[`${r}.${n}`] ?? i[`*.${n}`];
+	let a = nc[`${r}.${n}`];
+	return a ? E(a) : i[`${r}.${n}`] ?? i[`*.${n}`];
 }
-function ic({ section: e, path: t, schema: n }) {
-	let r = rc(e, t), i = n["x-description"];
-	return l("p", {
+function ac({ section: e, path: t, schema: n }) {
+	let r = ic(e, t), i = n["x-description"];
+	return u("p", {
 		class: "soft",
 		children: [
-			r ? l(Z, {
+			r ? u(X, {
 				text: r,
 				lang: document.documentElement.lang
-			}) : l(Z, { text: nc(n.description ?? "") }),
+			}) : u(X, { text: rc(n.description ?? "") }),
 			" ",
-			i && l(Z, { text: i })
+			i && u(X, { text: i })
 		]
 	});
 }
 // src/admin/change/Consequences.tsx
-var ac = 20;
-function oc({ outcome: e, entries: n = [] }) {
-	let { errors: r, warnings: i, regained_access: a, retention: o } = e;
-	return l(t, { children: [
-		l(cc, {
+var oc = 20;
+function sc({ outcome: e, entries: t = [] }) {
+	let { errors: n, warnings: r, regained_access: i, retention: a } = e;
+	return u(x, { children: [
+		u(lc, {
 			kind: "error",
-			findings: r,
-			entries: n
+			findings: n,
+			entries: t
 		}),
-		e.removes_own_access && l(E, {
+		e.removes_own_access && u(T, {
 			kind: "warning",
-			children: D("change.ownAccess")
+			children: E("change.ownAccess")
 		}),
-		o.map(({ kind: e, service: t = "", keep: n, count: r, capped: i, effective_at: a }) => l(E, {
+		a.map(({ kind: e, service: t = "", keep: n, count: r, capped: i, effective_at: a }) => u(T, {
 			kind: "warning",
 			children: [
-				D(`retention.deletes.${e}`, {
+				E(`retention.deletes.${e}`, {
 					service: t,
-					keep: Y({ "x-kind": "duration" }, n),
-					time: b(a)
+					keep: J({ "x-kind": "duration" }, n),
+					time: s(a)
 				}),
 				" ",
-				D(i ? "retention.capped" : "retention.estimate", { count: r })
+				E(i ? "retention.capped" : "retention.estimate", { count: r })
 			]
 		}, `${e} ${t}`)),
-		a.length > 0 && l(E, {
+		i.length > 0 && u(T, {
 			kind: "warning",
-			children: [D("change.regained", { count: a.length }), l(sc, {
-				items: a,
-				children: (e) => `${as(e)} (${e.roles.join(", ")})`
+			children: [E("change.regained", { count: i.length }), u(cc, {
+				items: i,
+				children: (e) => `${os(e)} (${e.roles.join(", ")})`
 			})]
 		}),
-		l(cc, {
+		u(lc, {
 			kind: "warning",
-			findings: i,
-			entries: n
+			findings: r,
+			entries: t
 		})
 	] });
 }
-function sc({ items: e, children: t }) {
-	return l("ul", {
+function cc({ items: e, children: t }) {
+	return u("ul", {
 		class: "admin-findings",
-		children: [e.slice(0, ac).map((e, n) => l("li", { children: t(e) }, n)), e.length > ac && l("li", { children: D("words.more", { count: e.length - ac }) })]
+		children: [e.slice(0, oc).map((e, n) => u("li", { children: t(e) }, n)), e.length > oc && u("li", { children: E("words.more", { count: e.length - oc }) })]
 	});
 }
-function cc({ kind: e, findings: n, entries: r }) {
-	if (n.length === 0) return null;
-	let i = ({ edit: e = -1, key: t, line: n, path: i }) => {
-		let a = r[e];
-		if (!a) return l("code", { children: i });
-		let { section: o, name: s } = a, c = o === "flow" ? n && D("flow.line", { line: n }) : t && ss(o, t.split("."));
-		return l(k, {
+function lc({ kind: e, findings: t, entries: n }) {
+	if (t.length === 0) return null;
+	let r = ({ edit: e = -1, key: t, line: r, path: i }) => {
+		let a = n[e];
+		if (!a) return u("code", { children: i });
+		let { section: o, name: s } = a, c = o === "flow" ? r && E("flow.line", { line: r }) : t && cs(o, t.split("."));
+		return u(O, {
 			to: s ? {
 				section: o,
 				name: s
 			} : { section: o },
-			children: [as(a), c].filter(Boolean).join(" · ")
+			children: [os(a), c].filter(Boolean).join(" · ")
 		});
 	};
-	return l("div", {
+	return u("div", {
 		class: `admin-notice ${e}`,
-		children: l(sc, {
-			items: n,
-			children: (e) => l(t, { children: [
-				i(e),
+		children: u(cc, {
+			items: t,
+			children: (e) => u(x, { children: [
+				r(e),
 				": ",
-				l(Z, { text: e.message })
+				u(X, { text: e.message })
 			] })
 		})
 	});
 }
 // src/admin/change/Diff.tsx
-var lc = 400, uc = {
+var uc = 400, dc = {
 	same: " ",
 	added: "+",
 	removed: "-"
-}, dc = ({ hunks: e }) => e.flatMap(({ old_start: e, new_start: t, lines: n }) => {
+}, el = ({ hunks: e }) => e.flatMap(({ old_start: e, new_start: t, lines: n }) => {
 	let r = (e) => n.filter(({ kind: t }) => t !== e).length;
-	return [`@@ -${e},${r("added")} +${t},${r("removed")} @@`, ...n.map(({ kind: e, text: t }) => uc[e] + t)];
+	return [`@@ -${e},${r("added")} +${t},${r("removed")} @@`, ...n.map(({ kind: e, text: t }) => dc[e] + t)];
 }).join("\n");
-function el({ diff: e }) {
+function tl({ diff: e }) {
 	let t = e.hunks.flatMap(({ old_start: e, new_start: t, lines: n }) => {
 		let [r, i] = [e, t];
 		return n.map(({ kind: e, text: t }, n) => {
@@ -657,46 +657,46 @@ function el({ diff: e }) {
 			};
 		});
 	});
-	return t.length === 0 ? null : l("figure", {
+	return t.length === 0 ? null : u("figure", {
 		class: "admin-diff",
 		tabIndex: 0,
 		dir: "ltr",
-		"aria-label": D("change.diff"),
-		children: [t.slice(0, lc).map(({ kind: e, text: t, number: n, isFirst: r }, i) => l("div", {
+		"aria-label": E("change.diff"),
+		children: [t.slice(0, uc).map(({ kind: e, text: t, number: n, isFirst: r }, i) => u("div", {
 			class: `${e} ${r ? "first" : ""}`,
 			children: [
-				l("span", {
+				u("span", {
 					"aria-hidden": "true",
 					children: n
 				}),
-				l("span", { children: uc[e] }),
-				l("code", { children: t })
+				u("span", { children: dc[e] }),
+				u("code", { children: t })
 			]
-		}, i)), (e.truncated || t.length > lc) && l("figcaption", { children: D("change.truncated") })]
+		}, i)), (e.truncated || t.length > uc) && u("figcaption", { children: E("change.truncated") })]
 	});
 }
 // src/admin/change/Words.tsx
-var tl = 50;
-function nl({ section: e, path: t, from: n, to: r, only: i }) {
-	let a = z(G(e), t), o = {
-		label: ss(e, t),
-		from: Y(a, n),
-		to: Y(a, r)
+var nl = 50;
+function rl({ section: e, path: t, from: n, to: r, only: i }) {
+	let a = R(W(e), t), o = {
+		label: cs(e, t),
+		from: J(a, n),
+		to: J(a, r)
 	};
-	if (i === "fact" || R(a) && o.from === o.to) return D("words.replaced", o);
-	if (r === void 0 && a.default === void 0) return D("words.removed", o);
-	if (i === "new" || n === void 0 && a.default === void 0) return D("words.set", o);
-	let s = !R(a) && ["text", "localized"].includes(a["x-kind"] ?? "");
-	return D(s ? "words.changedText" : "words.changed", o);
+	if (i === "fact" || L(a) && o.from === o.to) return E("words.replaced", o);
+	if (r === void 0 && a.default === void 0) return E("words.removed", o);
+	if (i === "new" || n === void 0 && a.default === void 0) return E("words.set", o);
+	let s = !L(a) && ["text", "localized"].includes(a["x-kind"] ?? "");
+	return E(s ? "words.changedText" : "words.changed", o);
 }
-function rl({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o }) {
-	let s = as({
+function il({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o }) {
+	let s = os({
 		section: e,
 		name: t
 	});
-	if (!n) return D(`words.entry.${r}`, { entry: s });
+	if (!n) return E(`words.entry.${r}`, { entry: s });
 	let c = o ? "fact" : void 0;
-	return `${s} · ${nl({
+	return `${s} · ${rl({
 		section: e,
 		path: n.split("."),
 		from: i,
@@ -704,147 +704,147 @@ function rl({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o })
 		only: c
 	})}`;
 }
-function il({ changes: e, count: t = e.length }) {
-	return l("ul", {
+function al({ changes: e, count: t = e.length }) {
+	return u("ul", {
 		class: "admin-words",
-		children: [e.slice(0, tl).map((e, t) => l("li", { children: rl(e) }, t)), t > tl && l("li", { children: D("words.more", { count: t - tl }) })]
+		children: [e.slice(0, nl).map((e, t) => u("li", { children: il(e) }, t)), t > nl && u("li", { children: E("words.more", { count: t - nl }) })]
 	});
 }
 // src/admin/change/Panel.tsx
-var al = 400;
-function ol() {
-	let e = q(), n = e.entries.value, { outcome: r, entries: i } = e.check.value ?? {}, a = e.intervening.value;
-	return l("aside", {
+var ol = 400;
+function sl() {
+	let e = K(), t = e.entries.value, { outcome: n, entries: r } = e.check.value ?? {}, i = e.intervening.value;
+	return u("aside", {
 		class: "admin-change",
 		id: "change",
 		tabIndex: -1,
 		"aria-labelledby": "change-title",
 		children: [
-			l("h2", {
+			u("h2", {
 				id: "change-title",
-				children: D("change.title")
+				children: E("change.title")
 			}),
-			e.lostSecrets.value && l(E, {
+			e.lostSecrets.value && u(T, {
 				kind: "warning",
-				children: D("change.lostSecrets")
+				children: E("change.lostSecrets")
 			}),
-			n.length === 0 ? l(sl, { draft: e }) : l(t, { children: [
-				n.map((e) => l(ll, { entry: e }, `${e.section} ${e.name}`)),
-				a && l(E, { children: [l("p", {
+			t.length === 0 ? u(cl, { draft: e }) : u(x, { children: [
+				t.map((e) => u(ul, { entry: e }, `${e.section} ${e.name}`)),
+				i && u(T, { children: [u("p", {
 					role: "status",
-					children: D("change.intervening", { version: a.version })
-				}), l(il, { changes: a.changes })] }),
-				r && l(oc, {
-					outcome: r,
-					entries: i
+					children: E("change.intervening", { version: i.version })
+				}), u(al, { changes: i.changes })] }),
+				n && u(sc, {
+					outcome: n,
+					entries: r
 				}),
-				r && l(el, { diff: r.diff }),
-				l(eu, { draft: e })
+				n && u(tl, { diff: n.diff }),
+				u(tu, { draft: e })
 			] })
 		]
 	});
 }
-function sl({ draft: e }) {
-	let n = e.applied.value, r = u(null);
-	if (h(() => {
+function cl({ draft: e }) {
+	let n = e.applied.value, r = b(null);
+	if (t(() => {
 		document.activeElement === document.body && r.current?.focus();
-	}, [n]), !n || n.outcome.version < H.value) return l("p", {
+	}, [n]), !n || n.outcome.version < V.value) return u("p", {
 		class: "soft",
-		children: D(U.value ? "readOnly" : "change.none")
+		children: E(H.value ? "readOnly" : "change.none")
 	});
 	let { version: i, applied: a } = n.outcome;
-	return l(t, { children: [l("p", {
+	return u(x, { children: [u("p", {
 		class: "row",
 		role: "status",
 		tabIndex: -1,
 		ref: r,
-		children: [l(ie, {}), D(a ? "change.applied" : "change.same", { version: i })]
-	}), l(k, {
+		children: [u(ae, {}), E(a ? "change.applied" : "change.same", { version: i })]
+	}), u(O, {
 		to: {
 			page: "versions",
 			version: String(i)
 		},
-		children: D("change.review")
+		children: E("change.review")
 	})] });
 }
-function cl() {
-	let e = q(), t = e.applied.value;
-	return t?.keys.length ? l(i, {
-		title: D("key.title"),
+function ll() {
+	let e = K(), t = e.applied.value;
+	return t?.keys.length ? u(o, {
+		title: E("key.title"),
 		onClose: () => e.applied.value = {
 			...t,
 			keys: []
 		},
-		children: [l("p", { children: D("key.once") }), t.keys.map(({ name: e, key: t }) => l("div", {
+		children: [u("p", { children: E("key.once") }), t.keys.map(({ name: e, key: t }) => u("div", {
 			class: "labelled",
-			children: [l("b", { children: e }), l(ec, {
+			children: [u("b", { children: e }), u(tc, {
 				text: t,
 				label: e
 			})]
 		}, e))]
 	}) : null;
 }
-function ll({ entry: t }) {
-	let n = q(), { section: r, name: i, base: a, values: o, conflicts: s } = t, c = as(t), u = (e) => r === "flow" ? D("words.steps") : nl({
+function ul({ entry: t }) {
+	let n = K(), { section: r, name: i, base: a, values: o, conflicts: s } = t, c = os(t), l = (e) => r === "flow" ? E("words.steps") : rl({
 		section: r,
 		path: e,
-		from: N(a, e),
-		to: N(o, e),
+		from: M(a, e),
+		to: M(o, e),
 		only: a ? void 0 : "new"
 	});
-	return l("div", {
+	return u("div", {
 		class: "entry",
 		children: [
-			l("div", {
+			u("div", {
 				class: "row",
-				children: [l("h3", {
+				children: [u("h3", {
 					class: "grow",
-					children: l(k, {
+					children: u(O, {
 						to: i ? {
 							section: r,
 							name: i
 						} : { section: r },
-						children: D(`words.entry.${o ? a ? "changed" : "added" : "removed"}`, { entry: c })
+						children: E(`words.entry.${o ? a ? "changed" : "added" : "removed"}`, { entry: c })
 					})
-				}), l(T, {
+				}), u(C, {
 					bare: !0,
 					small: !0,
 					icon: e,
-					iconLabel: D("change.undo", { entry: c }),
+					iconLabel: E("change.undo", { entry: c }),
 					onClick: () => n.revert(t, [])
 				})]
 			}),
-			l("ul", {
+			u("ul", {
 				class: "admin-words",
-				children: ua(t).map((e) => l("li", { children: u(e) }, I(e)))
+				children: da(t).map((e) => u("li", { children: l(e) }, F(e)))
 			}),
-			s.map((e) => l(ul, {
+			s.map((e) => u(dl, {
 				entry: t,
 				path: e
-			}, I(e)))
+			}, F(e)))
 		]
 	});
 }
-function ul({ entry: e, path: t }) {
-	let n = q(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = z(G(r), t), c = (e, n) => o ? `${D(e)}: ${Y(s, N(n, t))}` : D(e), u = o ? ss(r, t) : as(e);
-	return l(E, {
+function dl({ entry: e, path: t }) {
+	let n = K(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = R(W(r), t), c = (e, n) => o ? `${E(e)}: ${J(s, M(n, t))}` : E(e), l = o ? cs(r, t) : os(e);
+	return u(T, {
 		kind: "error",
 		children: [
-			l("p", { children: D(i ? "conflict.changed" : "conflict.deleted", { label: u }) }),
-			r === "flow" && i && l("textarea", {
+			u("p", { children: E(i ? "conflict.changed" : "conflict.deleted", { label: l }) }),
+			r === "flow" && i && u("textarea", {
 				class: "field",
 				readOnly: !0,
 				rows: 6,
-				"aria-label": D("conflict.theirText"),
+				"aria-label": E("conflict.theirText"),
 				value: String(i.toml)
 			}),
-			l("div", {
+			u("div", {
 				class: "choices-of-conflict",
-				children: [l(T, {
+				children: [u(C, {
 					small: !0,
 					onClick: () => n.keep(e, t),
 					children: c("conflict.mine", a)
-				}), l(T, {
+				}), u(C, {
 					small: !0,
 					onClick: () => n.revert(e, t),
 					children: c("conflict.theirs", i)
@@ -853,189 +853,189 @@ function ul({ entry: e, path: t }) {
 		]
 	});
 }
-function dl(e) {
+function eu(e) {
 	let { outcome: t, problem: n } = e.check.value ?? {};
 	if (e.applying.value !== "no") return {
-		Icon: m,
-		text: D(`change.${e.applying.value}`)
+		Icon: ee,
+		text: E(`change.${e.applying.value}`)
 	};
 	if (!e.isChecked.value) return {
-		Icon: m,
-		text: D("change.checking")
+		Icon: ee,
+		text: E("change.checking")
 	};
 	if (n) return {
-		Icon: p,
-		text: X(n.details)
+		Icon: h,
+		text: Y(n.details)
 	};
 	if (e.hasConflicts.value) return {
-		Icon: p,
-		text: D("change.conflicts")
+		Icon: h,
+		text: E("change.conflicts")
 	};
 	let r = t?.errors.length ?? 0, i = t ? t.warnings.length + t.retention.length + Number(t.removes_own_access) : 0;
 	return r > 0 ? {
-		Icon: p,
-		text: D("change.errors", { count: r })
+		Icon: h,
+		text: E("change.errors", { count: r })
 	} : {
-		Icon: ie,
-		text: i > 0 ? D("change.warnings", { count: i }) : D("change.valid"),
+		Icon: ae,
+		text: i > 0 ? E("change.warnings", { count: i }) : E("change.valid"),
 		isValid: !0
 	};
 }
-function eu({ draft: e }) {
-	let { Icon: t, text: n, isValid: r } = dl(e), i = g(!1), a = e.check.value?.outcome?.diff, o = e.applyProblem.value;
-	return l("form", {
+function tu({ draft: e }) {
+	let { Icon: t, text: n, isValid: r } = eu(e), i = w(!1), a = e.check.value?.outcome?.diff, o = e.applyProblem.value;
+	return u("form", {
 		onSubmit: (t) => {
-			t.preventDefault(), r && !U.value && e.apply();
+			t.preventDefault(), r && !H.value && e.apply();
 		},
 		children: [
-			l("p", {
+			u("p", {
 				class: "verdict soft",
 				role: "status",
-				children: [l(t, { size: "small" }), n]
+				children: [u(t, { size: "small" }), n]
 			}),
-			U.value ? l(E, { children: D("readOnly") }) : l(tu, { note: e.note }),
-			l(y, { text: o ? X(o.details) : "" }),
-			l("div", {
+			H.value ? u(T, { children: E("readOnly") }) : u(nu, { note: e.note }),
+			u(ne, { text: o ? Y(o.details) : "" }),
+			u("div", {
 				class: "row wrap",
-				children: [U.value ? a && r && l(ds, {
-					text: dc(a),
-					label: D("change.diff")
-				}) : l(T, {
+				children: [H.value ? a && r && u(ec, {
+					text: el(a),
+					label: E("change.diff")
+				}) : u(C, {
 					type: "submit",
 					primary: !0,
 					disabled: !r,
-					children: D("change.apply", { version: H.value + 1 })
-				}), l(T, {
+					children: E("change.apply", { version: V.value + 1 })
+				}), u(C, {
 					disabled: e.applying.value !== "no",
 					onClick: () => {
 						i.value && e.discard(), i.value = !0;
 					},
 					onBlur: () => i.value = !1,
-					children: D(i.value ? "change.discardAll" : "change.discard")
+					children: E(i.value ? "change.discardAll" : "change.discard")
 				})]
 			})
 		]
 	});
 }
-function tu({ note: e }) {
-	return W.value < 3 ? null : l("label", {
+function nu({ note: e }) {
+	return U.value < 3 ? null : u("label", {
 		class: "labelled",
-		children: [l("span", {
+		children: [u("span", {
 			class: "soft small-text",
-			children: D("change.note")
-		}), l("input", {
+			children: E("change.note")
+		}), u("input", {
 			class: "field",
 			dir: "auto",
-			maxLength: al,
+			maxLength: ol,
 			value: e.value,
 			onInput: ({ currentTarget: t }) => e.value = t.value
 		})]
 	});
 }
 // src/admin/parts/Loaded.tsx
-function Q({ resource: e, children: t }) {
+function Z({ resource: e, children: t }) {
 	let [n, r] = [e.data.value, e.problem.value];
-	return r ? l(E, {
+	return r ? u(T, {
 		kind: "error",
-		children: X(r.details)
-	}) : n === null ? l("p", {
+		children: Y(r.details)
+	}) : n === null ? u("p", {
 		class: "soft",
-		children: D("loading")
+		children: E("loading")
 	}) : t(n);
 }
 // src/admin/parts/Pager.tsx
-function nu() {
-	let e = g([]);
+function ru() {
+	let e = w([]);
 	return {
 		cursors: e,
 		cursor: e.value.at(-1)
 	};
 }
-function ru({ pages: { cursors: e }, next: t }) {
-	return !t && e.value.length === 0 ? null : l("div", {
+function iu({ pages: { cursors: e }, next: t }) {
+	return !t && e.value.length === 0 ? null : u("div", {
 		class: "row",
 		children: [
-			l(T, {
+			u(C, {
 				small: !0,
 				"aria-disabled": e.value.length === 0,
 				onClick: () => e.value = e.value.slice(0, -1),
-				children: D("list.previous")
+				children: E("list.previous")
 			}),
-			l("span", {
+			u("span", {
 				class: "soft",
 				role: "status",
-				children: D("list.page", { page: e.value.length + 1 })
+				children: E("list.page", { page: e.value.length + 1 })
 			}),
-			l(T, {
+			u(C, {
 				small: !0,
 				"aria-disabled": !t,
 				onClick: () => {
 					t && t !== e.value.at(-1) && (e.value = [...e.value, t]);
 				},
-				children: D("list.next")
+				children: E("list.next")
 			})
 		]
 	});
 }
 // src/admin/change/Restore.tsx
-function iu({ kind: e, version: n, onClose: a }) {
-	let o = g(n).peek(), s = `POST /v1/admin/config/${e}`, c = H.value, u = {
-		header: { "If-Match": String(c) },
-		timeoutMs: B
-	}, d = r(() => ia(C(s, {
-		...u,
+function au({ kind: e, version: t, onClose: n }) {
+	let i = w(t).peek(), a = `POST /v1/admin/config/${e}`, s = V.value, c = {
+		header: { "If-Match": String(s) },
+		timeoutMs: z
+	}, l = r(() => aa(S(a, {
+		...c,
 		query: { dry_run: !0 },
-		body: { version: o }
-	})), String(c)), f = g(""), { busy: p, error: m, run: h } = _(X), v = d.data.value, ee = async () => {
+		body: { version: i }
+	})), String(s)), d = w(""), { busy: f, error: p, run: m } = v(Y), h = l.data.value, g = async () => {
 		let e = {
-			...u.header,
-			"Idempotency-Key": dt()
+			...c.header,
+			"Idempotency-Key": lt()
 		}, t = {
-			version: o,
-			note: f.value.trim() || void 0
-		}, n = await ia(ot(s, {
-			...u,
+			version: i,
+			note: d.value.trim() || void 0
+		}, r = await aa(le(a, {
+			...c,
 			header: e,
 			body: t
 		}));
-		ra(n.version), a(), or({
+		ia(r.version), n(), sr({
 			page: "versions",
-			version: String(n.version)
+			version: String(r.version)
 		});
 	};
-	return l(i, {
-		title: D(`restore.${e}`, { version: o }),
-		action: U.value ? void 0 : D("change.apply", { version: c + 1 }),
-		disabled: p.value || !v || v.errors.length > 0 || v.version === c,
-		error: m.value,
-		onSubmit: () => void h(ee),
-		onClose: a,
+	return u(o, {
+		title: E(`restore.${e}`, { version: i }),
+		action: H.value ? void 0 : E("change.apply", { version: s + 1 }),
+		disabled: f.value || !h || h.errors.length > 0 || h.version === s,
+		error: p.value,
+		onSubmit: () => void m(g),
+		onClose: n,
 		children: [
-			e === "rollback" && l("p", {
+			e === "rollback" && u("p", {
 				class: "soft",
-				children: D("restore.explain")
+				children: E("restore.explain")
 			}),
-			l(Q, {
-				resource: d,
-				children: (e) => l(t, { children: [
-					e.version === c && !e.errors.length && l("p", { children: D("change.same", { version: c }) }),
-					l(il, {
+			u(Z, {
+				resource: l,
+				children: (e) => u(x, { children: [
+					e.version === s && !e.errors.length && u("p", { children: E("change.same", { version: s }) }),
+					u(al, {
 						changes: e.changes,
 						count: e.change_count
 					}),
-					l(el, { diff: e.diff }),
-					l(oc, { outcome: e })
+					u(tl, { diff: e.diff }),
+					u(sc, { outcome: e })
 				] })
 			}),
-			U.value ? l(E, { children: D("readOnly") }) : l(tu, { note: f })
+			H.value ? u(T, { children: E("readOnly") }) : u(nu, { note: d })
 		]
 	});
 }
 // src/admin/change/Versions.tsx
-var au = (e) => C("GET /v1/admin/config/versions/{version}", {
+var ou = (e) => S("GET /v1/admin/config/versions/{version}", {
 	path: { version: e },
-	timeoutMs: B
-}), ou = [
+	timeoutMs: z
+}), su = [
 	"seed",
 	"apply",
 	"console",
@@ -1043,122 +1043,122 @@ var au = (e) => C("GET /v1/admin/config/versions/{version}", {
 	"rollback",
 	"reapply"
 ];
-function su(e) {
-	let t = ou.find((t) => t === e);
-	return t ? D(`source.${t}`) : e;
+function cu(e) {
+	let t = su.find((t) => t === e);
+	return t ? E(`source.${t}`) : e;
 }
-var cu = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${is("key")} `);
-function lu() {
-	let e = nu(), { cursor: t } = e, n = r(() => C("GET /v1/admin/config/versions", { query: { cursor: t } }), t ?? "", H.value);
-	return l(O, {
-		title: D("page.versions"),
-		children: [l(Q, {
+var lu = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${as("key")} `);
+function uu() {
+	let e = ru(), { cursor: t } = e, n = r(() => S("GET /v1/admin/config/versions", { query: { cursor: t } }), t ?? "", V.value);
+	return u(D, {
+		title: E("page.versions"),
+		children: [u(Z, {
 			resource: n,
-			children: ({ versions: e }) => l("table", {
+			children: ({ versions: e }) => u("table", {
 				class: "admin-table",
-				children: [l("thead", { children: l("tr", { children: [
+				children: [u("thead", { children: u("tr", { children: [
 					"version",
 					"time",
 					"author",
 					"source",
 					"note"
-				].map((e) => l("th", { children: D(`versions.${e}`) }, e)) }) }), l("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: i }) => l("tr", { children: [
-					l("td", { children: [
-						l(k, {
+				].map((e) => u("th", { children: E(`versions.${e}`) }, e)) }) }), u("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: a }) => u("tr", { children: [
+					u("td", { children: [
+						u(O, {
 							to: {
 								page: "versions",
 								version: String(e)
 							},
-							children: D("versions.number", { version: e })
+							children: E("versions.number", { version: e })
 						}),
 						" ",
-						e === H.value && l("span", {
+						e === V.value && u("span", {
 							class: "chip",
-							children: D("versions.active")
+							children: E("versions.active")
 						})
 					] }),
-					l("td", { children: t && v(t) }),
-					l("td", { children: cu(n) }),
-					l("td", { children: su(r) }),
-					l("td", {
+					u("td", { children: t && i(t) }),
+					u("td", { children: lu(n) }),
+					u("td", { children: cu(r) }),
+					u("td", {
 						dir: "auto",
-						children: i
+						children: a
 					})
 				] }, e)) })]
 			})
-		}), l(ru, {
+		}), u(iu, {
 			pages: e,
 			next: n.data.value?.cursor
 		})]
 	});
 }
-function uu({ version: e }) {
-	let n = r(() => au(e), String(e)), i = g(!1), a = e === H.value, o = a ? e - 1 : e, s = n.data.value && o > 0 && l(T, {
+function du({ version: e }) {
+	let t = r(() => ou(e), String(e)), n = w(!1), i = e === V.value, a = i ? e - 1 : e, o = t.data.value && a > 0 && u(C, {
 		small: !0,
-		icon: rt,
-		onClick: () => i.value = !0,
-		children: D("restore.rollback", { version: o })
+		icon: st,
+		onClick: () => n.value = !0,
+		children: E("restore.rollback", { version: a })
 	});
-	return l(O, {
-		title: D("versions.number", { version: e }),
-		parent: l(k, {
+	return u(D, {
+		title: E("versions.number", { version: e }),
+		parent: u(O, {
 			to: { page: "versions" },
-			children: D("page.versions")
+			children: E("page.versions")
 		}),
-		actions: s,
-		children: [l(Q, {
-			resource: n,
-			children: (e) => l(t, { children: [
-				l("p", {
+		actions: o,
+		children: [u(Z, {
+			resource: t,
+			children: (e) => u(x, { children: [
+				u("p", {
 					class: "soft",
 					children: [
-						a && D("versions.active"),
-						e.time && b(e.time),
-						cu(e.author),
-						su(e.source)
+						i && E("versions.active"),
+						e.time && s(e.time),
+						lu(e.author),
+						cu(e.source)
 					].filter(Boolean).join(" · ")
 				}),
-				e.note && l("p", {
+				e.note && u("p", {
 					dir: "auto",
 					children: e.note
 				}),
-				l(du, { detail: e }),
-				l(il, {
+				u(ed, { detail: e }),
+				u(al, {
 					changes: e.changes,
 					count: e.change_count
 				}),
-				l(el, { diff: e.diff })
+				u(tl, { diff: e.diff })
 			] })
-		}), i.value && l(iu, {
+		}), n.value && u(au, {
 			kind: "rollback",
-			version: o,
-			onClose: () => i.value = !1
+			version: a,
+			onClose: () => n.value = !1
 		})]
 	});
 }
-function du({ detail: { version: e, overwritten: t } }) {
-	let n = g(!1);
-	return t?.changes.length ? l(E, {
+function ed({ detail: { version: e, overwritten: t } }) {
+	let n = w(!1);
+	return t?.changes.length ? u(T, {
 		kind: "warning",
-		children: [l("div", {
+		children: [u("div", {
 			class: "admin-rows",
 			children: [
-				l("p", { children: D("restore.overwritten", {
+				u("p", { children: E("restore.overwritten", {
 					version: e,
 					versions: t.versions.map((e) => e.version).join(", "),
 					count: t.versions.length
 				}) }),
-				l(il, {
+				u(al, {
 					changes: t.changes,
 					count: t.change_count
 				}),
-				l(T, {
+				u(C, {
 					small: !0,
 					onClick: () => n.value = !0,
-					children: D("restore.reapply")
+					children: E("restore.reapply")
 				})
 			]
-		}), n.value && l(iu, {
+		}), n.value && u(au, {
 			kind: "reapply",
 			version: e,
 			onClose: () => n.value = !1
@@ -1166,29 +1166,29 @@ function du({ detail: { version: e, overwritten: t } }) {
 	}) : null;
 }
 // src/admin/pages.ts
-var ed = [
+var td = [
 	{
 		name: "import",
 		title: "page.import",
-		load: () => f(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)
+		load: () => g(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)
 	},
 	{
 		name: "audit",
 		title: "page.audit",
-		load: () => f(() => import("./audit-AuditPage.js"), __vite__mapDeps([6,1,2,3,7,4,8]), import.meta.url)
+		load: () => g(() => import("./audit-AuditPage.js"), __vite__mapDeps([6,1,2,3,7,4,8]), import.meta.url)
 	},
 	{
 		name: "privacy",
 		title: "page.privacy",
-		load: () => f(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([9,1,2,3,10,4,11]), import.meta.url)
+		load: () => g(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([9,1,2,3,10,4,11]), import.meta.url)
 	}
-], td = un({
+], nd = on({
 	section: "",
 	isNew: !1,
 	errors: [],
 	warnings: []
 });
-function nd(e, t, n) {
+function rd(e, t, n) {
 	let r = t.join(".");
 	return e.filter(({ key: e = "" }) => {
 		let t = e === "password" && r === "password_hash" ? r : e.replaceAll("\"", "");
@@ -1196,30 +1196,30 @@ function nd(e, t, n) {
 	});
 }
 // src/admin/form/Collections.tsx
-var rd = (e, t) => e.includes(t) ? e.filter((e) => e !== t) : [...e, t];
-function $({ schema: e, base: t, onChange: n }, r) {
-	let i = ui(e);
-	F(r, j(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
+var id = (e, t) => e.includes(t) ? e.filter((e) => e !== t) : [...e, t];
+function Q({ schema: e, base: t, onChange: n }, r) {
+	let i = di(e);
+	P(r, A(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
 }
-function id({ checked: e, onToggle: t, children: n }) {
-	return l("label", {
+function ad({ checked: e, onToggle: t, children: n }) {
+	return u("label", {
 		class: "admin-check",
-		children: [l("input", {
+		children: [u("input", {
 			type: "checkbox",
 			checked: e,
 			onChange: t
-		}), l("span", {
+		}), u("span", {
 			dir: "auto",
 			children: n
 		})]
 	});
 }
-function ad({ label: t, onRemove: n }) {
-	return l(T, {
+function od({ label: t, onRemove: n }) {
+	return u(C, {
 		bare: !0,
 		small: !0,
 		icon: e,
-		iconLabel: D("form.removeLabel", { label: t }),
+		iconLabel: E("form.removeLabel", { label: t }),
 		onClick: ({ currentTarget: e }) => {
 			let t = e.closest(".admin-field");
 			n(), requestAnimationFrame(() => {
@@ -1228,153 +1228,153 @@ function ad({ label: t, onRemove: n }) {
 		}
 	});
 }
-function od(e) {
-	let { schema: t, path: n, value: r } = e, i = j(r ?? ui(t)).map((e) => String(e).trim().toLowerCase()), a = (e) => n[0] === "identify" && i.includes(e) ? ` (${i.indexOf(e) + 1})` : "";
-	return l("div", {
+function sd(e) {
+	let { schema: t, path: n, value: r } = e, i = A(r ?? di(t)).map((e) => String(e).trim().toLowerCase()), a = (e) => n[0] === "identify" && i.includes(e) ? ` (${i.indexOf(e) + 1})` : "";
+	return u("div", {
 		class: "admin-checks",
-		children: ai(L(t)).map((t) => l(id, {
+		children: oi(I(t)).map((t) => u(ad, {
 			checked: i.includes(t),
-			onToggle: () => $(e, rd(i, t)),
-			children: cs(t) + a(t)
+			onToggle: () => Q(e, id(i, t)),
+			children: ls(t) + a(t)
 		}, t))
 	});
 }
-function sd(e) {
-	let { schema: t, path: n, value: r, label: i } = e, a = j(r ?? ui(t)), o = g(a), s = (e) => e.filter((e) => e !== ""), c = F(s(o.value), a) ? o.value : a, u = (t) => {
-		o.value = t, $(e, s(t));
+function cd(e) {
+	let { schema: t, path: n, value: r, label: i } = e, a = A(r ?? di(t)), o = w(a), s = (e) => e.filter((e) => e !== ""), c = P(s(o.value), a) ? o.value : a, l = (t) => {
+		o.value = t, Q(e, s(t));
 	};
-	return l("div", {
+	return u("div", {
 		class: "admin-rows",
-		children: (c.at(-1) === "" ? c : [...c, ""]).map((e, r) => l("div", {
+		children: (c.at(-1) === "" ? c : [...c, ""]).map((e, r) => u("div", {
 			class: "row",
-			children: [l(om, {
-				schema: L(t),
+			children: [u(sm, {
+				schema: I(t),
 				path: [...n, String(r + 1)],
 				value: e,
 				base: void 0,
 				label: i,
 				required: !1,
-				input: { "aria-label": D("form.item", {
+				input: { "aria-label": E("form.item", {
 					label: i,
 					number: r + 1
 				}) },
-				onChange: (e) => u(c.toSpliced(r, 1, e ?? ""))
-			}), e !== "" && l(ad, {
+				onChange: (e) => l(c.toSpliced(r, 1, e ?? ""))
+			}), e !== "" && u(od, {
 				label: String(e),
-				onRemove: () => u(c.toSpliced(r, 1))
+				onRemove: () => l(c.toSpliced(r, 1))
 			})]
 		}, r))
 	});
 }
-function cd({ schema: e, path: t, value: n, base: r, label: i, onChange: a }) {
-	let o = L(e), s = o["x-kind"] === "table", c = g(""), u = c.value.trim(), d = (e, t) => {
-		let i = P(n, e, t);
-		a(ni(i) && !F(r, {}) ? void 0 : i);
-	}, f = u !== "" && M(n, u) === void 0, p = () => {
-		f && (d(u, s ? {} : ""), c.value = "");
+function ld({ schema: e, path: t, value: n, base: r, label: i, onChange: a }) {
+	let o = I(e), s = o["x-kind"] === "table", c = w(""), l = c.value.trim(), d = (e, t) => {
+		let i = N(n, e, t);
+		a(ri(i) && !P(r, {}) ? void 0 : i);
+	}, f = l !== "" && j(n, l) === void 0, p = () => {
+		f && (d(l, s ? {} : ""), c.value = "");
 	};
-	return l("div", {
+	return u("div", {
 		class: "admin-rows",
-		children: [Object.entries(lr(n)).map(([e, n]) => {
+		children: [Object.entries(ur(n)).map(([e, n]) => {
 			let i = {
 				schema: o,
 				path: [...t, e],
 				value: n,
-				base: M(r, e)
+				base: j(r, e)
 			};
-			return s ? l(ud, {
+			return s ? u(dd, {
 				title: e,
 				onRemove: () => d(e, void 0),
-				children: l(dm, {
+				children: u(eh, {
 					...i,
 					onChange: (t) => d(e, t)
 				})
-			}, e) : l("div", {
+			}, e) : u("div", {
 				class: "row",
 				children: [
-					l("span", {
+					u("span", {
 						class: "map-key",
 						dir: "auto",
 						children: e
 					}),
-					l(om, {
+					u(sm, {
 						...i,
 						label: e,
 						required: !0,
 						input: { "aria-label": e },
 						onChange: (t) => d(e, t ?? "")
 					}),
-					l(ad, {
+					u(od, {
 						label: e,
 						onRemove: () => d(e, void 0)
 					})
 				]
 			}, e);
-		}), l("div", {
+		}), u("div", {
 			class: "row",
-			children: [l("input", {
+			children: [u("input", {
 				class: "field",
 				dir: "auto",
-				"aria-label": D("form.newName", { label: i }),
+				"aria-label": E("form.newName", { label: i }),
 				value: c.value,
 				onInput: ({ currentTarget: e }) => c.value = e.value,
 				onKeyDown: ({ key: e }) => e === "Enter" && p()
-			}), l(T, {
-				icon: le,
-				"aria-label": D("form.addTo", { label: i }),
+			}), u(C, {
+				icon: tt,
+				"aria-label": E("form.addTo", { label: i }),
 				onClick: p,
-				children: D("form.add")
+				children: E("form.add")
 			})]
 		})]
 	});
 }
-function ld(e) {
-	let { schema: t, path: n, value: r, base: i, label: a } = e, o = j(r), s = (e) => o.toSpliced(e - 1, 2, ...o.slice(e - 1, e + 1).reverse());
-	return l("div", {
+function ud(e) {
+	let { schema: t, path: n, value: r, base: i, label: a } = e, o = A(r), s = (e) => o.toSpliced(e - 1, 2, ...o.slice(e - 1, e + 1).reverse());
+	return u("div", {
 		class: "admin-rows",
-		children: [o.map((r, c) => l(ud, {
-			title: D("form.item", {
+		children: [o.map((r, c) => u(dd, {
+			title: E("form.item", {
 				label: a,
 				number: c + 1
 			}),
-			onRemove: () => $(e, o.toSpliced(c, 1)),
-			onMoveUp: c > 0 ? () => $(e, s(c)) : void 0,
-			children: l(dm, {
-				schema: L(t),
+			onRemove: () => Q(e, o.toSpliced(c, 1)),
+			onMoveUp: c > 0 ? () => Q(e, s(c)) : void 0,
+			children: u(eh, {
+				schema: I(t),
 				path: [...n, String(c + 1)],
 				value: r,
-				base: j(i)[c],
-				onChange: (t) => $(e, o.with(c, t))
+				base: A(i)[c],
+				onChange: (t) => Q(e, o.with(c, t))
 			})
-		}, c)), o.length < (t.maxItems ?? 1e400) && l(T, {
-			icon: le,
-			"aria-label": D("form.addTo", { label: a }),
-			onClick: () => $(e, [...o, {}]),
-			children: D("form.add")
+		}, c)), o.length < (t.maxItems ?? 1e400) && u(C, {
+			icon: tt,
+			"aria-label": E("form.addTo", { label: a }),
+			onClick: () => Q(e, [...o, {}]),
+			children: E("form.add")
 		})]
 	});
 }
-function ud({ title: e, onRemove: t, onMoveUp: n, children: r }) {
-	return l("div", {
+function dd({ title: e, onRemove: t, onMoveUp: n, children: r }) {
+	return u("div", {
 		class: "admin-item",
 		role: "group",
 		"aria-label": e,
-		children: [l("div", {
+		children: [u("div", {
 			class: "row",
 			children: [
-				l("b", {
+				u("b", {
 					class: "grow cut",
 					dir: "auto",
 					children: e
 				}),
-				n && l(T, {
+				n && u(C, {
 					bare: !0,
 					small: !0,
-					icon: lt,
-					iconLabel: D("form.moveUp", { label: e }),
+					icon: tn,
+					iconLabel: E("form.moveUp", { label: e }),
 					onClick: n
 				}),
-				l(ad, {
+				u(od, {
 					label: e,
 					onRemove: t
 				})
@@ -1382,49 +1382,49 @@ function ud({ title: e, onRemove: t, onMoveUp: n, children: r }) {
 		}), r]
 	});
 }
-function dd({ schema: e, value: t, label: n, input: r, onChange: i }) {
-	let o = A(t) ? t : P({}, "", t), s = g([]), c = [...new Set([...s.value, ...Object.keys(o)])].filter(Boolean).sort(), u = (e, t) => {
-		let n = P(o, e, t || void 0);
+function ef({ schema: e, value: t, label: n, input: r, onChange: i }) {
+	let o = k(t) ? t : N({}, "", t), s = w([]), c = [...new Set([...s.value, ...Object.keys(o)])].filter(Boolean).sort(), l = (e, t) => {
+		let n = N(o, e, t || void 0);
 		i(Object.keys(n).some(Boolean) ? n : n[""]);
-	}, d = (e, t) => l("textarea", {
+	}, d = (e, t) => u("textarea", {
 		...t,
 		class: "field",
 		rows: 2,
 		dir: "auto",
-		value: String(M(o, e) ?? ""),
+		value: String(j(o, e) ?? ""),
 		onInput: ({ currentTarget: t }) => {
-			s.value = c, u(e, t.value);
+			s.value = c, l(e, t.value);
 		}
 	});
-	return l("div", {
+	return u("div", {
 		class: "admin-rows",
 		children: [
 			d("", {
 				...r,
 				placeholder: typeof e.default == "string" ? e.default : ""
 			}),
-			c.map((e) => l("div", {
+			c.map((e) => u("div", {
 				class: "row",
-				children: [l("span", {
+				children: [u("span", {
 					class: "map-key",
 					children: a(e)
 				}), d(e, {
 					lang: e,
-					"aria-label": D("form.translation", {
+					"aria-label": E("form.translation", {
 						label: n,
 						language: a(e)
 					})
 				})]
 			}, e)),
-			l("select", {
+			u("select", {
 				class: "field fit quiet",
-				"aria-label": D("form.translateLabel", { label: n }),
+				"aria-label": E("form.translateLabel", { label: n }),
 				value: "",
 				onChange: ({ currentTarget: e }) => s.value = [...c, e.value],
-				children: [l("option", {
+				children: [u("option", {
 					value: "",
-					children: D("form.translate")
-				}), ct.filter((e) => !c.includes(e)).map((e) => l("option", {
+					children: E("form.translate")
+				}), m.filter((e) => !c.includes(e)).map((e) => u("option", {
 					value: e,
 					children: a(e)
 				}, e))]
@@ -1433,7 +1433,7 @@ function dd({ schema: e, value: t, label: n, input: r, onChange: i }) {
 	});
 }
 // src/admin/form/week.ts
-var ef = [
+var tf = [
 	"mon",
 	"tue",
 	"wed",
@@ -1441,13 +1441,13 @@ var ef = [
 	"fri",
 	"sat",
 	"sun"
-], tf = `(${ef.join("|")})`, nf = RegExp(`^${tf}(?:-${tf})? (\\d\\d:\\d\\d)?-(\\d\\d:\\d\\d)?$`);
-function rf(e) {
-	let t = ef.map(() => []);
+], nf = `(${tf.join("|")})`, rf = RegExp(`^${nf}(?:-${nf})? (\\d\\d:\\d\\d)?-(\\d\\d:\\d\\d)?$`);
+function af(e) {
+	let t = tf.map(() => []);
 	for (let n of e) {
-		let e = nf.exec(n.trim().toLowerCase().replace(/^24\/7$/, "mon-sun 00:00-24:00"));
+		let e = rf.exec(n.trim().toLowerCase().replace(/^24\/7$/, "mon-sun 00:00-24:00"));
 		if (!e) return;
-		let [, r = "", i = r, a = "", o = ""] = e, s = ef.indexOf(r), c = (ef.indexOf(i) - s + 7) % 7 + 1;
+		let [, r = "", i = r, a = "", o = ""] = e, s = tf.indexOf(r), c = (tf.indexOf(i) - s + 7) % 7 + 1;
 		for (let e = s; e < s + c; e += 1) t[e % 7]?.push({
 			from: a,
 			to: o === "24:00" ? "00:00" : o
@@ -1455,54 +1455,54 @@ function rf(e) {
 	}
 	return t;
 }
-function af(e) {
+function of(e) {
 	let t = e.map((e) => e.map(({ from: e, to: t }) => `${e}-${t === "00:00" ? "24:00" : t}`));
 	return t.flatMap((e, n) => {
 		let r = (n) => t[n]?.join() === e.join();
 		if (r(n - 1)) return [];
 		let i = n;
 		for (; r(i + 1);) i += 1;
-		return e.map((e) => `${ef[n]}${i > n ? `-${ef[i]}` : ""} ${e}`);
+		return e.map((e) => `${tf[n]}${i > n ? `-${tf[i]}` : ""} ${e}`);
 	});
 }
 // src/admin/form/Hours.tsx
-var of = {
+var sf = {
 	from: "09:00",
 	to: "17:00"
-}, sf = (e) => new Intl.DateTimeFormat(c.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
-function cf(e) {
-	let t = rf(j(e.value).map(String)), n = o(() => t !== void 0, []);
-	if (!t || !n) return l(sd, { ...e });
-	let r = (t) => $(e, af(t));
-	return l("div", {
+}, cf = (e) => new Intl.DateTimeFormat(p.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
+function lf(e) {
+	let t = af(A(e.value).map(String)), n = f(() => t !== void 0, []);
+	if (!t || !n) return u(cd, { ...e });
+	let r = (t) => Q(e, of(t));
+	return u("div", {
 		class: "admin-week",
-		children: [t.map((e, n) => l(lf, {
-			name: sf(n),
+		children: [t.map((e, n) => u(uf, {
+			name: cf(n),
 			ranges: e,
 			onChange: (e) => r(t.with(n, e))
-		}, n)), l("div", {
+		}, n)), u("div", {
 			class: "row wrap",
-			children: [l(T, {
+			children: [u(C, {
 				small: !0,
-				icon: tt,
+				icon: ot,
 				onClick: () => r(t.map((e, n) => n < 5 ? t[0] ?? [] : e)),
-				children: D("hours.copy")
-			}), l(T, {
+				children: E("hours.copy")
+			}), u(C, {
 				small: !0,
 				onClick: () => r(t.map(() => [{
 					from: "00:00",
 					to: "00:00"
 				}])),
-				children: D("hours.always")
+				children: E("hours.always")
 			})]
 		})]
 	});
 }
-function lf({ name: e, ranges: t, onChange: n }) {
-	let r = (r, i, a) => l("input", {
+function uf({ name: e, ranges: t, onChange: n }) {
+	let r = (r, i, a) => u("input", {
 		type: "time",
 		class: "field fit",
-		"aria-label": D(`hours.${a}`, { day: i === 0 ? e : `${e} ${i + 1}` }),
+		"aria-label": E(`hours.${a}`, { day: i === 0 ? e : `${e} ${i + 1}` }),
 		value: r[a],
 		onInput: ({ currentTarget: e }) => n(t.with(i, {
 			...r,
@@ -1512,203 +1512,203 @@ function lf({ name: e, ranges: t, onChange: n }) {
 		from: t.at(-1)?.to ?? "",
 		to: ""
 	};
-	return l("div", {
+	return u("div", {
 		class: "day",
-		children: [l(id, {
+		children: [u(ad, {
 			checked: t.length > 0,
-			onToggle: () => n(t.length > 0 ? [] : [of]),
+			onToggle: () => n(t.length > 0 ? [] : [sf]),
 			children: e
-		}), l("div", {
+		}), u("div", {
 			class: "admin-rows",
-			children: [t.length === 0 && l("span", {
+			children: [t.length === 0 && u("span", {
 				class: "soft closed",
-				children: D("hours.closed")
-			}), t.map((a, o) => l("div", {
+				children: E("hours.closed")
+			}), t.map((a, o) => u("div", {
 				class: "row wrap",
 				children: [
 					r(a, o, "from"),
 					"–",
 					r(a, o, "to"),
-					o === 0 ? l(T, {
+					o === 0 ? u(C, {
 						bare: !0,
 						small: !0,
-						icon: le,
-						iconLabel: D("hours.add", { day: e }),
+						icon: tt,
+						iconLabel: E("hours.add", { day: e }),
 						onClick: () => n([...t, i])
-					}) : l(ad, {
+					}) : u(od, {
 						label: `${e} ${o + 1}`,
 						onRemove: () => n(t.toSpliced(o, 1))
 					}),
-					a.to && a.to <= a.from && l("span", {
+					a.to && a.to <= a.from && u("span", {
 						class: "soft small-text",
-						children: D(a.to === "00:00" ? "hours.midnight" : "hours.nextDay")
+						children: E(a.to === "00:00" ? "hours.midnight" : "hours.nextDay")
 					})
 				]
 			}, o))]
 		})]
 	});
 }
-function uf(e) {
-	let t = j(e.value).map(String), n = g(""), r = () => {
-		n.value && $(e, [...new Set([...t, n.value])].sort()), n.value = "";
+function df(e) {
+	let t = A(e.value).map(String), n = w(""), r = () => {
+		n.value && Q(e, [...new Set([...t, n.value])].sort()), n.value = "";
 	};
-	return l("div", {
+	return u("div", {
 		class: "admin-rows",
-		children: [l("ul", {
+		children: [u("ul", {
 			class: "admin-checks",
-			children: t.map((n) => l("li", {
+			children: t.map((n) => u("li", {
 				class: "chip",
-				children: [n, l(ad, {
+				children: [n, u(od, {
 					label: n,
-					onRemove: () => $(e, t.toSpliced(t.indexOf(n), 1))
+					onRemove: () => Q(e, t.toSpliced(t.indexOf(n), 1))
 				})]
 			}, n))
-		}), l("div", {
+		}), u("div", {
 			class: "row",
-			children: [l("input", {
+			children: [u("input", {
 				type: "date",
 				class: "field fit",
-				"aria-label": D("hours.date"),
+				"aria-label": E("hours.date"),
 				value: n.value,
 				onInput: ({ currentTarget: e }) => n.value = e.value,
 				onKeyDown: ({ key: e }) => e === "Enter" && r()
-			}), l(T, {
-				icon: le,
-				"aria-label": D("form.addTo", { label: e.label }),
+			}), u(C, {
+				icon: tt,
+				"aria-label": E("form.addTo", { label: e.label }),
 				onClick: r,
-				children: D("form.add")
+				children: E("form.add")
 			})]
 		})]
 	});
 }
 // src/admin/parts/SearchField.tsx
-var df = 200;
-function ep({ label: e, onSearch: t }) {
-	let n = u(void 0);
-	return h(() => () => clearTimeout(n.current), []), l("input", {
+var ep = 200;
+function tp({ label: e, onSearch: n }) {
+	let r = b(void 0);
+	return t(() => () => clearTimeout(r.current), []), u("input", {
 		type: "search",
 		class: "field",
 		dir: "auto",
 		"aria-label": e,
 		placeholder: e,
 		onInput: ({ currentTarget: { value: e } }) => {
-			clearTimeout(n.current), n.current = setTimeout(() => t(e.trim()), df);
+			clearTimeout(r.current), r.current = setTimeout(() => n(e.trim()), ep);
 		}
 	});
 }
 // src/admin/form/References.tsx
-var tp = 20, np = [
+var np = 20, rp = [
 	1,
 	2,
 	3,
 	4,
 	5
 ];
-function rp(e, t) {
+function ip(e, t) {
 	let n = t?.title ?? t?.nick;
 	return {
 		name: e,
-		label: n === void 0 ? e : de(String(n)) === e ? String(n) : `${n} (${e})`
+		label: n === void 0 ? e : it(String(n)) === e ? String(n) : `${n} (${e})`
 	};
 }
-function ip(e, n, i) {
-	let a = q(), s = g(""), c = r(() => sa(e, {
-		q: s.peek(),
-		limit: tp
-	}), e, `${H} ${s}`), u = o(() => n, []), { entries: d = [], built_in: f = [], total: p = 0 } = c.data.value ?? {}, m = a.entries.value.filter((t) => t.section === e), h = [
-		...f.map((e) => rp(e)),
-		...d.map(({ name: e, values: t }) => rp(e, t)),
-		...m.map(({ name: e, values: t }) => rp(e, t))
-	].filter(({ name: e }) => !m.some((t) => t.name === e && !t.values)), _ = new Map(h.map((e) => [e.name, e])), v = [...new Set([
-		...u,
-		..._.keys(),
-		...n
-	])].map((e) => _.get(e) ?? rp(e));
+function ap(e, t, n) {
+	let i = K(), a = w(""), o = r(() => ca(e, {
+		q: a.peek(),
+		limit: np
+	}), e, `${V} ${a}`), s = f(() => t, []), { entries: c = [], built_in: l = [], total: d = 0 } = o.data.value ?? {}, p = i.entries.value.filter((t) => t.section === e), m = [
+		...l.map((e) => ip(e)),
+		...c.map(({ name: e, values: t }) => ip(e, t)),
+		...p.map(({ name: e, values: t }) => ip(e, t))
+	].filter(({ name: e }) => !p.some((t) => t.name === e && !t.values)), h = new Map(m.map((e) => [e.name, e])), g = [...new Set([
+		...s,
+		...h.keys(),
+		...t
+	])].map((e) => h.get(e) ?? ip(e));
 	return {
-		options: v,
-		search: l(t, { children: [
-			(p > tp || s.value) && l(t, { children: [l(ep, {
-				label: D("reference.search", { label: i }),
-				onSearch: (e) => s.value = e
-			}), l("span", {
+		options: g,
+		search: u(x, { children: [
+			(d > np || a.value) && u(x, { children: [u(tp, {
+				label: E("reference.search", { label: n }),
+				onSearch: (e) => a.value = e
+			}), u("span", {
 				class: "soft small-text",
 				role: "status",
-				children: D("reference.found", {
-					shown: d.length,
-					count: p
+				children: E("reference.found", {
+					shown: c.length,
+					count: d
 				})
 			})] }),
-			c.data.value && v.length === 0 && !s.value && l("p", {
+			o.data.value && g.length === 0 && !a.value && u("p", {
 				class: "soft",
 				children: [
-					D("reference.none"),
+					E("reference.none"),
 					" ",
-					l(k, {
+					u(O, {
 						to: { section: e },
-						children: J(e)
+						children: q(e)
 					})
 				]
 			}),
-			l(y, { text: c.problem.value ? X(c.problem.value.details) : "" })
+			u(ne, { text: o.problem.value ? Y(o.problem.value.details) : "" })
 		] })
 	};
 }
-function ap({ schema: e, value: t, label: n, required: r, input: i, onChange: a }) {
-	let { options: o, search: s } = ip(e["x-section"] ?? "", j(t).map(String), n);
-	return l("div", {
+function op({ schema: e, value: t, label: n, required: r, input: i, onChange: a }) {
+	let { options: o, search: s } = ap(e["x-section"] ?? "", A(t).map(String), n);
+	return u("div", {
 		class: "admin-rows",
-		children: [l("select", {
+		children: [u("select", {
 			...i,
 			class: "field",
 			value: String(t ?? ""),
 			onChange: ({ currentTarget: e }) => a(e.value || void 0),
-			children: [l("option", {
+			children: [u("option", {
 				value: "",
-				children: D(r ? "form.choose" : "form.none")
-			}), o.map(({ name: e, label: t }) => l("option", {
+				children: E(r ? "form.choose" : "form.none")
+			}), o.map(({ name: e, label: t }) => u("option", {
 				value: e,
 				children: t
 			}, e))]
 		}), s]
 	});
 }
-function op(e) {
-	let { schema: t, value: n, label: r } = e, i = j(n ?? ui(t)).map(String), { options: a, search: o } = ip(L(t)["x-section"] ?? "", i, r);
-	return l("div", {
+function sp(e) {
+	let { schema: t, value: n, label: r } = e, i = A(n ?? di(t)).map(String), { options: a, search: o } = ap(I(t)["x-section"] ?? "", i, r);
+	return u("div", {
 		class: "admin-rows",
-		children: [o, l("div", {
+		children: [o, u("div", {
 			class: "admin-checks",
-			children: a.map(({ name: t, label: n }) => l(id, {
+			children: a.map(({ name: t, label: n }) => u(ad, {
 				checked: i.includes(t),
-				onToggle: () => $(e, rd(i, t)),
+				onToggle: () => Q(e, id(i, t)),
 				children: n
 			}, t))
 		})]
 	});
 }
-function sp({ value: e, base: t, label: n, onChange: r }) {
-	let { options: i, search: a } = ip("skill", Object.keys(lr(e)), n), o = (n, i) => {
-		let a = P(e, n, i);
-		r(ni(a) && !F(t, {}) ? void 0 : a);
+function cp({ value: e, base: t, label: n, onChange: r }) {
+	let { options: i, search: a } = ap("skill", Object.keys(ur(e)), n), o = (n, i) => {
+		let a = N(e, n, i);
+		r(ri(a) && !P(t, {}) ? void 0 : a);
 	};
-	return l("div", {
+	return u("div", {
 		class: "admin-rows",
 		children: [a, i.map(({ name: t, label: n }) => {
-			let r = M(e, t);
-			return l("div", {
+			let r = j(e, t);
+			return u("div", {
 				class: "row skill",
-				children: [l(id, {
+				children: [u(ad, {
 					checked: r !== void 0,
 					onToggle: () => o(t, r === void 0 ? 1 : void 0),
 					children: n
-				}), r !== void 0 && l("select", {
+				}), r !== void 0 && u("select", {
 					class: "field fit",
-					"aria-label": D("skill.levelOf", { skill: n }),
+					"aria-label": E("skill.levelOf", { skill: n }),
 					value: String(Number(r)),
 					onChange: ({ currentTarget: e }) => o(t, Number(e.value)),
-					children: np.map((e) => l("option", {
+					children: rp.map((e) => u("option", {
 						value: e,
-						children: D("skill.level", { level: e })
+						children: E("skill.level", { level: e })
 					}, e))
 				})]
 			}, t);
@@ -1716,7 +1716,7 @@ function sp({ value: e, base: t, label: n, onChange: r }) {
 	});
 }
 // src/admin/form/Scalars.tsx
-var cp = [
+var lp = [
 	"created",
 	"message",
 	"queued",
@@ -1727,87 +1727,87 @@ var cp = [
 	"concluded",
 	"note"
 ];
-function lp({ schema: e, path: n, value: r, base: i, input: a, onChange: o }) {
-	let s = re(), c = e["x-kind"] === "integer", u = n[0] === "zone" ? Intl.supportedValuesOf("timeZone") : n[0] === "events" ? cp : [], d = {
-		...a,
-		class: `field ${c ? "short" : ""}`,
+function up({ schema: e, path: t, value: n, base: r, input: i, onChange: a }) {
+	let o = oe(), s = e["x-kind"] === "integer", c = t[0] === "zone" ? Intl.supportedValuesOf("timeZone") : t[0] === "events" ? lp : [], l = {
+		...i,
+		class: `field ${s ? "short" : ""}`,
 		dir: "auto",
-		value: String(r ?? ""),
+		value: String(n ?? ""),
 		placeholder: String(e.default ?? ""),
-		onInput: ({ currentTarget: { value: e } }) => o(c && /^(0|-?[1-9]\d{0,14})$/.test(e) ? Number(e) : e || void 0)
+		onInput: ({ currentTarget: { value: e } }) => a(s && /^(0|-?[1-9]\d{0,14})$/.test(e) ? Number(e) : e || void 0)
 	};
-	return ["prompt", "text"].includes(n.at(-1) ?? "") || String(i).includes("\n") ? l("textarea", {
+	return ["prompt", "text"].includes(t.at(-1) ?? "") || String(r).includes("\n") ? u("textarea", {
 		rows: 4,
-		...d
-	}) : u.length === 0 ? l("input", {
+		...l
+	}) : c.length === 0 ? u("input", {
 		autocomplete: "off",
-		...d
-	}) : l(t, { children: [l("input", {
+		...l
+	}) : u(x, { children: [u("input", {
 		autocomplete: "off",
-		list: s,
-		...d
-	}), l("datalist", {
-		id: s,
-		children: u.map((e) => l("option", { value: e }, e))
+		list: o,
+		...l
+	}), u("datalist", {
+		id: o,
+		children: c.map((e) => u("option", { value: e }, e))
 	})] });
 }
-function up({ schema: e, value: t, base: n, input: r, onChange: i }) {
-	return e.default === void 0 ? l("select", {
+function dp({ schema: e, value: t, base: n, input: r, onChange: i }) {
+	return e.default === void 0 ? u("select", {
 		...r,
 		class: "field",
-		value: t === void 0 ? "" : String(ur(t)),
-		onChange: ({ currentTarget: e }) => i(e.value ? ur(e.value) : void 0),
+		value: t === void 0 ? "" : String(dr(t)),
+		onChange: ({ currentTarget: e }) => i(e.value ? dr(e.value) : void 0),
 		children: [
-			l("option", {
+			u("option", {
 				value: "",
-				children: D("form.default")
+				children: E("form.default")
 			}),
-			l("option", {
+			u("option", {
 				value: "true",
-				children: D("value.yes")
+				children: E("value.yes")
 			}),
-			l("option", {
+			u("option", {
 				value: "false",
-				children: D("value.no")
+				children: E("value.no")
 			})
 		]
-	}) : l("input", {
+	}) : u("input", {
 		...r,
 		type: "checkbox",
-		checked: ur(t ?? e.default),
-		onChange: ({ currentTarget: { checked: t } }) => i(t === ur(n ?? e.default) ? n : t)
+		checked: dr(t ?? e.default),
+		onChange: ({ currentTarget: { checked: t } }) => i(t === dr(n ?? e.default) ? n : t)
 	});
 }
-function dp({ schema: e, value: t, base: n, required: r, input: i, onChange: a }) {
+function em({ schema: e, value: t, base: n, required: r, input: i, onChange: a }) {
 	let o = (t) => String(t ?? e.default ?? "").trim().toLowerCase();
-	return l("select", {
+	return u("select", {
 		...i,
 		class: "field",
 		value: o(t),
 		onChange: ({ currentTarget: { value: e } }) => a(e === o(n) ? n : e || void 0),
-		children: [e.default === void 0 && l("option", {
+		children: [e.default === void 0 && u("option", {
 			value: "",
-			children: D(r ? "form.choose" : "form.default")
-		}), ai(e).map((e) => l("option", {
+			children: E(r ? "form.choose" : "form.default")
+		}), oi(e).map((e) => u("option", {
 			value: e,
-			children: cs(e)
+			children: ls(e)
 		}, e))]
 	});
 }
-function em({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
-	let o = uo(e["x-kind"]), s = ts(e.default, o), c = g(null), u = ts(n, o), d = /keep$|period$/.test(t.at(-1) ?? ""), { text: f, unit: p } = c.value && c.value.value === n ? c.value : {
-		text: String(u?.count ?? n ?? ""),
-		unit: (u ?? s)?.unit ?? o[d ? 0 : 2]
+function tm({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
+	let o = es(e["x-kind"]), s = ns(e.default, o), c = w(null), l = ns(n, o), d = /keep$|period$/.test(t.at(-1) ?? ""), { text: f, unit: p } = c.value && c.value.value === n ? c.value : {
+		text: String(l?.count ?? n ?? ""),
+		unit: (l ?? s)?.unit ?? o[d ? 0 : 2]
 	}, m = (e, t) => {
 		c.value = {
 			text: e,
 			unit: t,
-			value: ns(e, t, o)
+			value: rs(e, t, o)
 		}, a(c.value.value);
 	};
-	return l("div", {
+	return u("div", {
 		class: "row",
-		children: [l("input", {
+		children: [u("input", {
 			...i,
 			class: "field short",
 			inputMode: "decimal",
@@ -1815,184 +1815,184 @@ function em({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
 			value: f,
 			placeholder: s?.unit === p ? String(s.count) : "",
 			onInput: ({ currentTarget: e }) => m(e.value, p)
-		}), l("select", {
+		}), u("select", {
 			class: "field fit",
-			"aria-label": D("form.unit", { label: r }),
+			"aria-label": E("form.unit", { label: r }),
 			value: p.symbol,
 			onChange: ({ currentTarget: e }) => m(f, o[e.selectedIndex] ?? p),
-			children: o.map(({ symbol: e, name: t }) => l("option", {
+			children: o.map(({ symbol: e, name: t }) => u("option", {
 				value: e,
-				children: ls(t, 5).find(({ type: e }) => e === "unit")?.value
+				children: us(t, 5).find(({ type: e }) => e === "unit")?.value
 			}, e))
 		})]
 	});
 }
-function tm(e) {
-	let { schema: t, value: n, base: r, onChange: i } = e, [a = ""] = ai(t.anyOf?.[1]), o = (e) => String(e).trim().toLowerCase() === a;
-	return l("div", {
+function nm(e) {
+	let { schema: t, value: n, base: r, onChange: i } = e, [a = ""] = oi(t.anyOf?.[1]), o = (e) => String(e).trim().toLowerCase() === a;
+	return u("div", {
 		class: "row wrap",
-		children: [l(em, {
+		children: [u(tm, {
 			...e,
 			schema: {
 				...t.anyOf?.[0],
 				default: t.default
 			},
 			value: o(n) ? void 0 : n
-		}), l("label", {
+		}), u("label", {
 			class: "admin-check",
-			children: [l("input", {
+			children: [u("input", {
 				type: "checkbox",
 				checked: o(n),
 				onChange: ({ currentTarget: { checked: e } }) => i(e ? a : o(r) ? void 0 : r)
-			}), cs(a)]
+			}), ls(a)]
 		})]
 	});
 }
 // src/admin/form/Secrets.tsx
-var nm = () => `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
-function rm({ schema: e, path: t, value: n, base: r, label: i, required: a, input: o, onChange: s }) {
-	let c = u(null), d = g(!1), f = g(!1);
-	if (ae(() => {
-		d.value && c.current?.querySelector(".field")?.focus();
-	}, [d.value]), dr(n) && !d.value) {
+var rm = () => `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
+function im({ schema: e, path: t, value: n, base: r, label: i, required: a, input: o, onChange: s }) {
+	let c = b(null), l = w(!1), d = w(!1);
+	if (ie(() => {
+		l.value && c.current?.querySelector(".field")?.focus();
+	}, [l.value]), ei(n) && !l.value) {
 		let e = String(n).replace(/^\(hidden[^)]*\)\s*/, "");
-		return l("div", {
+		return u("div", {
 			class: "row",
 			children: [
-				l("input", {
+				u("input", {
 					...o,
 					class: "field stored",
 					readOnly: !0,
-					value: e ? `${e}/…` : D("secret.stored")
+					value: e ? `${e}/…` : E("secret.stored")
 				}),
-				l(T, {
-					"aria-label": D("secret.replaceLabel", { label: i }),
-					onClick: () => d.value = !0,
-					children: D("secret.replace")
+				u(C, {
+					"aria-label": E("secret.replaceLabel", { label: i }),
+					onClick: () => l.value = !0,
+					children: E("secret.replace")
 				}),
-				!a && l(T, {
+				!a && u(C, {
 					bare: !0,
-					"aria-label": D("form.removeLabel", { label: i }),
+					"aria-label": E("form.removeLabel", { label: i }),
 					onClick: () => s(void 0),
-					children: D("form.remove")
+					children: E("form.remove")
 				})
 			]
 		});
 	}
-	let p = e.description ?? "", m = /\bPEM\b|JSON key|\.p8/.test(p), h = m || ei(n) || [
+	let f = e.description ?? "", p = /\bPEM\b|JSON key|\.p8/.test(f), m = p || ti(n) || [
 		"url",
 		"smtp",
 		"upstream"
-	].includes(t.at(-1) ?? ""), _ = {
+	].includes(t.at(-1) ?? ""), h = {
 		...o,
 		class: "field",
 		spellcheck: !1,
-		value: dr(n) ? "" : String(n ?? ""),
-		placeholder: dr(n) ? D("secret.unchanged") : "",
-		onInput: ({ currentTarget: e }) => s(e.value || (d.value ? r : void 0))
-	}, v = () => {
-		f.value = !0, s(nm());
+		value: ei(n) ? "" : String(n ?? ""),
+		placeholder: ei(n) ? E("secret.unchanged") : "",
+		onInput: ({ currentTarget: e }) => s(e.value || (l.value ? r : void 0))
+	}, g = () => {
+		d.value = !0, s(rm());
 	};
-	return l("div", {
+	return u("div", {
 		class: "row",
 		ref: c,
 		children: [
-			m ? l("textarea", {
+			p ? u("textarea", {
 				rows: 3,
-				..._
-			}) : h || f.value ? l("input", {
+				...h
+			}) : m || d.value ? u("input", {
 				autocomplete: "off",
-				..._
-			}) : l("input", {
+				...h
+			}) : u("input", {
 				type: "password",
 				autocomplete: "new-password",
-				..._
+				...h
 			}),
-			!h && l(T, {
+			!m && u(C, {
 				bare: !0,
-				icon: f.value ? rn : se,
-				iconLabel: D(f.value ? "secret.hide" : "secret.show"),
-				onClick: () => f.value = !f.value
+				icon: d.value ? ln : ue,
+				iconLabel: E(d.value ? "secret.hide" : "secret.show"),
+				onClick: () => d.value = !d.value
 			}),
-			p.includes("whsec_") && l(T, {
-				onClick: v,
-				children: D("secret.generate")
+			f.includes("whsec_") && u(C, {
+				onClick: g,
+				children: E("secret.generate")
 			})
 		]
 	});
 }
-function im(e) {
-	let { schema: t, value: n, base: r, label: i, input: a, onChange: o } = e, s = j(n), c = j(r), u = s.length > 0 ? s : [""];
-	return l("div", {
+function am(e) {
+	let { schema: t, value: n, base: r, label: i, input: a, onChange: o } = e, s = A(n), c = A(r), l = s.length > 0 ? s : [""];
+	return u("div", {
 		class: "admin-rows",
-		children: [u.map((n, s) => en(rm, {
+		children: [l.map((n, s) => er(im, {
 			...e,
-			key: u.length - s,
+			key: l.length - s,
 			schema: {
-				...L(t),
+				...I(t),
 				description: t.description
 			},
 			value: n,
-			base: c[s - (u.length - c.length)],
-			required: e.required && u.length === 1,
-			label: s === 0 ? i : D("secret.previous", { label: i }),
-			input: s === 0 ? a : { "aria-label": D("secret.previous", { label: i }) },
+			base: c[s - (l.length - c.length)],
+			required: e.required && l.length === 1,
+			label: s === 0 ? i : E("secret.previous", { label: i }),
+			input: s === 0 ? a : { "aria-label": E("secret.previous", { label: i }) },
 			onChange: (e) => {
-				let t = e === void 0 ? u.toSpliced(s, 1) : u.with(s, e);
+				let t = e === void 0 ? l.toSpliced(s, 1) : l.with(s, e);
 				o(t.length > 1 || Array.isArray(r) ? t : t[0]);
 			}
-		})), c.length === 1 && s.length === 1 && l(T, {
+		})), c.length === 1 && s.length === 1 && u(C, {
 			small: !0,
 			onClick: () => o(["", ...c]),
-			children: D("secret.rotate")
+			children: E("secret.rotate")
 		})]
 	});
 }
-function am({ value: e, onChange: t }) {
-	let n = q(), { busy: r, error: i, run: a } = _(X), o = e === void 0 ? "key.none" : dr(e) ? "key.stored" : "key.new";
-	return l("div", {
+function om({ value: e, onChange: t }) {
+	let n = K(), { busy: r, error: i, run: a } = v(Y), o = e === void 0 ? "key.none" : ei(e) ? "key.stored" : "key.new";
+	return u("div", {
 		class: "admin-rows",
 		children: [
-			l("p", {
+			u("p", {
 				role: "status",
-				children: D(o)
+				children: E(o)
 			}),
-			l(T, {
+			u(C, {
 				disabled: r.value,
 				onClick: () => void a(async () => t(await n.generateKey())),
-				children: D("key.generate")
+				children: E("key.generate")
 			}),
-			l(y, { text: i.value })
+			u(ne, { text: i.value })
 		]
 	});
 }
-function om(e) {
-	let { section: t } = on(td), { schema: n, path: r } = e, i = `${t}.${r.join(".")}`;
-	if (i === "hours.open") return l(cf, { ...e });
-	if (i === "hours.closed") return l(uf, { ...e });
-	if (i === "key.key_sha256") return l(am, { ...e });
-	if (R(n)) return n["x-kind"] === "list" ? l(im, { ...e }) : l(rm, { ...e });
+function sm(e) {
+	let { section: t } = d(nd), { schema: n, path: r } = e, i = `${t}.${r.join(".")}`;
+	if (i === "hours.open") return u(lf, { ...e });
+	if (i === "hours.closed") return u(df, { ...e });
+	if (i === "key.key_sha256") return u(om, { ...e });
+	if (L(n)) return n["x-kind"] === "list" ? u(am, { ...e }) : u(im, { ...e });
 	switch (n["x-kind"]) {
-		case "boolean": return l(up, { ...e });
-		case "choice": return l(dp, { ...e });
+		case "boolean": return u(dp, { ...e });
+		case "choice": return u(em, { ...e });
 		case "duration":
-		case "size": return l(em, { ...e });
-		case "either": return l(tm, { ...e });
-		case "localized": return l(dd, { ...e });
-		case "reference": return l(ap, { ...e });
-		case "list": return l(sm, { ...e });
-		case "map": return r.at(-1) === "skills" ? l(sp, { ...e }) : l(cd, { ...e });
-		case "named": return l(cd, { ...e });
-		case "tables": return l(ld, { ...e });
-		default: return l(lp, { ...e });
+		case "size": return u(tm, { ...e });
+		case "either": return u(nm, { ...e });
+		case "localized": return u(ef, { ...e });
+		case "reference": return u(op, { ...e });
+		case "list": return u(cm, { ...e });
+		case "map": return r.at(-1) === "skills" ? u(cp, { ...e }) : u(ld, { ...e });
+		case "named": return u(ld, { ...e });
+		case "tables": return u(ud, { ...e });
+		default: return u(up, { ...e });
 	}
 }
-function sm(e) {
-	let t = L(e.schema)["x-kind"];
-	return l(t === "reference" ? op : t === "choice" ? od : sd, { ...e });
+function cm(e) {
+	let t = I(e.schema)["x-kind"];
+	return u(t === "reference" ? sp : t === "choice" ? sd : cd, { ...e });
 }
 // src/admin/form/layout.ts
-var cm = {
+var lm = {
 	agent: [
 		"nick",
 		"password_hash",
@@ -2058,171 +2058,171 @@ var cm = {
 		"events",
 		"services"
 	]
-}, lm = 8;
-function um(e, t, n) {
-	let r = cm[e];
-	if (!r && t.length <= lm) return [t, []];
-	let i = (r ?? []).flatMap((e) => t.filter((t) => t.name === e)), a = t.filter((e) => !i.includes(e)), o = ({ name: e, required: t }) => t || M(n, e) !== void 0;
+}, um = 8;
+function dm(e, t, n) {
+	let r = lm[e];
+	if (!r && t.length <= um) return [t, []];
+	let i = (r ?? []).flatMap((e) => t.filter((t) => t.name === e)), a = t.filter((e) => !i.includes(e)), o = ({ name: e, required: t }) => t || j(n, e) !== void 0;
 	return [[...i, ...a.filter(o)], a.filter((e) => !o(e))];
 }
 // src/admin/form/Fields.tsx
-function dm({ schema: e, path: t, value: n, base: r, onChange: i }) {
-	let { section: a, errors: o } = on(td), s = li(e, n), [c, u] = t.length === 0 ? um(a, s, r) : [s, []], d = (t, r) => {
-		let a = P(n, t, r);
-		i((oi(e, a) === oi(e, n) ? [] : s.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => P(e, t.name, void 0), a));
-	}, f = ({ name: i, schema: a, required: o }) => l(nh, {
-		schema: i === e["x-tag"] ? eh(a, oi(e, n)) : a,
+function eh({ schema: e, path: t, value: n, base: r, onChange: i }) {
+	let { section: a, errors: o } = d(nd), s = ui(e, n), [c, l] = t.length === 0 ? dm(a, s, r) : [s, []], f = (t, r) => {
+		let a = N(n, t, r);
+		i((si(e, a) === si(e, n) ? [] : s.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => N(e, t.name, void 0), a));
+	}, p = ({ name: i, schema: a, required: o }) => u(rh, {
+		schema: i === e["x-tag"] ? th(a, si(e, n)) : a,
 		path: [...t, i],
-		value: M(n, i),
-		base: M(r, i),
+		value: j(n, i),
+		base: j(r, i),
 		required: o,
-		onChange: (e) => d(i, e)
+		onChange: (e) => f(i, e)
 	}, i);
-	return l("div", {
+	return u("div", {
 		class: "admin-fields",
-		children: [c.map(f), u.length > 0 && l(th, {
-			title: D("form.more", { count: u.length }),
-			reveal: u.some(({ name: e }) => nd(o, [e], !0).length > 0 || !F(M(n, e), M(r, e))),
-			children: l("div", {
+		children: [c.map(p), l.length > 0 && u(nh, {
+			title: E("form.more", { count: l.length }),
+			reveal: l.some(({ name: e }) => rd(o, [e], !0).length > 0 || !P(j(n, e), j(r, e))),
+			children: u("div", {
 				class: "admin-fields",
-				children: u.map(f)
+				children: l.map(p)
 			})
 		})]
 	});
 }
-var eh = (e, t) => ({
+var th = (e, t) => ({
 	...e,
 	"x-description": t?.["x-description"]
 });
-function th({ title: e, reveal: t, children: n }) {
-	let r = g(t);
-	return h(() => {
-		t && (r.value = !0);
-	}, [t]), l("div", {
+function nh({ title: e, reveal: n, children: r }) {
+	let i = w(n);
+	return t(() => {
+		n && (i.value = !0);
+	}, [n]), u("div", {
 		class: "admin-fold",
-		children: [l("button", {
+		children: [u("button", {
 			type: "button",
-			"aria-expanded": r.value,
-			onClick: () => r.value = !r.value,
-			children: [l(ee, { size: "small" }), e]
-		}), r.value && l("div", { children: n })]
+			"aria-expanded": i.value,
+			onClick: () => i.value = !i.value,
+			children: [u(te, { size: "small" }), e]
+		}), i.value && u("div", { children: r })]
 	});
 }
-function nh(e) {
-	let { schema: t, path: n, value: r, base: i, required: a, onChange: o } = e, { section: s, isNew: c, errors: u, warnings: d } = on(td), f = re(), m = os(s, n), h = t["x-kind"], g = !F(r, i), _ = h === "table" || h === "tables" || h === "named", [v, ee] = [nd(u, n, !_), nd(d, n, !_)], y = l("div", {
-		id: `${f}-notes`,
+function rh(e) {
+	let { schema: t, path: n, value: r, base: i, required: a, onChange: o } = e, { section: s, isNew: c, errors: l, warnings: f } = d(nd), p = oe(), m = ss(s, n), g = t["x-kind"], ee = !P(r, i), _ = g === "table" || g === "tables" || g === "named", [v, te] = [rd(l, n, !_), rd(f, n, !_)], ne = u("div", {
+		id: `${p}-notes`,
 		class: "admin-notes",
 		children: [
-			[...v, ...ee].map((e) => l("p", {
+			[...v, ...te].map((e) => u("p", {
 				class: v.includes(e) ? "error" : "warning",
-				children: [l(p, { size: "small" }), l(Z, { text: e.message })]
+				children: [u(h, { size: "small" }), u(X, { text: e.message })]
 			}, e.message)),
-			l(ic, {
+			u(ac, {
 				section: s,
 				path: n,
 				schema: t
 			}),
-			(t["x-level"] ?? 0) > W.value && l("p", { children: D("form.level", { level: t["x-level"] ?? 0 }) })
+			(t["x-level"] ?? 0) > U.value && u("p", { children: E("form.level", { level: t["x-level"] ?? 0 }) })
 		]
 	});
-	if (h === "table") return l(th, {
+	if (g === "table") return u(nh, {
 		title: m,
-		reveal: g || nd(u, n, !0).length > 0,
-		children: [y, l(dm, {
+		reveal: ee || rd(l, n, !0).length > 0,
+		children: [ne, u(eh, {
 			...e,
-			onChange: (e) => o(ni(e) && !F(i, {}) ? void 0 : e)
+			onChange: (e) => o(ri(e) && !P(i, {}) ? void 0 : e)
 		})]
 	});
-	let b = function(e, t) {
-		return t.at(-1) === "key_sha256" ? !1 : R(e) || ![
+	let y = function(e, t) {
+		return t.at(-1) === "key_sha256" ? !1 : L(e) || ![
 			"list",
 			"map",
 			"named",
 			"tables"
 		].includes(e["x-kind"] ?? "");
-	}(t, n), te = b ? "label" : "span", ne = { "aria-describedby": `${f}-notes` }, x = b ? {} : {
+	}(t, n), re = y ? "label" : "span", ie = { "aria-describedby": `${p}-notes` }, ae = y ? {} : {
 		role: "group",
-		"aria-labelledby": `${f}-label`,
-		...ne
-	}, ie = g && !c && !_;
-	return l("div", {
-		class: `admin-field ${_ ? "wide" : ""} ${ie ? "changed" : ""}`,
+		"aria-labelledby": `${p}-label`,
+		...ie
+	}, b = ee && !c && !_;
+	return u("div", {
+		class: `admin-field ${_ ? "wide" : ""} ${b ? "changed" : ""}`,
 		"data-key": n.join("."),
-		...x,
-		children: [l("div", {
+		...ae,
+		children: [u("div", {
 			class: "name",
-			children: [l(te, {
-				id: `${f}-label`,
-				...b && { for: f },
+			children: [u(re, {
+				id: `${p}-label`,
+				...y && { for: p },
 				children: m
-			}), l("span", {
+			}), u("span", {
 				class: "soft small-text",
-				children: [l("code", { children: n.at(-1) }), a && ` · ${D("form.required")}`]
+				children: [u("code", { children: n.at(-1) }), a && ` · ${E("form.required")}`]
 			})]
-		}), l("div", { children: [
-			l("div", {
+		}), u("div", { children: [
+			u("div", {
 				class: "control",
-				children: l(om, {
+				children: u(sm, {
 					...e,
 					label: m,
 					input: {
-						id: f,
-						...ne,
+						id: p,
+						...ie,
 						"aria-invalid": v.length > 0 || void 0
 					}
 				})
 			}),
-			ie && l("p", {
+			b && u("p", {
 				class: "was",
-				children: R(t) && i !== void 0 ? D("form.wasSecret") : D("form.was", { value: Y(t, i) })
+				children: L(t) && i !== void 0 ? E("form.wasSecret") : E("form.was", { value: J(t, i) })
 			}),
-			y
+			ne
 		] })]
 	});
 }
 // src/admin/sections/Agent.tsx
-function rh({ agent: e }) {
-	return l(t, { children: [!U.value && l(ih, { agents: [e] }), l(ah, { agent: e })] });
+function ih({ agent: e }) {
+	return u(x, { children: [!H.value && u(ah, { agents: [e] }), u(oh, { agent: e })] });
 }
-function ih({ agents: e, onDone: n }) {
-	let r = g(!1), a = g(null), { busy: o, error: s, run: c } = _(X), u = {
+function ah({ agents: e, onDone: t }) {
+	let n = w(!1), r = w(null), { busy: i, error: a, run: s } = v(Y), c = {
 		count: e.length,
 		name: e[0] ?? ""
-	}, d = async () => {
+	}, l = async () => {
 		let t = {
-			"If-Match": String(H.peek()),
-			"Idempotency-Key": dt()
-		}, n = await ia(ot("POST /v1/admin/config/password-resets", {
+			"If-Match": String(V.peek()),
+			"Idempotency-Key": lt()
+		}, n = await aa(le("POST /v1/admin/config/password-resets", {
 			header: t,
 			body: { agents: e },
-			timeoutMs: B
+			timeoutMs: z
 		}));
-		a.value = n.passwords, ra(n.version);
-	}, f = () => {
-		a.value && n?.(), r.value = !1, a.value = null;
-	}, [p, m] = a.value ?? [];
-	return l(t, { children: [l(T, {
+		r.value = n.passwords, ia(n.version);
+	}, d = () => {
+		r.value && t?.(), n.value = !1, r.value = null;
+	}, [f, p] = r.value ?? [];
+	return u(x, { children: [u(C, {
 		small: !0,
-		onClick: () => r.value = !0,
-		children: D("agent.reset", u)
-	}), r.value && l(i, {
-		title: D("agent.reset", u),
-		action: a.value ? void 0 : D("agent.resetNow"),
-		disabled: o.value,
-		error: s.value,
-		onSubmit: () => void c(d),
-		onClose: f,
+		onClick: () => n.value = !0,
+		children: E("agent.reset", c)
+	}), n.value && u(o, {
+		title: E("agent.reset", c),
+		action: r.value ? void 0 : E("agent.resetNow"),
+		disabled: i.value,
+		error: a.value,
+		onSubmit: () => void s(l),
+		onClose: d,
 		children: [
-			l("p", {
+			u("p", {
 				role: "status",
-				children: D(a.value ? "agent.resetDone" : "agent.resetExplain", u)
+				children: E(r.value ? "agent.resetDone" : "agent.resetExplain", c)
 			}),
-			p && !m && l(ec, {
-				text: p.password,
-				label: D("agent.temporary")
+			f && !p && u(tc, {
+				text: f.password,
+				label: E("agent.temporary")
 			}),
-			m && l(T, {
-				icon: tn,
+			p && u(C, {
+				icon: sn,
 				onClick: () => function(e) {
 					let t = e.map(({ name: e, password: t }) => `${e.replace(/^[+@-]/, "'$&")},${t}\r
 `), n = URL.createObjectURL(new Blob(["name,password\r\n", ...t], { type: "text/csv" }));
@@ -2230,35 +2230,35 @@ function ih({ agents: e, onDone: n }) {
 						href: n,
 						download: "passwords.csv"
 					}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
-				}(a.value ?? []),
-				children: D("agent.download")
+				}(r.value ?? []),
+				children: E("agent.download")
 			})
 		]
 	})] });
 }
-function ah({ agent: e }) {
-	let n = g("closed"), { busy: r, error: a, run: o } = _(X), s = async () => {
-		await ot("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: e } }), n.value = "done";
+function oh({ agent: e }) {
+	let t = w("closed"), { busy: n, error: r, run: i } = v(Y), a = async () => {
+		await le("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: e } }), t.value = "done";
 	};
-	return l(t, { children: [l(T, {
+	return u(x, { children: [u(C, {
 		small: !0,
-		onClick: () => n.value = "asking",
-		children: D("agent.signOut")
-	}), n.value !== "closed" && l(i, {
-		title: D("agent.signOut"),
-		action: n.value === "asking" ? D("agent.signOutNow") : void 0,
-		disabled: r.value,
-		error: a.value,
-		onSubmit: () => void o(s),
-		onClose: () => n.value = "closed",
-		children: l("p", {
+		onClick: () => t.value = "asking",
+		children: E("agent.signOut")
+	}), t.value !== "closed" && u(o, {
+		title: E("agent.signOut"),
+		action: t.value === "asking" ? E("agent.signOutNow") : void 0,
+		disabled: n.value,
+		error: r.value,
+		onSubmit: () => void i(a),
+		onClose: () => t.value = "closed",
+		children: u("p", {
 			role: "status",
-			children: D(n.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
+			children: E(t.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
 		})
 	})] });
 }
-var oh = 8, sh = 22, ch = 12, lh = ({ top: e }, t) => e + oh + 18 * (t + .5), uh = ({ step: e }) => e?.condition ? 2 : 1;
-function dh(e) {
+var sh = 8, ch = 22, lh = 12, uh = ({ top: e }, t) => e + sh + 18 * (t + .5), dh = ({ step: e }) => e?.condition ? 2 : 1;
+function eg(e) {
 	let t = [], n = [], r = e.map(([e, t], n) => ({
 		index: n,
 		low: Math.min(e, t),
@@ -2270,7 +2270,7 @@ function dh(e) {
 	}
 	return n;
 }
-function eg({ steps: e, branches: t }) {
+function tg({ steps: e, branches: t }) {
 	let n = (t) => t === void 0 ? e.length : e.findIndex((e) => e.name === t), r = ({ from: e, to: t }) => n(t) === n(e) + 1, i = 1, a = [...e, void 0].map((e) => {
 		let n = t.filter(({ from: t }) => t === e?.name).filter((e) => e.kind === "result" || !r(e)), a = {
 			step: e,
@@ -2278,36 +2278,36 @@ function eg({ steps: e, branches: t }) {
 			height: 0,
 			exits: n
 		};
-		return a.height = 16 + 18 * (uh(a) + n.length), i += a.height + sh, a;
+		return a.height = 16 + 18 * (dh(a) + n.length), i += a.height + ch, a;
 	}), o = a.filter(({ step: e }) => t.some((t) => t.from === e?.name && r(t))).map((e) => `M100 ${e.top + e.height}v21`), s = a.flatMap((e) => e.exits.flatMap((t, i) => {
 		let o = a[n(t.to)];
-		return o && !r(t) ? [[lh(e, uh(e) + i), lh(o, 0)]] : [];
-	})), c = dh(s), l = (e) => 218 + ch * e, u = s.map(([e, t], n) => `M200 ${e}H${l(c[n] ?? 0)}V${t}H202`);
+		return o && !r(t) ? [[uh(e, dh(e) + i), uh(o, 0)]] : [];
+	})), c = eg(s), l = (e) => 218 + lh * e, u = s.map(([e, t], n) => `M200 ${e}H${l(c[n] ?? 0)}V${t}H202`);
 	return {
 		boxes: a,
 		arrows: [...o, ...u],
 		width: l(Math.max(0, ...c)) + 4,
-		height: i - sh + 1
+		height: i - ch + 1
 	};
 }
 // src/admin/sections/flow/Diagram.tsx
-function tg({ kind: e, result: t, to: n }) {
-	return `${e === "result" ? t : D(e === "skipped" || e === "closed" ? `flow.${e}` : "flow.then")} → ${n ?? D("flow.end")}`;
+function ng({ kind: e, result: t, to: n }) {
+	return `${e === "result" ? t : E(e === "skipped" || e === "closed" ? `flow.${e}` : "flow.then")} → ${n ?? E("flow.end")}`;
 }
-function ng({ graph: e, onSelect: t }) {
-	let { boxes: n, arrows: r, width: i, height: a } = eg(e);
-	return l("div", {
+function rg({ graph: e, onSelect: t }) {
+	let { boxes: n, arrows: r, width: i, height: a } = tg(e);
+	return u("div", {
 		class: "admin-diagram",
 		dir: "ltr",
 		style: {
 			width: `${i}px`,
 			height: `${a}px`
 		},
-		children: [l("svg", {
+		children: [u("svg", {
 			width: i,
 			height: a,
 			"aria-hidden": "true",
-			children: [l("marker", {
+			children: [u("marker", {
 				id: "arrow",
 				viewBox: "0 0 8 8",
 				refX: "7",
@@ -2315,50 +2315,50 @@ function ng({ graph: e, onSelect: t }) {
 				markerWidth: "7",
 				markerHeight: "7",
 				orient: "auto",
-				children: l("path", { d: "M1 1l6 3-6 3" })
-			}), r.map((e) => l("path", {
+				children: u("path", { d: "M1 1l6 3-6 3" })
+			}), r.map((e) => u("path", {
 				d: e,
 				"marker-end": "url(#arrow)"
 			}, e))]
-		}), l("ol", {
-			"aria-label": D("flow.diagram"),
-			children: n.map(({ step: e, top: n, height: r, exits: i }) => l("li", {
+		}), u("ol", {
+			"aria-label": E("flow.diagram"),
+			children: n.map(({ step: e, top: n, height: r, exits: i }) => u("li", {
 				class: e?.after_chat ? "after" : "",
 				style: {
 					top: `${n}px`,
 					width: "200px",
 					height: `${r}px`
 				},
-				children: e ? l("button", {
+				children: e ? u("button", {
 					type: "button",
-					title: e.after_chat ? D("flow.afterChat") : void 0,
+					title: e.after_chat ? E("flow.afterChat") : void 0,
 					onClick: () => t(e.name),
 					children: [
-						l("span", { children: [
-							l("b", { children: e.name }),
+						u("span", { children: [
+							u("b", { children: e.name }),
 							" ",
-							l("span", {
+							u("span", {
 								class: "soft",
-								children: ["· ", cs(`step.${e.action}`)]
+								children: ["· ", ls(`step.${e.action}`)]
 							})
 						] }),
-						e.condition && l("span", {
+						e.condition && u("span", {
 							title: e.condition,
-							children: D("flow.if", { condition: e.condition })
+							children: E("flow.if", { condition: e.condition })
 						}),
-						i.map(tg).map((e) => l("span", {
+						i.map(ng).map((e) => u("span", {
 							class: "soft",
 							title: e,
 							children: e
 						}, e))
 					]
-				}) : l("p", { children: D("flow.end") })
+				}) : u("p", { children: E("flow.end") })
 			}, n))
 		})]
 	});
 }
 // src/admin/sections/flow/steps.ts
-var rg = {
+var ig = {
 	say: "say = \"Hello {{ nick }}!\"",
 	ask: "ask = \"What is it about?\"\nchoices = [\"Order\", \"Invoice\"]\nsave = \"customer.topic\"",
 	queue: "queue = \"\"\nwithin = \"10m\"",
@@ -2366,494 +2366,494 @@ var rg = {
 	call: "call = \"\"",
 	close: "close = \"Thank you. Goodbye.\""
 };
-function ig(e, t, n) {
+function ag(e, t, n) {
 	let r = t;
 	for (let e = 2; n.includes(`"${r}"`); e += 1) r = `${t}-${e}`;
 	return `[[flow.${e}]]
 step = "${r}"
-${rg[t]}
+${ig[t]}
 `;
 }
 // src/admin/sections/flow/FlowEditor.tsx
-function ag({ name: e, text: n, stored: r, errors: i, warnings: a, onChange: o }) {
-	let s = q(), c = u(null), d = u(r), f = s.find({
+function og({ name: e, text: t, stored: n, errors: r, warnings: i, onChange: a }) {
+	let o = K(), s = b(null), c = b(n), l = o.find({
 		section: "flow",
 		name: e
-	}) === void 0 ? r : s.check.value?.outcome?.graphs[e];
-	f && (d.current = f);
-	let p = n.split("\n"), m = (e) => {
-		let t = p.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
-		c.current?.focus({ preventScroll: !0 }), c.current?.setSelectionRange(t, t + (p[e - 1]?.length ?? 0)), c.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
-	}, h = [...i, ...a], g = (e) => e ? i.includes(e) ? "error" : "warning" : "";
-	return l(t, { children: [l("div", {
+	}) === void 0 ? n : o.check.value?.outcome?.graphs[e];
+	l && (c.current = l);
+	let d = t.split("\n"), f = (e) => {
+		let t = d.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
+		s.current?.focus({ preventScroll: !0 }), s.current?.setSelectionRange(t, t + (d[e - 1]?.length ?? 0)), s.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
+	}, p = [...r, ...i], m = (e) => e ? r.includes(e) ? "error" : "warning" : "";
+	return u(x, { children: [u("div", {
 		class: "row wrap",
 		role: "group",
-		"aria-label": D("flow.add"),
-		children: Object.keys(rg).map((t) => l(T, {
+		"aria-label": E("flow.add"),
+		children: Object.keys(ig).map((n) => u(C, {
 			small: !0,
-			icon: le,
-			onClick: () => o(`${n.trimEnd()}
+			icon: tt,
+			onClick: () => a(`${t.trimEnd()}
 
-${ig(e, t, n)}`),
-			children: cs(`step.${t}`)
-		}, t))
-	}), l("div", {
+${ag(e, n, t)}`),
+			children: ls(`step.${n}`)
+		}, n))
+	}), u("div", {
 		class: "admin-flow",
-		children: [l("div", {
+		children: [u("div", {
 			class: "admin-rows",
-			children: [l("div", {
+			children: [u("div", {
 				class: "editor",
 				dir: "ltr",
-				children: [l("div", {
+				children: [u("div", {
 					class: "numbers",
 					"aria-hidden": "true",
-					children: p.map((e, t) => l("div", {
-						class: g(h.find(({ line: e }) => e === t + 1)),
+					children: d.map((e, t) => u("div", {
+						class: m(p.find(({ line: e }) => e === t + 1)),
 						children: t + 1
 					}, t))
-				}), l("textarea", {
-					ref: c,
-					"aria-label": D("flow.text"),
+				}), u("textarea", {
+					ref: s,
+					"aria-label": E("flow.text"),
 					"aria-describedby": "flow-findings",
-					"aria-invalid": i.length > 0 || void 0,
+					"aria-invalid": r.length > 0 || void 0,
 					wrap: "off",
 					spellcheck: !1,
 					autocapitalize: "off",
-					rows: p.length + 1,
-					value: n,
-					onInput: ({ currentTarget: e }) => o(e.value)
+					rows: d.length + 1,
+					value: t,
+					onInput: ({ currentTarget: e }) => a(e.value)
 				})]
-			}), l("div", {
+			}), u("div", {
 				id: "flow-findings",
 				class: "admin-notes",
-				children: h.map((e, t) => l("p", {
-					class: g(e),
-					children: [e.line !== void 0 && l("button", {
+				children: p.map((e, t) => u("p", {
+					class: m(e),
+					children: [e.line !== void 0 && u("button", {
 						type: "button",
-						onClick: () => m(e.line ?? 1),
-						children: D("flow.line", { line: e.line })
-					}), l(Z, { text: e.message })]
+						onClick: () => f(e.line ?? 1),
+						children: E("flow.line", { line: e.line })
+					}), u(X, { text: e.message })]
 				}, t))
 			})]
-		}), l("div", {
+		}), u("div", {
 			class: "admin-rows picture",
-			children: [d.current && l(ng, {
-				graph: d.current,
-				onSelect: (e) => m(function(e, t) {
+			children: [c.current && u(rg, {
+				graph: c.current,
+				onSelect: (e) => f(function(e, t) {
 					return e.split("\n").findIndex((e) => /\bstep\s*=\s*["']([^"']*)/.exec(e)?.[1] === t) + 1;
-				}(n, e) || 1)
-			}), !f && s.isChecked.value && l("p", {
+				}(t, e) || 1)
+			}), !l && o.isChecked.value && u("p", {
 				class: "soft small-text",
-				children: D("flow.stale")
+				children: E("flow.stale")
 			})]
 		})]
 	})] });
 }
 // src/admin/sections/Integrations.tsx
-var og = 15e3, sg = 20, cg = new ce(async () => (await C("GET /v1/admin/integrations", {})).integrations), lg = s(() => cg.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
-function ug() {
-	return l(O, {
-		title: D("page.integrations"),
-		children: l(Q, {
-			resource: cg,
-			children: (e) => e.length === 0 ? l("p", { children: D("health.none") }) : e.map((e) => {
+var sg = 15e3, cg = 20, lg = new de(async () => (await S("GET /v1/admin/integrations", {})).integrations), ug = y(() => lg.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
+function dg() {
+	return u(D, {
+		title: E("page.integrations"),
+		children: u(Z, {
+			resource: lg,
+			children: (e) => e.length === 0 ? u("p", { children: E("health.none") }) : e.map((e) => {
 				let { kind: t, name: n } = e;
-				return l("div", {
+				return u("div", {
 					class: "admin-status admin-rows",
-					children: [l("h2", { children: l(k, {
-						to: oa(t) ? { section: t } : {
+					children: [u("h2", { children: u(O, {
+						to: sa(t) ? { section: t } : {
 							section: t,
 							name: n
 						},
-						children: as({
+						children: os({
 							section: t,
 							name: n === t ? "" : n
 						})
-					}) }), l(e_, { integration: e })]
+					}) }), u(t_, { integration: e })]
 				}, `${t} ${n}`);
 			})
 		})
 	});
 }
-function dg({ section: e, name: t }) {
-	let n = (cg.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
-	return n.length === 0 ? null : l("section", {
+function e_({ section: e, name: t }) {
+	let n = (lg.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
+	return n.length === 0 ? null : u("section", {
 		class: "admin-status admin-rows",
-		"aria-label": D("health.title"),
+		"aria-label": E("health.title"),
 		children: [
-			n.map((t) => l(e_, {
+			n.map((t) => u(t_, {
 				integration: t,
 				isNamed: e === "push"
 			}, t.name)),
-			e === "channel" && l(r_, { name: t }),
-			(e === "channel" || e === "webhook") && l(a_, { name: t })
+			e === "channel" && u(i_, { name: t }),
+			(e === "channel" || e === "webhook") && u(o_, { name: t })
 		]
 	});
 }
-function e_({ integration: { kind: e, name: n, status: r, nodes: i }, isNamed: a }) {
-	let o = g(null), { busy: s, error: c, run: u } = _(X), d = async () => {
-		o.value = null, o.value = await C("POST /v1/admin/integrations/{kind}/{name}/test", {
+function t_({ integration: { kind: e, name: t, status: n, nodes: r }, isNamed: i }) {
+	let a = w(null), { busy: o, error: s, run: c } = v(Y), l = async () => {
+		a.value = null, a.value = await S("POST /v1/admin/integrations/{kind}/{name}/test", {
 			path: {
 				kind: e,
-				name: n
+				name: t
 			},
-			timeoutMs: B
-		}), cg.load();
+			timeoutMs: z
+		}), lg.load();
 	};
-	return l(t, { children: [
-		l("div", {
+	return u(x, { children: [
+		u("div", {
 			class: "row",
-			children: [l("b", {
-				class: r === "failing" ? "failing" : "",
-				children: [a && `${n}: `, D(`health.${r}`)]
-			}), l(T, {
+			children: [u("b", {
+				class: n === "failing" ? "failing" : "",
+				children: [i && `${t}: `, E(`health.${n}`)]
+			}), u(C, {
 				small: !0,
-				"aria-disabled": s.value,
-				"aria-label": D("health.testLabel", { name: n }),
-				onClick: () => void u(d),
-				children: D("health.test")
+				"aria-disabled": o.value,
+				"aria-label": E("health.testLabel", { name: t }),
+				onClick: () => void c(l),
+				children: E("health.test")
 			})]
 		}),
-		i.map((e) => l(t_, { ...e }, e.node)),
-		l("div", {
+		r.map((e) => u(n_, { ...e }, e.node)),
+		u("div", {
 			role: "status",
-			children: s.value ? D("health.testing") : o.value && l(n_, { ...o.value })
+			children: o.value ? E("health.testing") : a.value && u(r_, { ...a.value })
 		}),
-		l(y, { text: c.value })
+		u(ne, { text: s.value })
 	] });
 }
-function t_({ node: e, last_success_at: t, last_error: n, circuit_open: r }) {
-	let i = [
+function n_({ node: e, last_success_at: t, last_error: n, circuit_open: r }) {
+	let a = [
 		e,
-		r && D("health.open"),
-		t && D("health.success", { time: v(t) }),
-		n && D("health.error", { time: v(n.at) })
+		r && E("health.open"),
+		t && E("health.success", { time: i(t) }),
+		n && E("health.error", { time: i(n.at) })
 	];
-	return l("p", {
+	return u("p", {
 		class: "soft",
 		children: [
-			i.filter(Boolean).join(" · "),
+			a.filter(Boolean).join(" · "),
 			" ",
-			n && l(Z, { text: `(${n.detail})` })
+			n && u(X, { text: `(${n.detail})` })
 		]
 	});
 }
-function n_({ stage: e, duration_ms: t, detail: n, findings: r }) {
-	return l(E, {
+function r_({ stage: e, duration_ms: t, detail: n, findings: r }) {
+	return u(T, {
 		kind: e ? "warning" : "info",
 		children: [
-			e ? D(`health.stage.${e}`) : D("health.passed", { time: t }),
+			e ? E(`health.stage.${e}`) : E("health.passed", { time: t }),
 			" ",
-			l(Z, { text: n }),
-			l("ul", {
+			u(X, { text: n }),
+			u("ul", {
 				class: "admin-words",
-				children: r.map(({ text: e, fix: t }) => l("li", { children: l(Z, { text: t ? `${e} ${t}` : e }) }, e))
+				children: r.map(({ text: e, fix: t }) => u("li", { children: u(X, { text: t ? `${e} ${t}` : e }) }, e))
 			})
 		]
 	});
 }
-function r_({ name: e }) {
-	let t = cr(() => C("GET /v1/channels", {}), og, H.value).data.value?.channels.find((t) => t.name === e);
-	return t ? l(i_, { ...t }) : null;
+function i_({ name: e }) {
+	let t = lr(() => S("GET /v1/channels", {}), sg, V.value).data.value?.channels.find((t) => t.name === e);
+	return t ? u(a_, { ...t }) : null;
 }
-function i_({ status: e, webhook_url: n, last_received_at: r, last_bad_signature_at: i, last_error: a }) {
-	return l(t, { children: [
-		e !== "ok" && l(E, {
+function a_({ status: e, webhook_url: t, last_received_at: n, last_bad_signature_at: r, last_error: a }) {
+	return u(x, { children: [
+		e !== "ok" && u(T, {
 			kind: "warning",
 			children: [
-				D(`channel.${e}`),
+				E(`channel.${e}`),
 				". ",
-				a && l(Z, { text: [a.detail, a.fix].filter(Boolean).join(" ") })
+				a && u(X, { text: [a.detail, a.fix].filter(Boolean).join(" ") })
 			]
 		}),
-		r && l("p", {
+		n && u("p", {
 			class: "soft",
-			children: D("channel.received", { time: v(r) })
+			children: E("channel.received", { time: i(n) })
 		}),
-		i && l("p", {
+		r && u("p", {
 			class: "soft",
-			children: D("channel.badSignature", { time: v(i) })
+			children: E("channel.badSignature", { time: i(r) })
 		}),
-		n && l(t, { children: [
-			l("p", { children: D("channel.url") }),
-			l(ec, {
-				text: n,
-				label: D("channel.url")
+		t && u(x, { children: [
+			u("p", { children: E("channel.url") }),
+			u(tc, {
+				text: t,
+				label: E("channel.url")
 			}),
-			n.startsWith("/") && l(k, {
+			t.startsWith("/") && u(O, {
 				to: { section: "messaging" },
-				children: D("channel.noPublicUrl")
+				children: E("channel.noPublicUrl")
 			})
 		] })
 	] });
 }
-function a_({ name: e }) {
-	let n = g(!1);
-	return l(t, { children: [l(T, {
-		small: !0,
-		"aria-expanded": n.value,
-		onClick: () => n.value = !n.value,
-		children: D("failed.title")
-	}), n.value && l(o_, { name: e })] });
-}
 function o_({ name: e }) {
-	let n = r(() => C("GET /v1/records", { query: {
+	let t = w(!1);
+	return u(x, { children: [u(C, {
+		small: !0,
+		"aria-expanded": t.value,
+		onClick: () => t.value = !t.value,
+		children: E("failed.title")
+	}), t.value && u(s_, { name: e })] });
+}
+function s_({ name: e }) {
+	let t = r(() => S("GET /v1/records", { query: {
 		undelivered: e,
-		limit: sg
+		limit: cg
 	} }), e);
-	return n.problem.value?.status === 403 ? l("p", { children: D("failed.forbidden") }) : l(Q, {
-		resource: n,
-		children: ({ records: e, cursor: n }) => l(t, { children: [
-			e.length === 0 && l("p", { children: D("failed.none") }),
-			l("ul", {
+	return t.problem.value?.status === 403 ? u("p", { children: E("failed.forbidden") }) : u(Z, {
+		resource: t,
+		children: ({ records: e, cursor: t }) => u(x, { children: [
+			e.length === 0 && u("p", { children: E("failed.none") }),
+			u("ul", {
 				class: "admin-words",
-				children: e.map(({ session: e, service: t, started: n }) => l("li", { children: l("a", {
-					href: `${ut("history")}?session=${e}`,
-					children: `${v(n)} · ${t}`
+				children: e.map(({ session: e, service: t, started: n }) => u("li", { children: u("a", {
+					href: `${nn("history")}?session=${e}`,
+					children: `${i(n)} · ${t}`
 				}) }, e))
 			}),
-			n && e.length > 0 && l("p", {
+			t && e.length > 0 && u("p", {
 				class: "soft",
-				children: D("failed.newest", { count: e.length })
+				children: E("failed.newest", { count: e.length })
 			})
 		] })
 	});
 }
 // src/admin/sections/Widget.tsx
-function s_({ service: e }) {
-	let t = g(!1), n = g(!1), r = V.data.value?.public_url;
-	if (!r) return l(E, { children: l(k, {
+function c_({ service: e }) {
+	let t = w(!1), n = w(!1), r = B.data.value?.public_url;
+	if (!r) return u(T, { children: u(O, {
 		to: { section: "messaging" },
-		children: D("widget.noPublicUrl")
+		children: E("widget.noPublicUrl")
 	}) });
 	let i = `${r}/chat?${new URLSearchParams({ service: e })}`;
-	return l("section", {
+	return u("section", {
 		class: "admin-widget admin-rows",
 		"aria-labelledby": "widget-title",
 		children: [
-			l("h2", {
+			u("h2", {
 				id: "widget-title",
-				children: D("widget.title")
+				children: E("widget.title")
 			}),
-			l("p", {
+			u("p", {
 				class: "soft",
-				children: D("widget.explain")
+				children: E("widget.explain")
 			}),
-			l(ec, {
-				label: D("widget.snippet"),
+			u(tc, {
+				label: E("widget.snippet"),
 				text: `<script src="${r}/chat.js" data-service="${e}" async><\/script>`
 			}),
-			l("div", {
+			u("div", {
 				class: "row wrap",
-				children: [l(T, {
+				children: [u(C, {
 					small: !0,
-					icon: se,
+					icon: ue,
 					"aria-expanded": t.value,
 					onClick: () => {
 						document.addEventListener("securitypolicyviolation", () => n.value = !0, { once: !0 }), t.value = !t.value;
 					},
-					children: D("widget.preview")
-				}), l("a", {
+					children: E("widget.preview")
+				}), u("a", {
 					class: "button low bare",
 					href: i,
 					target: "_blank",
 					rel: "noreferrer",
-					children: [l(st, {}), D("widget.open")]
+					children: [u(en, {}), E("widget.open")]
 				})]
 			}),
-			t.value && l("p", {
+			t.value && u("p", {
 				class: "soft",
-				children: D("widget.real")
+				children: E("widget.real")
 			}),
-			t.value && n.value && l(E, {
+			t.value && n.value && u(T, {
 				kind: "warning",
-				children: D("widget.blocked")
+				children: E("widget.blocked")
 			}),
-			t.value && l("iframe", {
-				title: D("widget.preview"),
+			t.value && u("iframe", {
+				title: E("widget.preview"),
 				src: i
-			}, H.value)
+			}, V.value)
 		]
 	});
 }
 // src/admin/sections/Entry.tsx
-function c_({ section: e, name: n }) {
-	let i = q(), a = {
+function l_({ section: e, name: t }) {
+	let n = K(), i = {
 		section: e,
-		name: n
-	}, o = r(() => ca(a), `${e} ${n}`, H.value), s = o.data.value, c = i.find(a), u = (c ? c.values : s?.base) && l(t, { children: [e === "agent" && s?.base && l(rh, { agent: n }), l(T, {
+		name: t
+	}, a = r(() => la(i), `${e} ${t}`, V.value), o = a.data.value, s = n.find(i), c = (s ? s.values : o?.base) && u(x, { children: [e === "agent" && o?.base && u(ih, { agent: t }), u(C, {
 		small: !0,
 		bare: !0,
 		onClick: () => {
-			s && i.put(s, void 0), n && !s?.base && or({ section: e });
+			o && n.put(o, void 0), t && !o?.base && sr({ section: e });
 		},
-		children: D(n ? "entry.delete" : "entry.remove")
+		children: E(t ? "entry.delete" : "entry.remove")
 	})] });
-	return l(O, {
-		title: n || J(e),
-		parent: n && l(k, {
+	return u(D, {
+		title: t || q(e),
+		parent: t && u(O, {
 			to: { section: e },
-			children: J(e)
+			children: q(e)
 		}),
-		actions: u,
-		children: [!n && l(ic, {
+		actions: c,
+		children: [!t && u(ac, {
 			section: e,
 			path: [],
-			schema: aa(e)
-		}), l(Q, {
-			resource: o,
-			children: (e) => l(l_, { stored: e })
+			schema: oa(e)
+		}), u(Z, {
+			resource: a,
+			children: (e) => u(u_, { stored: e })
 		})]
 	});
 }
-function l_({ stored: e }) {
-	let n = q(), { section: r, name: i } = e, a = n.find(e), { base: o } = a ?? e, s = a ? a.values : o, c = function(e, t) {
-		let { outcome: n, entries: r = [] } = e.check.value ?? {}, i = e.find(t) ? r.findIndex((e) => K(e, t)) : -1, a = (e = []) => e.filter(({ edit: e }) => e === i);
+function u_({ stored: e }) {
+	let t = K(), { section: n, name: r } = e, i = t.find(e), { base: a } = i ?? e, o = i ? i.values : a, s = function(e, t) {
+		let { outcome: n, entries: r = [] } = e.check.value ?? {}, i = e.find(t) ? r.findIndex((e) => G(e, t)) : -1, a = (e = []) => e.filter(({ edit: e }) => e === i);
 		return {
 			errors: a(n?.errors),
 			warnings: a(n?.warnings)
 		};
-	}(n, e);
-	if (!s) return l(u_, { stored: e });
-	if (r === "flow") {
-		let t = String(s.toml);
-		return l(ag, {
-			name: i,
-			text: t,
+	}(t, e);
+	if (!o) return u(d_, { stored: e });
+	if (n === "flow") {
+		let n = String(o.toml);
+		return u(og, {
+			name: r,
+			text: n,
 			stored: e.graph,
-			...c,
-			onChange: (t) => n.put(e, { toml: t })
+			...s,
+			onChange: (n) => t.put(e, { toml: n })
 		});
 	}
-	return l(t, { children: [
-		e.base && l(dg, {
-			section: r,
-			name: i
+	return u(x, { children: [
+		e.base && u(e_, {
+			section: n,
+			name: r
 		}),
-		c.errors.filter(({ key: e }) => !e).map(({ message: e }) => l(E, {
+		s.errors.filter(({ key: e }) => !e).map(({ message: e }) => u(T, {
 			kind: "error",
-			children: l(Z, { text: e })
+			children: u(X, { text: e })
 		}, e)),
-		l(td.Provider, {
+		u(nd.Provider, {
 			value: {
-				section: r,
-				isNew: !o,
-				...c
+				section: n,
+				isNew: !a,
+				...s
 			},
-			children: l("fieldset", {
+			children: u("fieldset", {
 				class: "admin-form",
-				disabled: n.applying.value !== "no",
-				children: l(dm, {
-					schema: G(r),
+				disabled: t.applying.value !== "no",
+				children: u(eh, {
+					schema: W(n),
 					path: [],
-					value: s,
-					base: o,
-					onChange: (t) => n.put(e, t)
+					value: o,
+					base: a,
+					onChange: (n) => t.put(e, n)
 				})
 			})
 		}),
-		r === "service" && e.base && l(s_, { service: i })
+		n === "service" && e.base && u(c_, { service: r })
 	] });
 }
-function u_({ stored: e }) {
-	let t = q(), n = t.find(e) !== void 0;
-	return e.name && !n ? l("p", { children: D("entry.missing", { name: e.name }) }) : l("div", {
+function d_({ stored: e }) {
+	let t = K(), n = t.find(e) !== void 0;
+	return e.name && !n ? u("p", { children: E("entry.missing", { name: e.name }) }) : u("div", {
 		class: "admin-rows",
-		children: [l("p", { children: D(n ? "entry.deleted" : "entry.notSetUp") }), l(T, {
+		children: [u("p", { children: E(n ? "entry.deleted" : "entry.notSetUp") }), u(C, {
 			onClick: () => n ? t.revert(e, []) : t.put(e, {}),
-			children: D(n ? "entry.keep" : "entry.setUp")
+			children: E(n ? "entry.keep" : "entry.setUp")
 		})]
 	});
 }
 // src/admin/sections/Home.tsx
-var d_ = [
+var e1 = [
 	["queue", 1],
 	["hours", 1],
 	["agent", 2],
 	["service", 1]
 ];
-function e1() {
-	let e = H.value, n = r(async () => e > 1 ? au(e) : null, String(e)).data.value;
-	return l(O, {
-		title: D("page.home"),
+function t1() {
+	let e = V.value, t = r(async () => e > 1 ? ou(e) : null, String(e)).data.value;
+	return u(D, {
+		title: E("page.home"),
 		children: [
-			W.value < 4 && l(E, {
+			U.value < 4 && u(T, {
 				kind: "warning",
 				children: [
-					D(W.value < 3 ? "level.low" : "level.previous"),
+					E(U.value < 3 ? "level.low" : "level.previous"),
 					" ",
-					l(k, {
+					u(O, {
 						to: { section: "storage" },
-						children: J("storage")
+						children: q("storage")
 					})
 				]
 			}),
-			n && l(du, { detail: n }),
-			l("h2", { children: D("home.steps") }),
-			l("ol", {
+			t && u(ed, { detail: t }),
+			u("h2", { children: E("home.steps") }),
+			u("ol", {
 				class: "admin-steps",
-				children: d_.map(([e, t], n) => l("li", { children: [l("span", {
-					class: `face ${la(e) >= t ? "ours" : ""}`,
+				children: e1.map(([e, t], n) => u("li", { children: [u("span", {
+					class: `face ${ua(e) >= t ? "ours" : ""}`,
 					"aria-hidden": "true",
-					children: la(e) >= t ? l(ie, {}) : n + 1
-				}), l("div", { children: [
-					l(k, {
+					children: ua(e) >= t ? u(ae, {}) : n + 1
+				}), u("div", { children: [
+					u(O, {
 						to: { section: e },
-						children: J(e)
+						children: q(e)
 					}),
 					" ",
-					l("span", {
+					u("span", {
 						class: "soft",
-						children: D("list.count", { count: la(e) })
+						children: E("list.count", { count: ua(e) })
 					}),
-					l("p", {
+					u("p", {
 						class: "soft",
-						children: D(`home.${e}`)
+						children: E(`home.${e}`)
 					})
 				] })] }, e))
 			}),
-			n && l(t, { children: [
-				l("h2", { children: D("home.latest") }),
-				l("p", { children: [
-					l(k, {
+			t && u(x, { children: [
+				u("h2", { children: E("home.latest") }),
+				u("p", { children: [
+					u(O, {
 						to: {
 							page: "versions",
 							version: String(e)
 						},
-						children: D("versions.number", { version: e })
+						children: E("versions.number", { version: e })
 					}),
 					" ",
-					l("span", {
+					u("span", {
 						class: "soft",
-						children: [cu(n.author), n.note].filter(Boolean).join(" · ")
+						children: [lu(t.author), t.note].filter(Boolean).join(" · ")
 					})
 				] }),
-				l(il, {
-					changes: n.changes,
-					count: n.change_count
+				u(al, {
+					changes: t.changes,
+					count: t.change_count
 				})
 			] })
 		]
 	});
 }
 // src/admin/sections/NewEntry.tsx
-var t1 = 64;
-function n1(e, t) {
+var n1 = 64;
+function r1(e, t) {
 	let n = e === "agent" ? /[^a-z0-9._@'+#-]+/g : /[^a-z0-9-]+/g;
-	return de(t).replace(n, "-").replace(/^-+|-+$/g, "").slice(0, t1);
+	return it(t).replace(n, "-").replace(/^-+|-+$/g, "").slice(0, n1);
 }
-async function r1(e, t) {
-	let { entries: n } = await sa(t, { limit: 2 }), r = new Set([...n, ...e.entries.peek().filter((e) => e.section === t)].map(({ name: e }) => e));
+async function i1(e, t) {
+	let { entries: n } = await ca(t, { limit: 2 }), r = new Set([...n, ...e.entries.peek().filter((e) => e.section === t)].map(({ name: e }) => e));
 	return r.size === 1 ? [...r][0] : void 0;
 }
-async function i1(e, t, n, r) {
-	if (t === "flow") return { toml: ig(n, "say", "") };
+async function a1(e, t, n, r) {
+	if (t === "flow") return { toml: ag(n, "say", "") };
 	let i = {};
-	for (let { name: a, schema: o, required: s } of li(G(t), void 0)) {
+	for (let { name: a, schema: o, required: s } of ui(W(t), void 0)) {
 		["title", "nick"].includes(a) && (s || r !== n) && (i[a] = r);
 		let t = o["x-new-value"];
-		t !== void 0 && (o["x-level"] ?? 0) <= W.value && (i[a] = t);
-		let c = s && L(o)["x-section"], l = c && await r1(e, c);
+		t !== void 0 && (o["x-level"] ?? 0) <= U.value && (i[a] = t);
+		let c = s && I(o)["x-section"], l = c && await i1(e, c);
 		l && (i[a] = o["x-kind"] === "list" ? [l] : l);
 	}
 	return t === "hours" ? {
@@ -2861,102 +2861,102 @@ async function i1(e, t, n, r) {
 		open: ["mon-fri 09:00-17:00"]
 	} : (t === "key" && (i.key_sha256 = await e.generateKey()), t === "agent" && (i.roles = ["agent"]), i);
 }
-function a1({ section: e, onClose: t }) {
-	let r = q(), a = g(""), o = g(""), { busy: s, error: c, run: u } = _(X), d = n1(e, a.value), f = async () => {
-		let t = a.value.trim(), n = {
+function o1({ section: e, onClose: t }) {
+	let r = K(), i = w(""), a = w(""), { busy: s, error: c, run: l } = v(Y), d = r1(e, i.value), f = async () => {
+		let t = i.value.trim(), n = {
 			section: e,
-			name: n1(e, t)
-		}, i = await ca(n);
-		i.base || r.find(n) ? o.value = n.name : (r.put(i, await i1(r, e, n.name, t)), or(n));
+			name: r1(e, t)
+		}, o = await la(n);
+		o.base || r.find(n) ? a.value = n.name : (r.put(o, await a1(r, e, n.name, t)), sr(n));
 	};
-	return l(i, {
-		title: D("new.title", { kind: is(e) }),
-		action: D("new.continue"),
+	return u(o, {
+		title: E("new.title", { kind: as(e) }),
+		action: E("new.continue"),
 		disabled: !d || s.value,
 		error: c.value,
-		onSubmit: () => void u(f),
+		onSubmit: () => void l(f),
 		onClose: t,
-		children: [l(n, {
-			label: D(e === "agent" ? "new.signInName" : "list.name"),
+		children: [u(n, {
+			label: E(e === "agent" ? "new.signInName" : "list.name"),
 			autocomplete: "off",
-			error: d && o.value === d ? D("new.taken", { name: d }) : void 0,
-			onInput: ({ currentTarget: e }) => a.value = e.value
-		}), l("p", {
+			error: d && a.value === d ? E("new.taken", { name: d }) : void 0,
+			onInput: ({ currentTarget: e }) => i.value = e.value
+		}), u("p", {
 			class: "soft",
-			children: d ? D("new.storedAs", { name: d }) : D("new.rule")
+			children: d ? E("new.storedAs", { name: d }) : E("new.rule")
 		})]
 	});
 }
 // src/admin/sections/List.tsx
-var o1 = ({ base: e, values: t }) => D(t ? e ? "state.changed" : "state.new" : "state.deleted");
-function s1({ section: e }) {
-	let t = q(), n = g(""), i = g(!1), a = g([]), o = nu(), s = r(() => sa(e, {
+var s1 = ({ base: e, values: t }) => E(t ? e ? "state.changed" : "state.new" : "state.deleted");
+function c1({ section: e }) {
+	let t = K(), n = w(""), i = w(!1), a = w([]), o = ru(), s = r(() => ca(e, {
 		q: n.peek(),
 		cursor: o.cursors.peek().at(-1)
 	}), e, JSON.stringify([
-		H.value,
+		V.value,
 		n.value,
 		o.cursor
-	])), c = t.entries.value.filter((t) => t.section === e && !t.base), u = e === "agent" && !U.value, d = (e) => {
+	])), c = t.entries.value.filter((t) => t.section === e && !t.base), l = e === "agent" && !H.value, d = (e) => {
 		o.cursors.value = [], n.value = e;
-	}, f = l(T, {
+	}, f = u(C, {
 		small: !0,
-		icon: le,
+		icon: tt,
 		onClick: () => i.value = !0,
-		children: D("list.new")
+		children: E("list.new")
 	});
-	return l(O, {
-		title: J(e),
+	return u(D, {
+		title: q(e),
 		actions: f,
 		children: [
-			l(ic, {
+			u(ac, {
 				section: e,
 				path: [],
-				schema: aa(e)
+				schema: oa(e)
 			}),
-			l("div", {
+			u("div", {
 				class: "row wrap admin-search",
 				children: [
-					l(ep, {
-						label: D("list.search"),
+					u(tp, {
+						label: E("list.search"),
 						onSearch: d
 					}),
-					l("span", {
+					u("span", {
 						class: "soft grow",
 						role: "status",
-						children: s.data.value && D("list.count", { count: s.data.value.total })
+						children: s.data.value && E("list.count", { count: s.data.value.total })
 					}),
-					a.value.length > 0 && l(ih, {
+					a.value.length > 0 && u(ah, {
 						agents: a.value,
 						onDone: () => a.value = []
 					})
 				]
 			}),
-			l(Q, {
+			u(Z, {
 				resource: s,
 				children: ({ entries: t }) => {
 					let r = [...c.filter(({ name: e }) => !t.some((t) => t.name === e)), ...t];
-					return r.length === 0 ? l("p", { children: D(n.value ? "list.noMatch" : "list.empty") }) : l(c1, {
+					return r.length === 0 ? u("p", { children: E(n.value ? "list.noMatch" : "list.empty") }) : u(l1, {
 						section: e,
 						rows: r,
-						selected: u ? a : void 0
+						selected: l ? a : void 0
 					});
 				}
 			}),
-			l(ru, {
+			u(iu, {
 				pages: o,
 				next: s.data.value?.cursor
 			}),
-			i.value && l(a1, {
+			i.value && u(o1, {
 				section: e,
 				onClose: () => i.value = !1
 			})
 		]
 	});
 }
-function c1({ section: e, rows: t, selected: n }) {
-	let r = q(), i = e === "flow" ? [] : function(e, t) {
-		let [n] = um(e, t, void 0), r = ({ schema: e }) => !e["x-secret"] && ![
+function l1({ section: e, rows: t, selected: n }) {
+	let r = K(), i = e === "flow" ? [] : function(e, t) {
+		let [n] = dm(e, t, void 0), r = ({ schema: e }) => !e["x-secret"] && ![
 			"secret",
 			"localized",
 			"named",
@@ -2964,37 +2964,37 @@ function c1({ section: e, rows: t, selected: n }) {
 			"tables"
 		].includes(e["x-kind"] ?? "");
 		return n.filter((e) => !e.ofVariant && r(e)).slice(0, 4);
-	}(e, li(G(e), void 0)), a = t.map(({ name: e }) => e), o = new Set(n?.value), s = a.every((e) => o.has(e));
-	return l("table", {
+	}(e, ui(W(e), void 0)), a = t.map(({ name: e }) => e), o = new Set(n?.value), s = a.every((e) => o.has(e));
+	return u("table", {
 		class: "admin-table admin-entries",
-		children: [l("thead", { children: l("tr", { children: [
-			n && l("td", { children: l("input", {
+		children: [u("thead", { children: u("tr", { children: [
+			n && u("td", { children: u("input", {
 				type: "checkbox",
-				"aria-label": D("list.selectAll"),
+				"aria-label": E("list.selectAll"),
 				checked: s,
 				onChange: () => {
 					let e = [...o].filter((e) => !a.includes(e));
 					n && (n.value = s ? e : [...e, ...a]);
 				}
 			}) }),
-			l("th", { children: D("list.name") }),
-			i.map(({ name: t }) => l("th", { children: os(e, [t]) }, t))
-		] }) }), l("tbody", { children: t.map(({ name: t, values: a }) => {
+			u("th", { children: E("list.name") }),
+			i.map(({ name: t }) => u("th", { children: ss(e, [t]) }, t))
+		] }) }), u("tbody", { children: t.map(({ name: t, values: a }) => {
 			let s = r.find({
 				section: e,
 				name: t
 			});
-			return l("tr", { children: [
-				n && l("td", { children: l("input", {
+			return u("tr", { children: [
+				n && u("td", { children: u("input", {
 					type: "checkbox",
-					"aria-label": D("list.select", { name: t }),
+					"aria-label": E("list.select", { name: t }),
 					checked: o.has(t),
-					onChange: () => n.value = rd(n.value, t)
+					onChange: () => n.value = id(n.value, t)
 				}) }),
-				l("th", {
+				u("th", {
 					scope: "row",
 					children: [
-						l(k, {
+						u(O, {
 							to: {
 								section: e,
 								name: t
@@ -3002,43 +3002,43 @@ function c1({ section: e, rows: t, selected: n }) {
 							children: t
 						}),
 						" ",
-						s && l("span", {
+						s && u("span", {
 							class: "chip",
-							children: o1(s)
+							children: s1(s)
 						})
 					]
 				}),
 				i.map(({ name: e, schema: t }) => {
-					let n = M(s?.values ?? a, e) ?? ui(t);
-					return l("td", { children: n === void 0 ? "" : Y(t, n) }, e);
+					let n = j(s?.values ?? a, e) ?? di(t);
+					return u("td", { children: n === void 0 ? "" : J(t, n) }, e);
 				})
 			] }, t);
 		}) })]
 	});
 }
 // src/admin/shell/Lazy.tsx
-function l1({ page: e }) {
-	let t = g(null);
-	h(() => {
+function u1({ page: e }) {
+	let n = w(null);
+	t(() => {
 		(async () => {
-			let n = await e.load();
-			await d(navigator.languages, er), t.value = n;
-		})().catch(() => t.value = "failed");
+			let t = await e.load();
+			await _(navigator.languages, rr), n.value = t;
+		})().catch(() => n.value = "failed");
 	}, [e]);
-	let { value: n } = t;
-	return n && n !== "failed" ? l(n.default, {}) : l(O, {
-		title: D(e.title),
-		children: n ? l(E, {
+	let { value: r } = n;
+	return r && r !== "failed" ? u(r.default, {}) : u(D, {
+		title: E(e.title),
+		children: r ? u(T, {
 			kind: "error",
-			children: D("page.failed")
-		}) : l("p", {
+			children: E("page.failed")
+		}) : u("p", {
 			class: "soft",
-			children: D("loading")
+			children: E("loading")
 		})
 	});
 }
 // src/admin/shell/Navigation.tsx
-var u1 = {
+var d1 = {
 	center: [
 		"service",
 		"queue",
@@ -3064,72 +3064,72 @@ var u1 = {
 		"storage"
 	]
 };
-function d1() {
-	let e = g(!1), { section: t = "", page: n } = w.value;
-	h(() => {
+function e0() {
+	let e = w(!1), { section: n = "", page: r } = ut.value;
+	t(() => {
 		e.value = !1;
-	}, [w.value]);
-	let r = Object.values(u1).flat(), i = (ta.data.value?.["x-order"] ?? []).filter((e) => !r.includes(e)), a = (e) => e.map((e) => l(t0, { section: e }, e)), o = lg.value;
-	return l("nav", {
+	}, [ut.value]);
+	let i = Object.values(d1).flat(), a = (na.data.value?.["x-order"] ?? []).filter((e) => !i.includes(e)), o = (e) => e.map((e) => u(t0, { section: e }, e)), s = ug.value;
+	return u("nav", {
 		class: "admin-nav",
-		"aria-label": D("title"),
+		"aria-label": E("title"),
 		children: [
-			l(T, {
+			u(C, {
 				small: !0,
 				bare: !0,
 				class: "admin-menu",
-				icon: an,
+				icon: dn,
 				"aria-expanded": e.value,
 				onClick: () => e.value = !e.value,
-				children: D("nav.menu")
+				children: E("nav.menu")
 			}),
-			l("ul", { children: [l(e0, {
+			u("ul", { children: [u($, {
 				to: {},
-				isCurrent: !t && !n,
-				title: D("page.home")
-			}), l(e0, {
+				isCurrent: !n && !r,
+				title: E("page.home")
+			}), u($, {
 				to: { page: "versions" },
-				isCurrent: n === "versions",
-				title: D("page.versions"),
-				note: H.value || ""
+				isCurrent: r === "versions",
+				title: E("page.versions"),
+				note: V.value || ""
 			})] }),
-			l("h2", { children: D("nav.center") }),
-			l("ul", { children: [a(u1.center), l("li", { children: l("a", {
-				href: ut("responses"),
-				children: D("nav.responses")
+			u("h2", { children: E("nav.center") }),
+			u("ul", { children: [o(d1.center), u("li", { children: u("a", {
+				href: nn("responses"),
+				children: E("nav.responses")
 			}) })] }),
-			l("h2", { children: D("nav.connections") }),
-			l("ul", { children: [l(e0, {
+			u("h2", { children: E("nav.connections") }),
+			u("ul", { children: [u($, {
 				to: { page: "integrations" },
-				isCurrent: n === "integrations",
-				title: D("page.integrations"),
-				note: o > 0 && l("b", {
+				isCurrent: r === "integrations",
+				title: E("page.integrations"),
+				note: s > 0 && u("b", {
 					class: "failing",
-					children: D("health.count", { count: o })
+					children: E("health.count", { count: s })
 				})
-			}), a(u1.connections)] }),
-			l("h2", { children: D("nav.data") }),
-			l("ul", { children: [ed.map(({ name: e, title: t }) => l(e0, {
+			}), o(d1.connections)] }),
+			u("h2", { children: E("nav.data") }),
+			u("ul", { children: [td.map(({ name: e, title: t }) => u($, {
 				to: { page: e },
-				isCurrent: n === e,
-				title: D(t)
-			}, e)), a(u1.data)] }),
-			l("h2", { children: D("nav.more") }),
-			l("ul", { children: a(i) })
+				isCurrent: r === e,
+				title: E(t)
+			}, e)), o(d1.data)] }),
+			u("h2", { children: E("nav.more") }),
+			u("ul", { children: o(a) })
 		]
 	});
 }
-function e0({ to: e, isCurrent: t, title: n, note: r, children: i }) {
-	return l("li", { children: [l(k, {
+function $({ to: e, isCurrent: t, title: n, note: r, children: i }) {
+	return u("li", { children: [u(O, {
 		to: e,
 		"aria-current": t ? "page" : void 0,
 		children: [
-			l("span", {
+			u("span", {
 				class: "cut",
 				children: n
 			}),
 			" ",
-			l("span", {
+			u("span", {
 				class: "soft",
 				children: r
 			})
@@ -3137,87 +3137,87 @@ function e0({ to: e, isCurrent: t, title: n, note: r, children: i }) {
 	}), i] });
 }
 function t0({ section: e }) {
-	let t = q().entries.value.filter((t) => t.section === e), n = w.value.section === e ? w.value.name ?? "" : void 0, r = t.filter(({ name: e }) => e), i = oa(e) ? t[0] && o1(t[0]) : la(e) || "", a = n !== void 0 && !r.some(({ name: e }) => e === n);
-	return l(e0, {
+	let t = K().entries.value.filter((t) => t.section === e), n = ut.value.section === e ? ut.value.name ?? "" : void 0, r = t.filter(({ name: e }) => e), i = sa(e) ? t[0] && s1(t[0]) : ua(e) || "", a = n !== void 0 && !r.some(({ name: e }) => e === n);
+	return u($, {
 		to: { section: e },
 		isCurrent: a,
-		title: J(e),
+		title: q(e),
 		note: i,
-		children: r.length > 0 && l("ul", { children: r.map((t) => l(e0, {
+		children: r.length > 0 && u("ul", { children: r.map((t) => u($, {
 			to: {
 				section: e,
 				name: t.name
 			},
 			isCurrent: n === t.name,
 			title: t.name,
-			note: o1(t)
+			note: s1(t)
 		}, t.name)) })
 	});
 }
 // src/admin/shell/RetentionBanner.tsx
 var n0 = 15e3, r0 = 3;
 function i0() {
-	let e = cr(() => C("GET /v1/admin/retention", {}), n0, H.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
+	let e = lr(() => S("GET /v1/admin/retention", {}), n0, V.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
 		...t,
 		...e
 	}] : []);
-	return t.length === 0 && !e?.paused ? null : l("section", {
+	return t.length === 0 && !e?.paused ? null : u("section", {
 		class: "admin-banner",
-		"aria-label": D("retention.title"),
+		"aria-label": E("retention.title"),
 		children: [
-			e?.paused && l("p", { children: [
-				D("retention.paused"),
+			e?.paused && u("p", { children: [
+				E("retention.paused"),
 				" ",
-				l(k, {
+				u(O, {
 					to: { page: "privacy" },
-					children: D("page.privacy")
+					children: E("page.privacy")
 				})
 			] }),
-			t.slice(0, r0).map(({ kind: e, service: t, keep: n, effective_at: r }) => l("p", { children: [
-				D(`retention.${e}`, {
+			t.slice(0, r0).map(({ kind: e, service: t, keep: n, effective_at: r }) => u("p", { children: [
+				E(`retention.${e}`, {
 					service: t ?? "",
-					keep: Y({ "x-kind": "duration" }, n),
-					time: b(r)
+					keep: J({ "x-kind": "duration" }, n),
+					time: s(r)
 				}),
 				" ",
-				l(k, {
+				u(O, {
 					to: t ? {
 						section: "service",
 						name: t
 					} : { section: "privacy" },
-					children: D("retention.review")
+					children: E("retention.review")
 				})
 			] }, `${e} ${t}`)),
-			t.length > r0 && l(k, {
+			t.length > r0 && u(O, {
 				to: { page: "privacy" },
-				children: D("words.more", { count: t.length - r0 })
+				children: E("words.more", { count: t.length - r0 })
 			})
 		]
 	});
 }
 function a0({ who: e }) {
-	let t = o(() => new oe(e, {
-		store: new cn("sessionStorage", "holdfast.admin."),
+	let n = f(() => new ce(e, {
+		store: new rt("sessionStorage", "holdfast.admin."),
 		onFrame() {}
-	}), []), n = o(() => new oo(e.agent), []);
-	h(() => (t.start(), () => t.stop()), []), h(() => ln.value ? (ta.load(), V.load(), sr(V, ea)) : void 0, [ln.value]);
-	let r = ln.value && V.problem.value?.status !== 403;
-	return l(so.Provider, {
-		value: n,
-		children: l(ue, {
+	}), []), r = f(() => new so(e.agent), []);
+	t(() => (n.start(), () => n.stop()), []), t(() => an.value ? (na.load(), B.load(), cr(B, ta)) : void 0, [an.value]);
+	let i = an.value && B.problem.value?.status !== 403;
+	return u(co.Provider, {
+		value: r,
+		children: u(nt, {
 			page: "admin",
-			socket: t,
-			status: r && l(o0, {}),
-			children: r && V.data.value && ta.data.value ? l(s0, {}) : l("main", {
+			socket: n,
+			status: i && u(o0, {}),
+			children: i && B.data.value && na.data.value ? u(s0, {}) : u("main", {
 				class: "admin denied",
-				children: l(O, {
-					title: D("title"),
-					children: r ? l(Q, {
-						resource: V.data.value ? ta : V,
+				children: u(D, {
+					title: E("title"),
+					children: i ? u(Z, {
+						resource: B.data.value ? na : B,
 						children: () => null
-					}) : l(E, {
+					}) : u(T, {
 						kind: "error",
-						children: D("notAdmin")
+						children: E("notAdmin")
 					})
 				})
 			})
@@ -3225,50 +3225,50 @@ function a0({ who: e }) {
 	});
 }
 function o0() {
-	let e = q().entries.value.length;
-	return V.data.value ? l(t, { children: [e > 0 && l("button", {
+	let e = K().entries.value.length;
+	return B.data.value ? u(x, { children: [e > 0 && u("button", {
 		type: "button",
 		class: "keys admin-pending",
 		onClick: () => {
-			document.getElementById("change") || or({}), requestAnimationFrame(() => document.getElementById("change")?.focus());
+			document.getElementById("change") || sr({}), requestAnimationFrame(() => document.getElementById("change")?.focus());
 		},
-		children: D("status.pending", { count: e })
-	}), l("span", {
+		children: E("status.pending", { count: e })
+	}), u("span", {
 		class: "cut",
-		children: [D("status.version", { version: H.value }), U.value && ` · ${D("status.readOnly")}`]
+		children: [E("status.version", { version: V.value }), H.value && ` · ${E("status.readOnly")}`]
 	})] }) : null;
 }
 function s0() {
-	let e = q();
-	return h(() => e.start(), []), h(() => void cg.load(), [H.value]), h(() => sr(cg, og), []), l("main", {
+	let e = K();
+	return t(() => e.start(), []), t(() => void lg.load(), [V.value]), t(() => cr(lg, sg), []), u("main", {
 		class: "admin",
 		children: [
-			l(d1, {}),
-			l("div", {
+			u(e0, {}),
+			u("div", {
 				class: "admin-page",
-				children: [W.value >= 3 && l(i0, {}), l("div", {
+				children: [U.value >= 3 && u(i0, {}), u("div", {
 					class: "admin-work",
-					children: [l(c0, {}), !w.value.page && l(ol, {})]
+					children: [u(c0, {}), !ut.value.page && u(sl, {})]
 				})]
 			}),
-			l(cl, {})
+			u(ll, {})
 		]
 	});
 }
 function c0() {
-	let { page: e, version: t, section: n, name: r = "" } = w.value, i = q().generation.value, a = ed.find((t) => t.name === e);
-	return a ? l(l1, { page: a }, e) : e === "integrations" ? l(ug, {}) : e === "versions" ? t ? l(uu, { version: Number(t) }, t) : l(lu, {}) : !n || !aa(n)["x-kind"] ? l(e1, {}) : !r && !oa(n) ? l(s1, { section: n }, n) : l(c_, {
+	let { page: e, version: t, section: n, name: r = "" } = ut.value, i = K().generation.value, a = td.find((t) => t.name === e);
+	return a ? u(u1, { page: a }, e) : e === "integrations" ? u(dg, {}) : e === "versions" ? t ? u(du, { version: Number(t) }, t) : u(uu, {}) : !n || !oa(n)["x-kind"] ? u(t1, {}) : !r && !sa(n) ? u(c1, { section: n }, n) : u(l_, {
 		section: n,
-		name: oa(n) ? "" : r
+		name: sa(n) ? "" : r
 	}, `${n} ${r} ${i}`);
 }
 // src/admin/main.tsx
 var l0 = document.getElementById("page");
-await d(navigator.languages, er), l0 && et(l(
+await _(navigator.languages, rr), l0 && tr(u(
 	// src/admin/shell/Console.tsx
 	function() {
-		let e = sn.value;
-		return e ? l(a0, { who: e }, e.agent) : l(nn, {});
+		let e = dt.value;
+		return e ? u(a0, { who: e }, e.agent) : u(cn, {});
 	},
 	{}
 ), l0);

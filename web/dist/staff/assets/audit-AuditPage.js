@@ -1,9 +1,9 @@
-import { $n as e, B as t, C as n, In as r, It as i, Jn as a, Nn as o, Pn as s, Rn as c, S as l, Yn as u, cn as d, en as f, i as p, pn as m, r as h, rn as g, w as _, z as v } from "./shared.js";
+import { B as e, C as t, Fn as n, It as r, Ln as i, Pn as a, S as o, Xn as s, Yn as c, er as l, i as u, in as d, ln as f, mn as p, r as m, tn as h, w as g, z as _, zn as v } from "./shared.js";
 import { n as y, r as b, t as x } from "./Sheet.js";
 import { t as S } from "./Link.js";
 import { t as C } from "./saveFile.js";
 // src/admin/audit/i18n.ts
-var w = s({
+var w = n({
 	"filter.label": "Filters",
 	"filter.from": "From",
 	"filter.to": "Until",
@@ -30,7 +30,7 @@ var w = s({
 	more: "Show older entries",
 	export: "Export CSV",
 	level: "The audit log needs storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => o(() => import("./audit-de.js"), [], import.meta.url) }), T = [
+}, { de: () => a(() => import("./audit-de.js"), [], import.meta.url) }), T = [
 	"time",
 	"actor",
 	"action",
@@ -39,44 +39,44 @@ var w = s({
 	"origin"
 ];
 function E({ entries: e }) {
-	let t = new Intl.DateTimeFormat(r.value, {
+	let t = new Intl.DateTimeFormat(i.value, {
 		dateStyle: "medium",
 		timeStyle: "medium"
 	});
-	return i("section", {
+	return r("section", {
 		class: "audit-entries",
 		tabIndex: 0,
 		"aria-label": w("entries"),
-		children: i("table", {
+		children: r("table", {
 			class: "admin-table",
-			children: [i("thead", { children: i("tr", { children: T.map((e) => i("th", {
+			children: [r("thead", { children: r("tr", { children: T.map((e) => r("th", {
 				scope: "col",
 				children: w(e)
-			}, e)) }) }), i("tbody", { children: e.map((e, n) => i("tr", { children: [
-				i("td", { children: i("time", {
+			}, e)) }) }), r("tbody", { children: e.map((e, n) => r("tr", { children: [
+				r("td", { children: r("time", {
 					dateTime: e.at,
 					children: t.format(new Date(e.at))
 				}) }),
-				i("td", { children: i(D, {
+				r("td", { children: r(D, {
 					entry: e,
 					by: "actor"
 				}) }),
-				i("td", { children: i(D, {
+				r("td", { children: r(D, {
 					entry: e,
 					by: "action"
 				}) }),
-				i("td", {
+				r("td", {
 					class: "audit-object",
-					children: [i(D, {
+					children: [r(D, {
 						entry: e,
 						by: "object"
-					}), e.detail && i("p", {
+					}), e.detail && r("p", {
 						class: "soft small-text",
-						children: i("bdi", { children: e.detail })
+						children: r("bdi", { children: e.detail })
 					})]
 				}),
-				i("td", { children: i(O, { entry: e }) }),
-				i("td", {
+				r("td", { children: r(O, { entry: e }) }),
+				r("td", {
 					class: "soft small-text",
 					title: e.request_id,
 					children: [e.address, e.node].filter(Boolean).join(" · ")
@@ -87,19 +87,19 @@ function E({ entries: e }) {
 }
 function D({ entry: e, by: t }) {
 	let n = e[t];
-	return n ? i(S, {
+	return n ? r(S, {
 		to: {
-			...p.value,
+			...u.value,
 			[t]: n
 		},
-		children: i("bdi", { children: n })
+		children: r("bdi", { children: n })
 	}) : null;
 }
 function O({ entry: { action: e, outcome: t, count: n } }) {
-	return e === "gap" ? i("span", {
+	return e === "gap" ? r("span", {
 		class: "audit-outcome unknown",
 		children: w("lost", { number: n })
-	}) : i("span", {
+	}) : r("span", {
 		class: `audit-outcome ${t}`,
 		children: [w(`outcome.${t}`), n > 1 && ` × ${n}`]
 	});
@@ -125,7 +125,7 @@ async function N(e, t) {
 		let t = {
 			limit: A - n.entries.length,
 			...n.cursor && { cursor: n.cursor }
-		}, r = await f("GET /v1/admin/audit", { query: {
+		}, r = await h("GET /v1/admin/audit", { query: {
 			...e,
 			...t
 		} });
@@ -139,121 +139,121 @@ async function P(e) {
 		format: "csv",
 		bom: "true",
 		separator: t
-	})}`, m), r = () => Promise.reject(new d(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${g.peek()?.token ?? ""}` } }).catch(r);
-	if (!i.ok) throw new d(i.status, await i.json().catch(() => null));
+	})}`, p), r = () => Promise.reject(new f(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${d.peek()?.token ?? ""}` } }).catch(r);
+	if (!i.ok) throw new f(i.status, await i.json().catch(() => null));
 	return i.blob().catch(r);
 }
 function F(e) {
-	return e.code === "level_too_low" ? w("level") : e.code === "malformed_query" && e.detail || _(e);
+	return e.code === "level_too_low" ? w("level") : e.code === "malformed_query" && e.detail || g(e);
 }
 // src/admin/audit/AuditPage.tsx
 function I() {
 	let e = function(e) {
 		let t = Object.fromEntries(k.flatMap((t) => e[t] ? [[t, e[t]]] : []));
 		return t.from &&= M(t.from, 0), t.to &&= M(t.to, 1), t;
-	}(p.value), t = JSON.stringify(e), n = c(0), r = l(F), a = () => r.run(async () => C(await P(e), "audit.csv"));
-	return i(x, {
+	}(u.value), t = JSON.stringify(e), n = v(0), i = o(F), a = () => i.run(async () => C(await P(e), "audit.csv"));
+	return r(x, {
 		title: b("page.audit"),
 		class: "audit",
-		actions: i(v, {
-			disabled: r.busy.value,
+		actions: r(_, {
+			disabled: i.busy.value,
 			onClick: () => void a(),
 			children: w("export")
 		}),
 		children: [
-			i(L, {
+			r(L, {
 				isFiltered: Object.keys(e).length > 0,
 				onSearch: () => n.value += 1
 			}),
-			r.error.value && i(y, {
+			i.error.value && r(y, {
 				kind: "error",
-				children: r.error.value
+				children: i.error.value
 			}),
-			i(R, { query: e }, `${n.value}${t}`)
+			r(R, { query: e }, `${n.value}${t}`)
 		]
 	});
 }
-function L({ isFiltered: n, onSearch: r }) {
-	let o = c(!1), s = (e) => {
-		let t = Object.fromEntries(k.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: n, to: i } = t;
-		o.value = !!n && !!i && i < n, o.value || (h(t, { step: !0 }), r());
-	}, l = (e) => ({
+function L({ isFiltered: t, onSearch: n }) {
+	let i = v(!1), a = (e) => {
+		let t = Object.fromEntries(k.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: r, to: a } = t;
+		i.value = !!r && !!a && a < r, i.value || (m(t, { step: !0 }), n());
+	}, o = (e) => ({
 		name: e,
-		defaultValue: p.value[e] ?? "",
+		defaultValue: u.value[e] ?? "",
 		autocomplete: "off",
 		spellcheck: !1
-	}), d = a(null);
-	return u(() => d.current?.reset(), [p.value]), i(e, { children: [i("form", {
+	}), d = c(null);
+	return s(() => d.current?.reset(), [u.value]), r(l, { children: [r("form", {
 		ref: d,
 		class: "admin-toolbar",
 		"aria-label": w("filter.label"),
 		onSubmit: (e) => {
-			e.preventDefault(), s(new FormData(e.currentTarget));
+			e.preventDefault(), a(new FormData(e.currentTarget));
 		},
 		children: [
-			i(t, {
+			r(e, {
 				label: w("filter.from"),
 				type: "date",
 				min: "1970-01-02",
-				...l("from")
+				...o("from")
 			}),
-			i(t, {
+			r(e, {
 				label: w("filter.to"),
 				type: "date",
 				min: "1970-01-02",
-				...l("to")
+				...o("to")
 			}),
-			i(t, {
+			r(e, {
 				label: w("actor"),
-				...l("actor")
+				...o("actor")
 			}),
-			i(t, {
+			r(e, {
 				label: w("action"),
-				...l("action")
+				...o("action")
 			}),
-			i(t, {
+			r(e, {
 				label: w("object"),
 				hint: w("object.hint"),
-				...l("object")
+				...o("object")
 			}),
-			i(v, {
+			r(_, {
 				type: "submit",
 				primary: !0,
 				children: w("filter.go")
 			}),
-			n && i(S, {
+			t && r(S, {
 				class: "button",
 				to: { page: "audit" },
 				children: w("filter.clear")
 			})
 		]
-	}), o.value && i(y, {
+	}), i.value && r(y, {
 		kind: "error",
 		children: w("filter.order")
 	})] });
 }
-function R({ query: t }) {
-	let r = n(() => N(t), ""), a = c([]), o = l(F), s = r.data.value ? [r.data.value, ...a.value] : [], u = s.flatMap((e) => e.entries), d = s.at(-1)?.cursor, f = (e) => o.run(async () => a.value = [...a.value, await N(t, e)]);
-	if (r.problem.value) return i(y, {
+function R({ query: e }) {
+	let n = t(() => N(e), ""), i = v([]), a = o(F), s = n.data.value ? [n.data.value, ...i.value] : [], c = s.flatMap((e) => e.entries), u = s.at(-1)?.cursor, d = (t) => a.run(async () => i.value = [...i.value, await N(e, t)]);
+	if (n.problem.value) return r(y, {
 		kind: "error",
-		children: F(r.problem.value.details)
+		children: F(n.problem.value.details)
 	});
-	let p = w(s.length === 0 ? "loading" : d ? "noneYet" : "none");
-	return i(e, { children: [
-		u.length > 0 && i(E, { entries: u }),
-		o.error.value && i(y, {
+	let f = w(s.length === 0 ? "loading" : u ? "noneYet" : "none");
+	return r(l, { children: [
+		c.length > 0 && r(E, { entries: c }),
+		a.error.value && r(y, {
 			kind: "error",
-			children: o.error.value
+			children: a.error.value
 		}),
-		i("div", {
+		r("div", {
 			class: "row audit-end",
-			children: [d && i(v, {
-				onClick: () => void f(d),
+			children: [u && r(_, {
+				onClick: () => void d(u),
 				children: w("more")
-			}), i("p", {
+			}), r("p", {
 				class: "soft",
 				role: "status",
-				children: o.busy.value ? w("loading") : u.length > 0 ? w("shown", { number: u.length }) : p
+				children: a.busy.value ? w("loading") : c.length > 0 ? w("shown", { number: c.length }) : f
 			})]
 		})
 	] });

@@ -1,6 +1,6 @@
-import { Gt as e, Hn as t, I as n, It as r, Nn as i, Pn as a, Vt as o, Wn as s, d as c, i as l, sn as u, wn as d } from "./shared.js";
+import { Fn as e, Gn as t, Ht as n, I as r, It as i, Kt as a, Pn as o, Tn as s, Un as c, cn as l, d as u, i as d } from "./shared.js";
 // src/watch/i18n.ts
-var f = a({
+var f = e({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -196,7 +196,7 @@ var f = a({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => i(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => o(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function p(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -213,17 +213,17 @@ function m({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function h(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: l, nameOf: u }) {
-	let d = c(o).split(/\s+/).filter(Boolean);
+function h(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: c, nameOf: l }) {
+	let d = u(o).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = c([
+		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = u([
 			e.nick,
 			e.queue,
 			e.service,
 			e.agent,
-			e.agent && u(e.agent)
+			e.agent && l(e.agent)
 		].filter(Boolean).join(" "));
-		return f && p && (!n || l(e.service) === n) && d.every((e) => m.includes(e));
+		return f && p && (!n || c(e.service) === n) && d.every((e) => m.includes(e));
 	});
 }
 function g(e) {
@@ -253,8 +253,8 @@ var y = [
 	300,
 	600,
 	1800
-], b = new u("localStorage", "holdfast.watch."), x = s(b.get("limit") ?? 120), S = t(() => {
-	let e = Number(l.value.limit);
+], b = new l("localStorage", "holdfast.watch."), x = t(b.get("limit") ?? 120), S = c(() => {
+	let e = Number(d.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
@@ -266,7 +266,7 @@ function w(e) {
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((n.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((r.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
 		part: Math.min(1, t / S.value),
@@ -293,78 +293,78 @@ function D(e, t, n) {
 }
 var O = class {
 	constructor(e) {
-		this.trend = s({}), this.store = e, this.trend.value = e.get("trend") ?? {};
+		this.trend = t({}), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: t, trend: i }) {
-	let { queues: a, agents: o, open: s, more: c } = t, l = a.reduce((e, t) => e + t.waiting, 0), u = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(u?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = a.map(({ queue: e }) => D(i, e, n.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return r("dl", {
+function k({ board: e, trend: t }) {
+	let { queues: n, agents: o, open: c, more: l } = e, u = n.reduce((e, t) => e + t.waiting, 0), d = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(d?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = n.map(({ queue: e }) => D(t, e, r.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return i("dl", {
 		class: "card tiles",
 		children: [
-			r(A, {
+			i(A, {
 				name: f("tile.line"),
-				value: String(l),
+				value: String(u),
 				more: y === void 0 ? "" : f("tile.hourAgo", { count: y })
 			}),
-			r(A, {
+			i(A, {
 				name: f("tile.longest"),
-				value: u ? d(p.seconds) : "–",
-				more: u ? f("tile.where", {
-					queue: e(u.queue),
-					time: d(S.value)
+				value: d ? s(p.seconds) : "–",
+				more: d ? f("tile.where", {
+					queue: a(d.queue),
+					time: s(S.value)
 				}) : f("tile.nobody"),
 				heat: p.heat
 			}),
-			r(A, {
+			i(A, {
 				name: f("tile.room"),
 				value: String(h.length),
 				more: f("tile.signedIn", { count: m.length }),
-				heat: l > 0 && h.length === 0 ? "hot" : ""
+				heat: u > 0 && h.length === 0 ? "hot" : ""
 			}),
-			r(A, {
+			i(A, {
 				name: f("tile.open"),
-				value: String(s.length + c.open),
+				value: String(c.length + l.open),
 				more: f("tile.more", { count: g })
 			}),
-			!!t.follow_ups && r(A, {
+			!!e.follow_ups && i(A, {
 				name: f("tile.followUps"),
-				value: String(t.follow_ups),
+				value: String(e.follow_ups),
 				more: f("tile.allUnits")
 			})
 		]
 	});
 }
-function A({ name: e, value: t, more: n, heat: i = "" }) {
-	return r("div", {
-		class: `tile ${i}`,
+function A({ name: e, value: t, more: n, heat: r = "" }) {
+	return i("div", {
+		class: `tile ${r}`,
 		children: [
-			r("dt", { children: e }),
-			r("dd", {
+			i("dt", { children: e }),
+			i("dd", {
 				class: "figure",
 				children: t
 			}),
-			r("dd", { children: n })
+			i("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
 function j(e, t) {
-	let n = o.value;
-	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => i.has(e);
+	let r = n.value;
+	if (!t || !r) return e;
+	let i = new Set(r.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
 		...e,
-		queues: e.queues.filter(({ queue: e }) => r.has(e)),
-		agents: e.agents.filter(({ agent: e }) => a.has(e)),
+		queues: e.queues.filter(({ queue: e }) => i.has(e)),
+		agents: e.agents.filter(({ agent: e }) => o.has(e)),
 		waiting: e.waiting.filter(s),
 		open: e.open.filter(s),
 		today: e.today && {
 			...e.today,
-			queues: e.today.queues.filter(({ queue: e }) => r.has(e))
+			queues: e.today.queues.filter(({ queue: e }) => i.has(e))
 		}
 	};
 }

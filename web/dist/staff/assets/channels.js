@@ -1,27 +1,27 @@
-import { $ as e, $n as t, A as n, An as r, B as i, Bt as a, C as o, E as s, En as c, Et as l, Fn as u, Gn as d, Hn as f, Ht as p, I as m, It as h, J as g, Jn as _, K as v, Kn as y, Nn as ee, Nt as b, On as te, Pn as ne, Pt as re, Q as x, Qn as S, Rn as C, S as w, Sn as ie, T as ae, Tn as T, Vt as oe, W as se, Wn as ce, X as le, Xn as ue, Y as de, Yn as et, dn as tt, en as E, et as nt, g as rt, gn as D, h as it, in as at, k as O, mn as ot, nn as st, ot as k, qn as ct, qt as lt, st as ut, tn as dt, tr as en, vt as tn, w as nn, xt as rn, y as an, yt as on, z as A, zt as j } from "./shared.js";
-import { C as sn, O as M, S as cn, b as ln, d as un, f as N, h as dn, l as er, o as tr, p as nr, s as rr, u as P } from "./talk.js";
+import { $ as e, $n as t, A as n, B as r, Bt as i, C as a, Cn as o, Dn as s, E as c, En as l, Et as u, Fn as d, Gn as f, Ht as p, I as m, In as h, It as g, J as _, Jn as v, Jt as ee, K as y, Kn as b, Nt as x, Pn as te, Pt as ne, Q as S, S as C, T as re, Un as w, Ut as ie, Vt as ae, W as oe, X as T, Xn as se, Y as ce, Yn as E, Zn as le, _n as D, an as O, er as k, et as ue, fn as de, g as et, h as tt, hn as nt, jn as rt, k as it, kn as at, nn as ot, nr as st, ot as ct, qn as lt, rn as ut, st as dt, tn as A, vt as en, w as tn, xt as nn, y as rn, yt as an, z as j, zn as M, zt as N } from "./shared.js";
+import { C as on, O as sn, S as cn, b as ln, d as un, f as dn, h as er, l as tr, o as nr, p as rr, s as ir, u as ar } from "./talk.js";
 // src/channels/Badge.tsx
-var ir = new Map([
-	["whatsapp", tn],
-	["twilio", l],
-	["smpp", l],
-	["telegram", on],
-	["instagram", g]
+var or = new Map([
+	["whatsapp", en],
+	["twilio", u],
+	["smpp", u],
+	["telegram", an],
+	["instagram", _]
 ]);
-function F({ channel: e, ...t }) {
-	let n = e ? ir.get(j(e)?.kind) ?? v : re;
-	return h(n, { ...t });
+function sr({ channel: e, ...t }) {
+	let n = e ? or.get(i(e)?.kind) ?? y : ne;
+	return g(n, { ...t });
 }
-function ar({ channel: e, bare: t }) {
+function cr({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = a(e);
-	return h("span", {
+	let n = ae(e);
+	return g("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && h(F, {
+		children: [!t && g(sr, {
 			channel: e,
 			size: "small"
-		}), h("span", {
+		}), g("span", {
 			class: "cut",
 			dir: "auto",
 			children: n
@@ -29,63 +29,63 @@ function ar({ channel: e, bare: t }) {
 	});
 }
 // src/channels/composer/fallback.ts
-var I = (e) => e.filter((e) => e?.trim()).join("\n");
-function L(e, t, n) {
+var P = (e) => e.filter((e) => e?.trim()).join("\n");
+function F(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return or(t, n) ? null : {
+		case "time": return lr(t, n) ? null : {
 			kind: "menu",
-			text: I([M(e, t), cr(t.items)])
+			text: P([sn(e, t), dr(t.items)])
 		};
-		case "cards": return sr(t, n) ? null : {
+		case "cards": return ur(t, n) ? null : {
 			kind: "cards",
-			text: lr(M(e, t), t)
+			text: ei(sn(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : ur(e, r);
-		case "media": return r.file || dr(r.url) && n.files.length > 0 ? null : ur(e, r);
+		case "link": return n.link && r.url ? null : ti(e, r);
+		case "media": return r.file || ni(r.url) && n.files.length > 0 ? null : ti(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function or({ type: e, items: t, multiple: n }, r) {
+function lr({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function sr({ items: e }, { cards: t }) {
+function ur({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function cr(e, t = 1) {
-	return I(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function dr(e, t = 1) {
+	return P(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function lr(e, { items: t }) {
+function ei(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, I([
+		return n += a.length, P([
 			e,
 			t,
 			r,
 			...o,
-			cr(a, n - a.length)
+			dr(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function ur(e, { title: t, text: n, url: r }) {
+function ti(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: I([e, ...[
+		text: P([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var dr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), R = {
+var ni = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -202,56 +202,56 @@ var dr = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), R = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, z = ne(R, { de: () => ee(() => import("./channels-de.js"), [], import.meta.url) });
+}, L = d(I, { de: () => te(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/limits.ts
-function ei(e, t) {
+function ri(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/markup.ts
-function B(e, t) {
-	return t === "open" ? e : (sn(), cn(e, t === "whatsapp" ? "whatsapp" : "plain"));
+function R(e, t) {
+	return t === "open" ? e : (on(), cn(e, t === "whatsapp" ? "whatsapp" : "plain"));
 }
 // src/channels/composer/sms.ts
-var ti = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, ni = /[\f^{}\\[~\]|€]/, ri = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function ii(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !ti.test(e) && !ni.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => ni.test(e)).length);
+var ii = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, z = /[\f^{}\\[~\]|€]/, ai = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function oi(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !ii.test(e) && !z.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => z.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of ri(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of ai(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var V = (e) => e === "twilio" || e === "smpp";
+var B = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function ai({ obstacle: e, onTemplate: n }) {
-	let r = e === "optedOut";
-	return h("div", {
+function si({ obstacle: e, onTemplate: t }) {
+	let n = e === "optedOut";
+	return g("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			h(r ? b : x, {}),
-			h("p", { children: r ? z("closed.optedOut") : h(t, { children: [
-				h("b", { children: z(`closed.${e}`) }),
+			g(n ? x : S, {}),
+			g("p", { children: n ? L("closed.optedOut") : g(k, { children: [
+				g("b", { children: L(`closed.${e}`) }),
 				" ",
-				z(n ? "closed.useTemplate" : "closed.wait")
+				L(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!r && n && h(A, {
+			!n && t && g(j, {
 				small: !0,
-				onClick: n,
-				children: z("template.choose")
+				onClick: t,
+				children: L("template.choose")
 			})
 		]
 	});
 }
-function oi({ channel: e, text: t, content: n }) {
-	let { window: r, quota: i, kind: a, capabilities: o } = e, s = B(t, a), c = r?.closes_at, l = c && function(e, t) {
+function ci({ channel: e, text: t, content: n }) {
+	let { window: r, quota: i, kind: a, capabilities: o } = e, s = R(t, a), c = r?.closes_at, u = c && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -264,96 +264,96 @@ function oi({ channel: e, text: t, content: n }) {
 			count: Math.max(1, n)
 		};
 	}(c, m.value);
-	return h("p", {
+	return g("p", {
 		class: "channel-status",
 		children: [
-			c && l && h("span", {
-				class: l.unit === "minutes" ? "running-out" : "",
-				title: T(c),
-				children: z(`window.${l.unit}`, { count: l.count })
+			c && u && g("span", {
+				class: u.unit === "minutes" ? "running-out" : "",
+				title: l(c),
+				children: L(`window.${u.unit}`, { count: u.count })
 			}),
-			i && h("span", {
+			i && g("span", {
 				class: i.left <= 1 ? "running-out" : "",
-				children: z("window.quota", i)
+				children: L("window.quota", i)
 			}),
-			V(a) && h(si, { text: (o && L(s, n, o)?.text) ?? s })
+			B(a) && g(V, { text: (o && F(s, n, o)?.text) ?? s })
 		]
 	});
 }
-function si({ text: e }) {
+function V({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: n, forcesUcs2: r } = ii(e.trim());
-	return h(t, { children: [h("span", { children: z("sms.segments", { count: n }) }), r && h("span", { children: z("sms.ucs2", { character: u(function(e) {
+	let { segments: t, forcesUcs2: n } = oi(e.trim());
+	return g(k, { children: [g("span", { children: L("sms.segments", { count: t }) }), n && g("span", { children: L("sms.ucs2", { character: h(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
-	}(r)) }) })] });
+	}(n)) }) })] });
 }
-function ci({ channel: e, text: n, content: r, hasFile: i }) {
-	let { capabilities: a, kind: o } = e, s = B(n, o), c = s === n ? null : {
-		kind: o === "whatsapp" ? "markup" : "plain",
-		text: s
-	}, l = (a && L(s, r, a)) ?? c;
-	return h(t, { children: [l && h("figure", {
+function li({ channel: e, text: t, content: n, hasFile: r }) {
+	let { capabilities: i, kind: a } = e, o = R(t, a), s = o === t ? null : {
+		kind: a === "whatsapp" ? "markup" : "plain",
+		text: o
+	}, c = (i && F(o, n, i)) ?? s;
+	return g(k, { children: [c && g("figure", {
 		class: "channel-preview",
-		children: [h("figcaption", { children: z(`fallback.${l.kind}`) }), h("p", {
+		children: [g("figcaption", { children: L(`fallback.${c.kind}`) }), g("p", {
 			dir: "auto",
 			tabIndex: 0,
-			children: l.text
+			children: c.text
 		})]
-	}), i && a?.files.length === 0 && h("p", {
+	}), r && i?.files.length === 0 && g("p", {
 		class: "channel-status",
-		children: z("fallback.file")
+		children: L("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var li = /\{\{\s*(\d+)\s*\}\}/g, ui = (e) => Math.max(0, ...Array.from(e.matchAll(li), ([, e]) => Number(e))), di = (e, t) => e.replace(li, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), H = (e) => ({
+var H = /\{\{\s*(\d+)\s*\}\}/g, ui = (e) => Math.max(0, ...Array.from(e.matchAll(H), ([, e]) => Number(e))), di = (e, t) => e.replace(H, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), U = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function U({ templates: e }) {
-	let n = C(""), r = C({}), a = e.find((e) => e.key === n.value) ?? e[0];
-	if (!a) return null;
-	let o = (e) => `${a.key} ${e}`, s = a.values.map((e, t) => r.value[o(t)] ?? e);
-	return h(t, { children: [
-		h(i, {
+function W({ templates: e }) {
+	let t = M(""), n = M({}), i = e.find((e) => e.key === t.value) ?? e[0];
+	if (!i) return null;
+	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => n.value[a(t)] ?? e);
+	return g(k, { children: [
+		g(r, {
 			name: "template",
-			label: z("template.open"),
-			value: a.key,
+			label: L("template.open"),
+			value: i.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${D(e.key)} (${c(e.language.replace("_", "-"))})`
+				label: `${D(e.key)} (${s(e.language.replace("_", "-"))})`
 			})),
-			onChange: ({ currentTarget: e }) => n.value = e.value
+			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		s.map((e, t) => h(i, {
+		o.map((e, t) => g(r, {
 			name: "value",
-			label: z("template.value", { number: t + 1 }),
+			label: L("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
-			onInput: ({ currentTarget: e }) => r.value = {
-				...r.value,
-				[o(t)]: e.value
+			onInput: ({ currentTarget: e }) => n.value = {
+				...n.value,
+				[a(t)]: e.value
 			}
-		}, o(t))),
-		h("figure", {
+		}, a(t))),
+		g("figure", {
 			class: "channel-preview",
-			children: [h("figcaption", { children: z("template.preview") }), h("p", {
+			children: [g("figcaption", { children: L("template.preview") }), g("p", {
 				dir: "auto",
-				children: di(a.text, s)
+				children: di(i.text, o)
 			})]
 		})
 	] });
 }
 function ea({ templates: e, onSend: t, onClose: n }) {
-	return h(s, {
-		title: z("template.title"),
-		action: z("template.send"),
+	return g(c, {
+		title: L("template.title"),
+		action: L("template.send"),
 		onSubmit: (e) => {
-			t(H(e)), n();
+			t(U(e)), n();
 		},
 		onClose: n,
-		children: h(U, { templates: e })
+		children: g(W, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
@@ -364,94 +364,94 @@ var ta = [
 	90,
 	365
 ], na = 7;
-function ra({ session: e, name: n, isOnChannel: r, revision: i }) {
-	let a = { session: e }, c = o(() => E("GET /v1/sessions/{session}/block", { path: a }), e, i), l = C(!1), { busy: d, error: f, run: p } = w(), m = (e) => p(async () => {
+function ra({ session: e, name: t, isOnChannel: n, revision: r }) {
+	let i = { session: e }, s = a(() => A("GET /v1/sessions/{session}/block", { path: i }), e, r), u = M(!1), { busy: d, error: f, run: p } = C(), m = (e) => p(async () => {
 		let t = await e();
-		c.cancel(), c.data.value = t, l.value = !1;
-	}), g = (e) => () => {
-		f.value = "", l.value = e;
-	}, _ = (e) => m(() => at("PUT /v1/sessions/{session}/block", {
-		path: a,
+		s.cancel(), s.data.value = t, u.value = !1;
+	}), _ = (e) => () => {
+		f.value = "", u.value = e;
+	}, v = (e) => m(() => O("PUT /v1/sessions/{session}/block", {
+		path: i,
 		body: { for: `${e.get("days")}d` }
-	})), v = () => m(() => at("DELETE /v1/sessions/{session}/block", { path: a }));
-	if (!c.data.value) return null;
-	let { until: y } = c.data.value;
-	return h(t, { children: [h("div", {
+	})), ee = () => m(() => O("DELETE /v1/sessions/{session}/block", { path: i }));
+	if (!s.data.value) return null;
+	let { until: y } = s.data.value;
+	return g(k, { children: [g("div", {
 		class: y ? "block-control blocked" : "block-control",
-		children: [y && h("span", {
+		children: [y && g("span", {
 			class: "grow",
-			title: T(y),
-			children: z("block.until", { time: ie(y) })
-		}), h(A, {
+			title: l(y),
+			children: L("block.until", { time: o(y) })
+		}), g(j, {
 			small: !0,
-			...y ? {} : { icon: se },
-			onClick: y ? v : g(!0),
-			children: z(y ? "block.lift" : "block.open")
+			...y ? {} : { icon: oe },
+			onClick: y ? ee : _(!0),
+			children: L(y ? "block.lift" : "block.open")
 		})]
-	}), l.value ? h(s, {
-		title: z("block.title", { name: u(n) }),
-		action: z("block.open"),
+	}), u.value ? g(c, {
+		title: L("block.title", { name: h(t) }),
+		action: L("block.open"),
 		disabled: d.value,
 		error: f.value,
-		onSubmit: _,
-		onClose: g(!1),
-		children: [h("p", { children: z(r ? "block.channel" : "block.web") }), h(ia, {})]
-	}) : h(ae, { text: f.value })] });
+		onSubmit: v,
+		onClose: _(!1),
+		children: [g("p", { children: L(n ? "block.channel" : "block.web") }), g(ia, {})]
+	}) : g(re, { text: f.value })] });
 }
 function ia() {
-	let e = C(String(na));
-	return h(i, {
+	let e = M(String(na));
+	return g(r, {
 		name: "days",
-		label: z("block.for"),
+		label: L("block.for"),
 		value: e.value,
 		choices: ta.map((e) => ({
 			value: String(e),
-			label: z("block.days", { count: e })
+			label: L("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var W = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, G = (e = [], t) => e.filter((e) => e.can_start || W(e, t));
+var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, K = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
 function aa(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return W(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+	return G(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var K = ({ kind: e }) => e === "whatsapp" || V(e), oa = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => K(e) && aa(e, t)) ?? e.find((e) => W(e, t)) ?? e.find(K) ?? e[0];
+var q = ({ kind: e }) => e === "whatsapp" || B(e), oa = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && aa(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(q) ?? e[0];
 // src/channels/contact/NewMessage.tsx
 function sa({ recipient: e, onOpen: t }) {
-	return !p() || G(oe.value?.channels, e).length === 0 ? null : h(A, {
+	return !ie() || K(p.value?.channels, e).length === 0 ? null : g(j, {
 		small: !0,
-		icon: v,
+		icon: y,
 		onClick: () => t(e),
-		children: z("new.title")
+		children: L("new.title")
 	});
 }
 function ca(e) {
-	return e.code === "session_open" ? z("new.open") : e.code === "not_allowed" && e.field === "to" ? z("new.blocked") : nn(e);
+	return e.code === "session_open" ? L("new.open") : e.code === "not_allowed" && e.field === "to" ? L("new.blocked") : tn(e);
 }
 function la({ recipient: e, onStarted: t, onClose: n }) {
-	let { busy: r, error: o, run: c } = w(ca), l = G(oe.value?.channels, e), u = C(""), d = C({}), f = C(an(e.name)), p = C(""), m = _({
+	let { busy: i, error: a, run: o } = C(ca), s = K(p.value?.channels, e), l = M(""), u = M({}), d = M(rn(e.name)), f = M(""), m = E({
 		body: "",
 		key: ""
-	}), g = l.find((e) => e.channel === u.value) ?? oa(l, e);
-	return g ? h(s, {
-		title: z("new.title"),
-		action: z("new.send"),
-		disabled: r.value,
-		error: o.value,
+	}), h = s.find((e) => e.channel === l.value) ?? oa(s, e);
+	return h ? g(c, {
+		title: L("new.title"),
+		action: L("new.send"),
+		disabled: i.value,
+		error: a.value,
 		onSubmit: async (e) => {
-			let r = e.has("template") ? H(e) : { text: p.value.trim() }, i = {
-				channel: g.channel,
+			let r = e.has("template") ? U(e) : { text: f.value.trim() }, i = {
+				channel: h.channel,
 				to: String(e.get("to")),
-				nick: f.value.trim(),
+				nick: d.value.trim(),
 				...r
 			};
 			m.current.body !== JSON.stringify(i) && (m.current = {
 				body: JSON.stringify(i),
-				key: ot()
-			}), await c(async () => {
-				let { session: e } = await E("POST /v1/sessions", {
+				key: nt()
+			}), await o(async () => {
+				let { session: e } = await A("POST /v1/sessions", {
 					header: { "Idempotency-Key": m.current.key },
 					body: i
 				});
@@ -460,42 +460,42 @@ function la({ recipient: e, onStarted: t, onClose: n }) {
 		},
 		onClose: n,
 		children: [
-			h(i, {
-				label: z("new.channel"),
-				value: g.channel,
-				choices: l.map((e) => ({
+			g(r, {
+				label: L("new.channel"),
+				value: h.channel,
+				choices: s.map((e) => ({
 					value: e.channel,
-					label: a(e.channel)
+					label: ae(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					u.value = e.value, o.value = "";
+					l.value = e.value, a.value = "";
 				}
 			}),
-			h(i, {
+			g(r, {
 				name: "to",
-				label: z(K(g) ? "new.phone" : "new.address"),
-				value: d.value[g.channel] ?? aa(g, e),
+				label: L(q(h) ? "new.phone" : "new.address"),
+				value: u.value[h.channel] ?? aa(h, e),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => d.value = {
-					...d.value,
-					[g.channel]: e.value
+				onInput: ({ currentTarget: e }) => u.value = {
+					...u.value,
+					[h.channel]: e.value
 				}
 			}),
-			h(i, {
-				label: z("new.name"),
-				hint: z("new.optional"),
-				value: f.value,
+			g(r, {
+				label: L("new.name"),
+				hint: L("new.optional"),
+				value: d.value,
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => f.value = e.value
+				onInput: ({ currentTarget: e }) => d.value = e.value
 			}),
-			h(da, {
-				channel: g,
-				name: f.value.trim(),
-				text: p.value,
-				onText: (e) => p.value = e
-			}, g.channel)
+			g(da, {
+				channel: h,
+				name: d.value.trim(),
+				text: f.value,
+				onText: (e) => f.value = e
+			}, h.channel)
 		]
 	}) : null;
 }
@@ -506,28 +506,28 @@ var ua = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 	}(e[r] ?? "", t))
 }));
-function da({ channel: e, name: n, text: r, onText: a }) {
-	let o = e.templates.length > 0, s = C(o && e.has_window);
-	return h(t, { children: [o && h("fieldset", {
+function da({ channel: e, name: t, text: n, onText: i }) {
+	let a = e.templates.length > 0, o = M(a && e.has_window);
+	return g(k, { children: [a && g("fieldset", {
 		class: "switch first-message",
-		children: [h("legend", {
+		children: [g("legend", {
 			class: "unseen",
-			children: z("new.kind")
-		}), [!0, !1].map((e) => h("label", { children: [h("input", {
+			children: L("new.kind")
+		}), [!0, !1].map((e) => g("label", { children: [g("input", {
 			type: "radio",
 			name: "kind",
-			checked: s.value === e,
-			onChange: () => s.value = e
-		}), z(e ? "template.open" : "new.text")] }, e))]
-	}), s.value ? h(U, { templates: ua(e, n) }) : h(t, { children: [h(i, {
-		label: z("new.message"),
+			checked: o.value === e,
+			onChange: () => o.value = e
+		}), L(e ? "template.open" : "new.text")] }, e))]
+	}), o.value ? g(W, { templates: ua(e, t) }) : g(k, { children: [g(r, {
+		label: L("new.message"),
 		lines: 4,
-		value: r,
+		value: n,
 		required: !0,
-		onInput: ({ currentTarget: e }) => a(e.value)
-	}), h("p", {
+		onInput: ({ currentTarget: e }) => i(e.value)
+	}), g("p", {
 		class: "channel-status",
-		children: [e.has_window && h("span", { children: z("new.needsWindow") }), V(e.kind) && h(si, { text: B(r, e.kind) })]
+		children: [e.has_window && g("span", { children: L("new.needsWindow") }), B(e.kind) && g(V, { text: R(n, e.kind) })]
 	})] })] });
 }
 // src/channels/redaction/ranges.ts
@@ -559,7 +559,7 @@ function no(e, t) {
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var ro = ce(0), io = (e) => e instanceof it && p() && (st.value || dt.value);
+var ro = f(0), io = (e) => e instanceof tt && ie() && (ut.value || ot.value);
 function ao(e) {
 	let t = getSelection();
 	if (!t?.rangeCount) return null;
@@ -578,7 +578,7 @@ async function oo(e, { versions: t, field: n }, r) {
 			session: e.session,
 			seq: n
 		};
-		await E("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await A("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: o,
 			body: a.length ? {
 				...i,
@@ -592,32 +592,32 @@ async function oo(e, { versions: t, field: n }, r) {
 	}
 }
 function so({ model: e, message: t, onClose: r }) {
-	let { versions: i, text: a, selected: o } = t, c = ue(), l = _(null), u = C(to(a, o)), { busy: d, error: f, run: p } = w(), m = a.replaceAll("\r", " ");
-	et(() => {
+	let { versions: i, text: a, selected: o } = t, s = le(), l = E(null), u = M(to(a, o)), { busy: d, error: f, run: p } = C(), m = a.replaceAll("\r", " ");
+	se(() => {
 		l.current?.focus(), l.current?.setSelectionRange(u.peek().from, u.peek().to);
 	}, []);
-	let g = ({ currentTarget: e }) => {
+	let h = ({ currentTarget: e }) => {
 		u.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, v = eo(a, u.value);
-	return h(s, {
-		title: z(t.field ? "redact.titleField" : "redact.title"),
-		action: z(v.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
+	}, _ = eo(a, u.value);
+	return g(c, {
+		title: L(t.field ? "redact.titleField" : "redact.title"),
+		action: L(_.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
 		disabled: d.value,
 		error: f.value,
-		onSubmit: () => void p(() => oo(e, t, v).then(r)),
+		onSubmit: () => void p(() => oo(e, t, _).then(r)),
 		onClose: r,
 		children: [
-			h("div", {
+			g("div", {
 				class: "labelled",
-				children: [h("label", {
+				children: [g("label", {
 					class: "label",
-					for: c,
-					children: z("redact.select")
-				}), h("textarea", {
-					id: c,
+					for: s,
+					children: L("redact.select")
+				}), g("textarea", {
+					id: s,
 					ref: l,
 					class: "field",
 					rows: 4,
@@ -628,48 +628,48 @@ function so({ model: e, message: t, onClose: r }) {
 					value: m,
 					onBeforeInput: (e) => e.preventDefault(),
 					onInput: ({ currentTarget: e }) => e.value = m,
-					onSelect: g,
-					onKeyUp: g,
-					onClick: g
+					onSelect: h,
+					onKeyUp: h,
+					onClick: h
 				})]
 			}),
-			h("div", {
+			g("div", {
 				class: "labelled",
-				children: [h("span", {
+				children: [g("span", {
 					class: "label",
-					children: z("redact.result")
-				}), h("p", {
+					children: L("redact.result")
+				}), g("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: n(a, v)
+					children: n(a, _)
 				})]
 			}),
-			i.length > 1 && !t.field && h("p", { children: z("redact.versions") }),
-			h("p", {
+			i.length > 1 && !t.field && g("p", { children: L("redact.versions") }),
+			g("p", {
 				class: "soft",
-				children: z("redact.warning")
+				children: L("redact.warning")
 			})
 		]
 	});
 }
 // src/channels/redaction/targets.ts
-function co(e, { edits: t = [], caption: n, file: r } = {}) {
-	let i = (t, n) => n ? {
+function co(e, t, { edits: n = [], caption: r, file: i } = {}) {
+	let a = (t, n) => n ? {
 		versions: [e.seq],
 		text: n,
 		field: t
 	} : null;
 	return e.type === "message" || e.type === "note" ? {
-		versions: [e.seq, ...t],
+		versions: [e.seq, ...n],
 		text: e.text
-	} : n ? {
-		versions: t,
-		text: n
-	} : e.type === "consult_requested" ? i("note", e.note) : e.type === "attachment_pending" ? r ? {
-		versions: [...e.name ? [e.seq] : [], r.seq],
-		text: r.name,
+	} : r ? {
+		versions: n,
+		text: r
+	} : t ? e.type === "consult_requested" ? a("note", e.note) : e.type === "attachment_pending" ? i ? {
+		versions: [...e.name ? [e.seq] : [], i.seq],
+		text: i.name,
 		field: "name"
-	} : i("name", e.name) : e.type === "notice" ? e.kind === "url" ? i("url", e.url) : e.kind === "file" ? i("name", e.name) : null : null;
+	} : a("name", e.name) : e.type === "notice" ? e.kind === "url" ? a("url", e.url) : e.kind === "file" ? a("name", e.name) : null : null : null;
 }
 function lo(e) {
 	let t = (e, t, n = {}) => Object.entries(n).map(([n, r]) => ({
@@ -684,48 +684,48 @@ function lo(e) {
 }
 // src/channels/redaction/RedactDataMenu.tsx
 function uo({ model: e }) {
-	let n = C(null);
-	if (!io(e)) return null;
-	let r = lo(e.events.value);
-	return h(t, { children: [r.length > 0 && h(rt, {
-		label: z("redact.data"),
-		icon: k,
-		children: h("div", {
+	let t = M(null);
+	if (!io(e) || !N()) return null;
+	let n = lo(e.events.value);
+	return g(k, { children: [n.length > 0 && g(et, {
+		label: L("redact.data"),
+		icon: ct,
+		children: g("div", {
 			class: "redact-values",
-			children: r.map((e) => h(A, {
+			children: n.map((e) => g(j, {
 				bare: !0,
-				onClick: () => n.value = e,
-				children: h("span", {
+				onClick: () => t.value = e,
+				children: g("span", {
 					class: "cut",
 					children: [
 						e.field.replace(/^\w+\./, ""),
 						": ",
-						h("bdi", { children: e.text })
+						g("bdi", { children: e.text })
 					]
 				})
 			}, `${e.versions} ${e.field}`))
 		})
-	}), n.value && h(so, {
+	}), t.value && g(so, {
 		model: e,
 		message: {
-			...n.value,
+			...t.value,
 			selected: null
 		},
-		onClose: () => n.value = null
+		onClose: () => t.value = null
 	})] });
 }
 // src/channels/session.ts
-var es = ([e]) => e?.type === "created" && e.channel || "", q = (e) => E("GET /v1/sessions/{session}/channel", { path: { session: e } }), ts = [
+var es = ([e]) => e?.type === "created" && e.channel || "", J = (e) => A("GET /v1/sessions/{session}/channel", { path: { session: e } }), ts = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
 function ns({ session: e, events: t, outbox: n }) {
-	let r = es(t.value), i = t.value.findLast((e) => O(e) !== null || ts.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), s = r && `${i?.seq} ${a?.n}`;
-	return o(async () => r ? q(e) : null, `${e} ${r}`, s).data.value;
+	let r = es(t.value), i = t.value.findLast((e) => it(e) !== null || ts.includes(e.type)), o = n.value.findLast(({ state: e }) => e === "refused"), s = r && `${i?.seq} ${o?.n}`;
+	return a(async () => r ? J(e) : null, `${e} ${r}`, s).data.value;
 }
-var rs = (e) => d(() => f(() => ei(e, m.value)), [e]).value;
+var rs = (e) => b(() => w(() => ri(e, m.value)), [e]).value;
 // src/channels/timeline/amendments.ts
 function is(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
@@ -763,12 +763,12 @@ function as(e, { by: t, emoji: n }) {
 	return n ? r.set(t, n) : r.delete(t), r;
 }
 // src/channels/timeline/delivery.ts
-var J = [
+var Y = [
 	void 0,
 	"sent",
 	"delivered",
 	"read"
-], Y = (e, t) => e && J.indexOf(e) > J.indexOf(t) ? e : t;
+], X = (e, t) => e && Y.indexOf(e) > Y.indexOf(t) ? e : t;
 function os(e) {
 	let t = new Map(), n;
 	for (let r of e) {
@@ -795,7 +795,7 @@ function cs(e, t) {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
 		fallback: e.fallback || t.fallback
-	}, s = n === "sent" ? Y(e.reached, "sent") : e.reached;
+	}, s = n === "sent" ? X(e.reached, "sent") : e.reached;
 	if (e.status === "failed") return {
 		...o,
 		reached: s
@@ -807,7 +807,7 @@ function cs(e, t) {
 		reason: "timeout"
 	};
 	let l = {
-		sent: r ? "sending" : Y(s, "sent"),
+		sent: r ? "sending" : X(s, "sent"),
 		unknown: "sending",
 		retrying: "retrying",
 		failed: "failed",
@@ -834,8 +834,8 @@ function ls(e, t) {
 	}
 }
 function us(e, t) {
-	let n = Y(e.reached, t);
-	return (e.status === "failed" || e.status === "skipped" ? !e.reached : J.some((t) => t === e.status)) ? {
+	let n = X(e.reached, t);
+	return (e.status === "failed" || e.status === "skipped" ? !e.reached : Y.some((t) => t === e.status)) ? {
 		...e,
 		status: n,
 		reached: n,
@@ -848,8 +848,8 @@ function us(e, t) {
 }
 // src/channels/timeline/view.ts
 var ds = new WeakMap();
-function X(e) {
-	let t = ds.get(e) ?? f(() => {
+function Z(e) {
+	let t = ds.get(e) ?? w(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
 			...is(t),
@@ -872,16 +872,16 @@ var ec = [
 ];
 function tc(e, t) {
 	switch (e.type) {
-		case "message_deleted": return z("message.unsent");
-		case "attachment_pending": return e.name || z("file.unnamed");
+		case "message_deleted": return L("message.unsent");
+		case "attachment_pending": return e.name || L("file.unnamed");
 		case "data": {
 			let t = ec.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
-			return t.length > 0 ? z("event.entry", { entry: t.map(u).join(" · ") }) : void 0;
+			return t.length > 0 ? L("event.entry", { entry: t.map(h).join(" · ") }) : void 0;
 		}
-		case "opt_out_changed": return z(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "opt_out_changed": return L(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? z("event.emailed") : e.outcome === "failed" ? z("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? L("event.emailed") : e.outcome === "failed" ? L("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -901,177 +901,177 @@ var nc = new Map([
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function Z(e, t) {
-	if (!("external" in e && e.external)) return tr(e, t);
-	let n = nc.get(j(X(t).peek().channel)?.kind);
-	return n ? z("message.fromApp", { app: n }) : z("message.fromOtherApp");
+function Q(e, t) {
+	if (!("external" in e && e.external)) return nr(e, t);
+	let n = nc.get(i(Z(t).peek().channel)?.kind);
+	return n ? L("message.fromApp", { app: n }) : L("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
 function rc({ model: e, seq: t }) {
-	let { bySeq: n, amendments: r } = X(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
-	return h("blockquote", {
+	let { bySeq: n, amendments: r } = Z(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
+	return g("blockquote", {
 		class: "quote",
 		children: [
-			h("span", {
+			g("span", {
 				class: "unseen",
-				children: [z("quote.label"), " "]
+				children: [L("quote.label"), " "]
 			}),
-			o?.nick && h("b", { children: dn(o) }),
-			h("span", {
+			o?.nick && g("b", { children: er(o) }),
+			g("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (O(a) ?? tc(a, e))) ?? z("quote.missing")
+				children: (a && (it(a) ?? tc(a, e))) ?? L("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function ic({ event: e, failure: n }) {
-	let i = n && (`file.failed.${n}` in R ? n : "unavailable");
-	return h(t, { children: [h("p", {
+function ic({ event: e, failure: t }) {
+	let n = t && (`file.failed.${t}` in I ? t : "unavailable");
+	return g(k, { children: [g("p", {
 		class: "row",
 		children: [
-			h(ut, { size: "large" }),
-			h("span", {
+			g(dt, { size: "large" }),
+			g("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || z("file.unnamed")
+				children: e.name || L("file.unnamed")
 			}),
-			e.bytes !== void 0 && h("span", {
+			e.bytes !== void 0 && g("span", {
 				class: "soft",
-				children: r(e.bytes)
+				children: rt(e.bytes)
 			})
 		]
-	}), h("p", {
-		class: `small-text ${i ? "trouble" : "soft"}`,
-		children: z(i ? `file.failed.${i}` : "file.pending")
+	}), g("p", {
+		class: `small-text ${n ? "trouble" : "soft"}`,
+		children: L(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
-function ac({ model: e, seq: t, name: n }) {
-	let r = C(""), i = C(!1), a = _(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return S(() => void o(!1), [t]), i.value ? h("p", {
+function ac({ model: e, seq: n, name: r }) {
+	let i = M(""), a = M(!1), o = E(null), s = (t) => e.files?.link(n, t).then((e) => i.value = e.playable ? `${e.url}${t ? `#${Date.now()}` : ""}` : "", () => i.value = "");
+	return t(() => void s(!1), [n]), a.value ? g("p", {
 		class: "small-text soft",
-		children: z("file.unplayable")
-	}) : r.value ? h("audio", {
+		children: L("file.unplayable")
+	}) : i.value ? g("audio", {
 		controls: !0,
 		preload: "metadata",
-		src: r.value,
-		"aria-label": n,
+		src: i.value,
+		"aria-label": r,
 		onError: ({ currentTarget: e }) => {
-			i.value = a.current !== null, a.current = {
+			a.value = o.current !== null, o.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, i.value || o(!0);
+			}, a.value || s(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
-			let t = a.current;
-			a.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
+			let t = o.current;
+			o.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
 		}
 	}) : null;
 }
 // src/channels/timeline/Status.tsx
 var oc = {
-	sending: x,
-	retrying: x,
-	sent: de,
-	delivered: le,
-	read: le,
+	sending: S,
+	retrying: S,
+	sent: ce,
+	delivered: T,
+	read: T,
 	skipped: e,
-	failed: b
+	failed: x
 };
-function sc({ delivery: e, lacksReceipts: n, onResend: r, onCancel: i }) {
-	let { status: a, reached: o, reason: s, code: c, duplicated: l, fallback: u, isBlocked: d } = e, f = oc[a], p = a === "sent" && n, m = a === "failed", g = s && `reason.${s}` in R ? z(`reason.${s}`) : "";
-	return h(t, { children: [
-		u && h("span", { children: z("status.fallback") }),
-		l && o && h("span", { children: [
-			h(nt, { size: "small" }),
+function sc({ delivery: e, lacksReceipts: t, onResend: n, onCancel: r }) {
+	let { status: i, reached: a, reason: o, code: s, duplicated: c, fallback: l, isBlocked: u } = e, d = oc[i], f = i === "sent" && t, p = i === "failed", m = o && `reason.${o}` in I ? L(`reason.${o}`) : "";
+	return g(k, { children: [
+		l && g("span", { children: L("status.fallback") }),
+		c && a && g("span", { children: [
+			g(ue, { size: "small" }),
 			" ",
-			z("status.duplicated")
+			L("status.duplicated")
 		] }),
-		m && o && o !== "sent" && h("span", { children: z(`status.${o}`) }),
-		h("span", {
-			class: `delivery ${a}`,
-			title: p ? z("status.final") : c && z("status.code", { code: c }),
+		p && a && a !== "sent" && g("span", { children: L(`status.${a}`) }),
+		g("span", {
+			class: `delivery ${i}`,
+			title: f ? L("status.final") : s && L("status.code", { code: s }),
 			children: [
-				h(f, { size: "small" }),
+				g(d, { size: "small" }),
 				" ",
-				z(`status.${a}`),
-				g && `${a === "retrying" ? "." : ":"} ${g}`,
-				p && h("span", {
+				L(`status.${i}`),
+				m && `${i === "retrying" ? "." : ":"} ${m}`,
+				f && g("span", {
 					class: "unseen",
-					children: [". ", z("status.final")]
+					children: [". ", L("status.final")]
 				})
 			]
 		}),
-		m && r && h(A, {
+		p && n && g(j, {
+			small: !0,
+			onClick: n,
+			children: L("status.resend")
+		}),
+		(i === "retrying" || u) && r && g(j, {
 			small: !0,
 			onClick: r,
-			children: z("status.resend")
-		}),
-		(a === "retrying" || d) && i && h(A, {
-			small: !0,
-			onClick: i,
-			children: z("status.cancel")
+			children: L("status.cancel")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var Q = en({});
-function cc(e) {
-	let { row: t, model: n } = e, r = ct(Q), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !i && !(r.onRedact && co(t.event))) return h(N, { ...e });
-	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = X(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", g = [
+var cc = st({});
+function lc(e) {
+	let { row: t, model: n } = e, r = v(cc), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !i && !(r.onRedact && co(t.event, N()))) return g(dn, { ...e });
+	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Z(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", h = [
 		"entry",
 		f ? "inbound" : "outbound",
 		m && "on-channel",
 		u.isRetracted && "retracted"
 	];
-	return h("div", {
-		class: g.filter(Boolean).join(" "),
+	return g("div", {
+		class: h.filter(Boolean).join(" "),
 		"data-status": d?.status,
 		children: [
-			"reply_to" in a && a.reply_to !== void 0 && h(rc, {
+			"reply_to" in a && a.reply_to !== void 0 && g(rc, {
 				model: n,
 				seq: a.reply_to
 			}),
-			h("div", {
+			g("div", {
 				class: "entry-row",
 				children: [
-					p ? h(lc, {
+					p ? g(uc, {
 						file: p,
 						model: n,
 						isGone: u.isGone === !0
-					}) : i ? h(dc, {
+					}) : i ? g(el, {
 						event: a,
 						model: n,
 						amendment: u
-					}) : h(N, { ...e }),
-					r.onQuote && m && !l && h(A, {
+					}) : g(dn, { ...e }),
+					r.onQuote && m && !l && g(j, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: rn,
-						iconLabel: z("message.reply"),
+						icon: nn,
+						iconLabel: L("message.reply"),
 						onClick: () => r.onQuote?.(a.seq)
 					}),
-					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && h(nl, {
+					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && g(rl, {
 						event: a,
 						model: n
 					}),
-					r.onRedact && h(tl, {
+					r.onRedact && g(nl, {
 						event: a,
 						amendment: u,
 						onRedact: r.onRedact
 					})
 				]
 			}),
-			u.caption && h(uc, { text: u.caption }),
-			h("div", {
+			u.caption && g(dc, { text: u.caption }),
+			g("div", {
 				class: "entry-notes",
-				children: [h(el, {
+				children: [g(tl, {
 					event: a,
 					amendment: u
-				}), d && h(sc, {
+				}), d && g(sc, {
 					delivery: d,
 					lacksReceipts: r.lacksReceipts === !0,
 					onResend: r.canWrite ? () => $(n, "resend", a.seq) : void 0,
@@ -1088,85 +1088,85 @@ function $(e, t, n) {
 		seq: n
 	}));
 }
-function lc({ file: e, model: t, isGone: n }) {
-	return h(nr, {
+function uc({ file: e, model: t, isGone: n }) {
+	return g(rr, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
-		author: Z(e, t),
-		whisper: P(e, t),
-		children: !n && e.mime.startsWith("audio/") && h(ac, {
+		author: Q(e, t),
+		whisper: ar(e, t),
+		children: !n && e.mime.startsWith("audio/") && g(ac, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function uc({ text: e }) {
-	return h("div", {
+function dc({ text: e }) {
+	return g("div", {
 		class: "entry-row",
-		children: h("div", {
+		children: g("div", {
 			class: "message theirs customer",
-			children: h("div", {
+			children: g("div", {
 				class: "what",
-				children: h("p", {
+				children: g("p", {
 					class: "text",
 					dir: "auto",
-					children: h(ln, { text: e })
+					children: g(ln, { text: e })
 				})
 			})
 		})
 	});
 }
-function dc({ event: e, model: n, amendment: r }) {
-	return h("div", {
-		class: `message placeholder last theirs ${n.party(e.by)?.role ?? "system"}`,
+function el({ event: e, model: t, amendment: n }) {
+	return g("div", {
+		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [h("div", {
+		children: [g("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? h(t, { children: [h("p", {
+			children: e.type === "attachment_pending" ? g(k, { children: [g("p", {
 				class: "author",
-				children: Z(e, n)
-			}), h(ic, {
+				children: Q(e, t)
+			}), g(ic, {
 				event: e,
-				failure: r.failure
-			})] }) : h("p", {
+				failure: n.failure
+			})] }) : g("p", {
 				class: "text soft",
-				children: z("message.unsent")
+				children: L("message.unsent")
 			})
-		}), h("span", {
+		}), g("span", {
 			class: "at",
-			children: h("time", {
+			children: g("time", {
 				dateTime: e.at,
-				title: T(e.at),
-				children: te(e.at)
+				title: l(e.at),
+				children: at(e.at)
 			})
 		})]
 	});
 }
-function el({ event: e, amendment: { reactions: n, isEdited: r, isRetracted: i } }) {
-	return h(t, { children: [
-		[...n ?? []].map(([e, t]) => h("span", {
+function tl({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
+	return g(k, { children: [
+		[...t ?? []].map(([e, t]) => g("span", {
 			class: "reaction",
-			children: [h("span", {
+			children: [g("span", {
 				class: "unseen",
-				children: [z("message.reaction"), " "]
+				children: [L("message.reaction"), " "]
 			}), t]
 		}, e)),
-		r && h("span", { children: z("message.edited") }),
-		i && h("span", { children: z("message.retracted") }),
-		e.type === "message" && e.template && h("span", { children: z("message.template", { name: D(e.template.key) }) })
+		n && g("span", { children: L("message.edited") }),
+		r && g("span", { children: L("message.retracted") }),
+		e.type === "message" && e.template && g("span", { children: L("message.template", { name: D(e.template.key) }) })
 	] });
 }
-function tl({ event: e, amendment: t, onRedact: n }) {
-	let r = co(e, t);
-	return r ? h(A, {
+function nl({ event: e, amendment: t, onRedact: n }) {
+	let r = co(e, N(), t);
+	return r ? g(j, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: k,
-		iconLabel: z("message.redact"),
+		icon: ct,
+		iconLabel: L("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
 		onClick: ({ currentTarget: e }) => n({
 			...r,
@@ -1174,54 +1174,54 @@ function tl({ event: e, amendment: t, onRedact: n }) {
 		})
 	}) : null;
 }
-function nl({ event: e, model: t }) {
-	let n = C(!1), r = C(0), i = lt(X(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - tt.now() : 0;
-	return S(() => {
-		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
+function rl({ event: e, model: n }) {
+	let r = M(!1), i = M(0), a = ee(Z(n).peek().service)?.retract_within_s ?? 0, o = Date.parse(e.at) + a * 1e3, s = a > 0 && i.value !== o ? o - de.now() : 0;
+	return t(() => {
+		let e = s > 0 ? setTimeout(() => i.value = o, s) : void 0;
 		return () => clearTimeout(e);
-	}, [a]), o <= 0 ? null : h(A, {
-		bare: !n.value,
+	}, [o]), s <= 0 ? null : g(j, {
+		bare: !r.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			n.value && $(t, "retract", e.seq), n.value = !n.value;
+			r.value && $(n, "retract", e.seq), r.value = !r.value;
 		},
-		onBlur: () => n.value = !1,
-		children: z(n.value ? "message.retractSure" : "message.retract")
+		onBlur: () => r.value = !1,
+		children: L(r.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function rl({ model: e, describe: t = rr, canWrite: n, onQuote: r, ...i }) {
-	let { session: a } = e, { channel: s } = X(e).value, c = d(() => f(() => X(e).value.events), [e]), l = y((e, n) => {
+function il({ model: e, describe: t = ir, canWrite: n, onQuote: r, ...i }) {
+	let { session: o } = e, { channel: s } = Z(e).value, c = b(() => w(() => Z(e).value.events), [e]), l = lt((e, n) => {
 		let r = tc(e, n);
 		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: u } = o(async () => s ? q(a) : null, `${a} ${s}`), p = u.value?.capabilities != null && !u.value.receipts, m = C(null), g = io(e) ? (t) => m.value = {
+	}, [t]), { data: u } = a(async () => s ? J(o) : null, `${o} ${s}`), d = u.value?.capabilities != null && !u.value.receipts, f = M(null), p = io(e) ? (t) => f.value = {
 		model: e,
 		message: t
 	} : void 0;
-	return h(Q.Provider, {
+	return g(cc.Provider, {
 		value: {
 			canWrite: n,
 			onQuote: r,
-			lacksReceipts: p,
-			onRedact: g
+			lacksReceipts: d,
+			onRedact: p
 		},
-		children: [h(un, {
+		children: [g(un, {
 			...i,
 			model: e,
 			events: c,
-			Row: cc,
+			Row: lc,
 			describe: l,
-			author: Z,
-			whisper: (e, t) => P(e.event, t),
-			original: er
-		}), m.value && h(so, {
-			...m.value,
-			onClose: () => m.value = null
+			author: Q,
+			whisper: (e, t) => ar(e.event, t),
+			original: tr
+		}), f.value && g(so, {
+			...f.value,
+			onClose: () => f.value = null
 		})]
 	});
 }
-function il({ frame: e }) {
-	return e.template ? z("message.template", { name: D(e.template) }) : e.op === "resend" ? z("status.resend") : e.op === "retract" ? z("message.retract") : void 0;
+function al({ frame: e }) {
+	return e.template ? L("message.template", { name: D(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
 }
-export { F as C, ar as S, ai as _, q as a, z as b, uo as c, la as d, G as f, H as g, U as h, is as i, ro as l, ea as m, il as n, rs as o, ra as p, rc as r, ns as s, rl as t, sa as u, oi as v, L as x, ci as y };
+export { sr as C, cr as S, si as _, J as a, L as b, uo as c, la as d, K as f, U as g, W as h, is as i, ro as l, ea as m, al as n, rs as o, ra as p, rc as r, ns as s, il as t, sa as u, ci as v, F as x, li as y };

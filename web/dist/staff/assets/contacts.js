@@ -1,33 +1,33 @@
-import { $ as e, $n as t, At as n, B as r, C as i, D as a, Dn as o, E as s, En as c, Fn as l, Gn as u, Ht as d, It as f, Jn as p, Jt as m, Kt as h, Lt as g, Mt as _, Nt as v, O as y, Qn as b, R as x, Rn as S, Rt as ee, S as C, T as w, Tn as T, b as E, bt as D, cn as te, en as O, g as k, in as A, it as ne, mn as j, mt as re, nn as ie, rt as ae, st as oe, tn as se, u as ce, ut as le, x as M, yn as N, z as P } from "./shared.js";
-import { b as F, n as ue, x as de } from "./talk.js";
-import { i as I, n as L, r as R, t as z } from "./labels.js";
-import { C as et, S as tt } from "./channels.js";
+import { $ as e, $n as t, At as n, B as r, C as i, D as a, Dn as o, E as s, En as c, In as l, It as u, Kn as d, Lt as f, Mt as p, Nt as m, O as h, On as g, R as _, Rt as ee, S as v, T as y, Ut as b, Yn as x, Yt as S, an as C, b as w, bn as T, bt as E, er as D, g as O, hn as k, it as te, ln as ne, mt as re, nn as ie, qt as ae, rn as oe, rt as se, st as ce, tn as A, u as le, ut as ue, x as j, z as M, zn as N } from "./shared.js";
+import { b as P, n as de, x as et } from "./talk.js";
+import { i as F, n as I, r as L, t as R } from "./labels.js";
+import { C as tt, S as nt } from "./channels.js";
 // src/contacts/profile.ts
-var nt = (e, t = {}) => ({
+var rt = (e, t = {}) => ({
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
 });
-function B(e, t, n) {
+function z(e, t, n) {
 	let r = e === "mail" ? "email" : e, i = t.replace("(0)", "").replace(/\D/g, "").replace(/^0+/, ""), a = t.trim().normalize("NFKC").toLowerCase();
 	return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
 }
-var V = ({ record: e }) => e !== void 0 && e.ended === null;
-function rt(e, t = "") {
+var B = ({ record: e }) => e !== void 0 && e.ended === null;
+function it(e, t = "") {
 	let n = e.filter(({ record: e }) => e?.session !== t);
-	return [...n.filter(V), ...n.filter((e) => !V(e))];
+	return [...n.filter(B), ...n.filter((e) => !B(e))];
 }
 // src/contacts/dialogs/EditDialog.tsx
-var H = [
+var V = [
 	"email",
 	"phone",
 	"customer"
-], it = ({ key: e, value: t }) => ({
+], at = ({ key: e, value: t }) => ({
 	kind: e,
 	value: t.trim()
-}), U = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(it);
-function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
-	let r = new Map(Object.entries(t).filter(([e, t]) => !B(e, t, n))), i = new Map(Object.entries(e));
+}), H = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(at);
+function ot({ attributes: e, conversation_attributes: t, identifiers: n }) {
+	let r = new Map(Object.entries(t).filter(([e, t]) => !z(e, t, n))), i = new Map(Object.entries(e));
 	return [...new Set([
 		"name",
 		...i.keys(),
@@ -39,12 +39,12 @@ function at({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function ot({ contact: e, profile: t, onClose: n }) {
-	let { current: r } = p(t), i = r.identifiers.filter(({ kind: e }) => H.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function st({ contact: e, profile: t, onClose: n }) {
+	let { current: r } = x(t), i = r.identifiers.filter(({ kind: e }) => V.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), a = S(i), o = S(at(r)), { busy: c, error: l, run: u } = C(), d = async () => {
+	})), a = N(i), o = N(ot(r)), { busy: c, error: l, run: d } = v(), f = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -53,183 +53,183 @@ function ot({ contact: e, profile: t, onClose: n }) {
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
 			}(r.attributes, o.value),
-			add_identifiers: U(a.value, i),
-			remove_identifiers: U(i, a.value)
+			add_identifiers: H(a.value, i),
+			remove_identifiers: H(i, a.value)
 		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && n();
+		(Object.values(t).every((e) => Object.keys(e).length === 0) || await d(() => e.edit(t))) && n();
 	};
-	return f(s, {
-		title: I("edit.title"),
-		action: I("save"),
+	return u(s, {
+		title: F("edit.title"),
+		action: F("save"),
 		disabled: c.value,
 		error: l.value,
-		onSubmit: () => void d(),
+		onSubmit: () => void f(),
 		onClose: n,
-		children: [f(W, {
+		children: [u(U, {
 			kind: "attribute",
 			rows: o.value,
 			onChange: (e) => o.value = e
-		}), f(W, {
+		}), u(U, {
 			kind: "identifier",
 			rows: a.value,
 			onChange: (e) => a.value = e
 		})]
 	});
 }
-function W({ kind: t, rows: n, onChange: r }) {
-	let i = p(null), a = (e, t) => r(n.map((n, r) => r === e ? {
+function U({ kind: t, rows: n, onChange: r }) {
+	let i = x(null), a = (e, t) => r(n.map((n, r) => r === e ? {
 		...n,
 		...t
 	} : n));
-	return f("fieldset", {
+	return u("fieldset", {
 		ref: i,
 		class: "options",
 		children: [
-			f("legend", { children: I(`edit.${t}s`) }),
-			n.map((i, o) => f("div", {
+			u("legend", { children: F(`edit.${t}s`) }),
+			n.map((i, o) => u("div", {
 				class: "contact-row",
 				children: [
-					f(st, {
+					u(ct, {
 						kind: t,
 						row: i,
 						onChange: (e) => a(o, { key: e })
 					}),
-					f("input", {
+					u("input", {
 						class: "field",
 						dir: "auto",
-						"aria-label": i.isStored ? R(i.key) : I(`edit.${t}Value`),
+						"aria-label": i.isStored ? L(i.key) : F(`edit.${t}Value`),
 						value: i.value,
 						placeholder: i.inherited,
 						onInput: ({ currentTarget: e }) => a(o, { value: e.value })
 					}),
-					f(P, {
+					u(M, {
 						bare: !0,
 						small: !0,
 						icon: e,
-						iconLabel: I("edit.remove", { name: i.value || R(i.key) }),
+						iconLabel: F("edit.remove", { name: i.value || L(i.key) }),
 						onClick: () => r(n.filter((e) => e !== i))
 					})
 				]
 			}, o)),
-			f(P, {
+			u(M, {
 				bare: !0,
 				small: !0,
-				icon: D,
+				icon: E,
 				onClick: () => {
 					r([...n, {
-						key: t === "identifier" ? H[0] : "",
+						key: t === "identifier" ? V[0] : "",
 						value: ""
 					}]), setTimeout(() => i.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
-				children: I(`edit.${t}Add`)
+				children: F(`edit.${t}Add`)
 			})
 		]
 	});
 }
-function st({ kind: e, row: t, onChange: n }) {
-	if (t.isStored) return f("span", {
+function ct({ kind: e, row: t, onChange: n }) {
+	if (t.isStored) return u("span", {
 		class: "cut soft",
-		children: R(t.key)
+		children: L(t.key)
 	});
 	let r = {
 		class: "field",
-		"aria-label": I(`edit.${e}Key`),
+		"aria-label": F(`edit.${e}Key`),
 		value: t.key
 	};
-	return e === "attribute" ? f("input", {
+	return e === "attribute" ? u("input", {
 		...r,
 		required: t.value !== "",
 		onInput: ({ currentTarget: e }) => n(e.value)
-	}) : f("select", {
+	}) : u("select", {
 		...r,
 		onChange: ({ currentTarget: e }) => n(e.value),
-		children: H.map((e) => f("option", {
+		children: V.map((e) => u("option", {
 			value: e,
-			children: R(e)
+			children: L(e)
 		}, e))
 	});
 }
 // src/contacts/search.ts
-var ct = 250, lt = 2, G = {
+var lt = 250, ut = 2, W = {
 	contacts: [],
 	error: "",
 	isDone: !1
 };
-function K(e) {
-	let t = e.trim(), n = S({
+function G(e) {
+	let n = e.trim(), r = N({
 		q: "",
-		...G
+		...W
 	});
-	return b(() => {
-		if (t.length < lt) return;
-		let e = !0, r = setTimeout(async () => {
-			let r = await O("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
+	return t(() => {
+		if (n.length < ut) return;
+		let e = !0, t = setTimeout(async () => {
+			let t = await A("GET /v1/contacts", { query: { q: n } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: M(e)
+				error: j(e)
 			}));
-			e && (n.value = {
-				q: t,
-				...r,
+			e && (r.value = {
+				q: n,
+				...t,
 				isDone: !0
 			});
-		}, ct);
+		}, lt);
 		return () => {
-			e = !1, clearTimeout(r);
+			e = !1, clearTimeout(t);
 		};
-	}, [t]), n.value.q === t ? n.value : G;
+	}, [n]), r.value.q === n ? r.value : W;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function ut({ title: e, hint: t, action: n, except: i, onSelect: o, onClose: c }) {
-	let l = S(""), u = S(""), { busy: d, error: p, run: m } = C(), h = K(l.value), g = h.contacts.filter(({ contact_id: e }) => e !== i), _ = g.find(({ contact_id: e }) => e === u.value);
-	return f(s, {
+function dt({ title: e, hint: t, action: n, except: i, onSelect: o, onClose: c }) {
+	let l = N(""), d = N(""), { busy: f, error: p, run: m } = v(), h = G(l.value), g = h.contacts.filter(({ contact_id: e }) => e !== i), _ = g.find(({ contact_id: e }) => e === d.value);
+	return u(s, {
 		title: e,
 		action: n,
-		disabled: !_ || d.value,
+		disabled: !_ || f.value,
 		error: p.value || h.error,
 		onSubmit: () => _ && void m(() => o(_)),
 		onClose: c,
 		children: [
-			t && f("p", {
+			t && u("p", {
 				class: "soft",
 				children: t
 			}),
-			f(r, {
-				label: I("find.label"),
+			u(r, {
+				label: F("find.label"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => l.value = e.value
 			}),
-			f("fieldset", {
+			u("fieldset", {
 				class: "options",
 				hidden: g.length === 0,
-				children: [f("legend", {
+				children: [u("legend", {
 					class: "unseen",
-					children: I("find.results")
-				}), f("div", {
+					children: F("find.results")
+				}), u("div", {
 					class: "scrolls",
-					children: g.map((e) => f(a, {
+					children: g.map((e) => u(a, {
 						name: "contact",
 						value: e.contact_id,
 						checked: e === _,
-						detail: z(e),
-						onSelect: () => u.value = e.contact_id,
-						children: L(e)
+						detail: R(e),
+						onSelect: () => d.value = e.contact_id,
+						children: I(e)
 					}, e.contact_id))
 				})]
 			}),
-			f("p", {
+			u("p", {
 				class: "soft",
 				role: "status",
-				children: h.isDone && !h.error && I(g.length ? "find.count" : "find.none", { count: g.length })
+				children: h.isDone && !h.error && F(g.length ? "find.count" : "find.none", { count: g.length })
 			})
 		]
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function dt({ contact: e, profile: t, other: n, onClose: r }) {
-	let i = S(!1), o = S(new Map()), { busy: c, error: l, run: u } = C(), [d, p] = i.value ? [n, t] : [t, n], m = function(e, t) {
+function en({ contact: e, profile: t, other: n, onClose: r }) {
+	let i = N(!1), o = N(new Map()), { busy: c, error: l, run: d } = v(), [f, p] = i.value ? [n, t] : [t, n], m = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
 			return r === void 0 || r === n ? [] : [{
@@ -243,35 +243,35 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 		kept: o.value.get(e) ?? t[+!!i.value]
 	})), h = async () => {
 		let t = Object.fromEntries(m.map(({ key: e, kept: t }) => [e, t]));
-		await u(() => e.merge(d.contact_id, p.contact_id, t)) && r();
+		await d(() => e.merge(f.contact_id, p.contact_id, t)) && r();
 	};
-	return f(s, {
-		title: I("merge.title"),
-		action: I("merge.go"),
+	return u(s, {
+		title: F("merge.title"),
+		action: F("merge.go"),
 		disabled: c.value,
 		error: l.value,
 		onSubmit: () => void h(),
 		onClose: r,
 		children: [
-			f("p", {
+			u("p", {
 				class: "soft",
-				children: I("merge.hint")
+				children: F("merge.hint")
 			}),
-			f("fieldset", {
+			u("fieldset", {
 				class: "options",
-				children: [f("legend", { children: I("merge.survivor") }), [t, n].map((e) => f(a, {
+				children: [u("legend", { children: F("merge.survivor") }), [t, n].map((e) => u(a, {
 					name: "survivor",
 					value: e.contact_id,
-					checked: e === d,
-					detail: z(e),
-					status: e === t && I("merge.current"),
+					checked: e === f,
+					detail: R(e),
+					status: e === t && F("merge.current"),
 					onSelect: () => i.value = e === n,
-					children: L(e)
+					children: I(e)
 				}, e.contact_id))]
 			}),
-			m.map(({ key: e, values: t, kept: n }) => f("fieldset", {
+			m.map(({ key: e, values: t, kept: n }) => u("fieldset", {
 				class: "options",
-				children: [f("legend", { children: I("merge.value", { name: R(e) }) }), t.map((t) => f(a, {
+				children: [u("legend", { children: F("merge.value", { name: L(e) }) }), t.map((t) => u(a, {
 					name: `value.${e}`,
 					value: t,
 					checked: t === n,
@@ -283,14 +283,14 @@ function dt({ contact: e, profile: t, other: n, onClose: r }) {
 	});
 }
 // src/contacts/model.ts
-var en = 25, tn = class {
+var tn = 25, nn = class {
 	constructor(e, t = "") {
 		this.requestedId = e, this.through = t;
 		let n = {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new E(() => O("GET /v1/contacts/{contact}", n)), this.history = new E(() => this.readHistory(e, "")), this.notes = new E(() => O("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new w(() => A("GET /v1/contacts/{contact}", n)), this.history = new w(() => this.readHistory(e, "")), this.notes = new w(() => A("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -321,11 +321,11 @@ var en = 25, tn = class {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await A("PATCH /v1/contacts/{contact}", {
+			await C("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: j(),
+					id: k(),
 					...e
 				}
 			});
@@ -338,20 +338,20 @@ var en = 25, tn = class {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof te && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof ne && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await A("POST /v1/contacts/{contact}/notes", {
+		await C("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: j(),
+				id: k(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await A("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await C("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -364,20 +364,20 @@ var en = 25, tn = class {
 			...this.target(),
 			path: { contact: e }
 		};
-		await A("POST /v1/contacts/{contact}/merge", {
+		await C("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: j(),
+				id: k(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await A("POST /v1/contacts/{contact}/split", {
+		await C("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: j(),
+				id: k(),
 				member: e
 			}
 		}), await this.load();
@@ -392,152 +392,152 @@ var en = 25, tn = class {
 		let n = {
 			through: this.through,
 			cursor: t,
-			limit: en
+			limit: tn
 		};
-		return O("GET /v1/contacts/{contact}/history", {
+		return A("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
-function q(e, t = "", n = null) {
-	let r = u(() => new tn(e, t), [e, t]);
-	return b(() => (r.load(), () => r.cancel()), [r, n]), r;
+function K(e, n = "", r = null) {
+	let i = d(() => new nn(e, n), [e, n]);
+	return t(() => (i.load(), () => i.cancel()), [i, r]), i;
 }
-async function J(e, t) {
-	await A("POST /v1/sessions/{session}/identify", {
+async function q(e, t) {
+	await C("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: j(),
+			id: k(),
 			contact_id: t
 		}
 	});
 }
 // src/contacts/PrivacyMenu.tsx
-var nn = [
+var rn = [
 	"holds",
 	"export",
 	"erasure"
 ];
-function Y({ of: e }) {
-	if (!se.value || !d()) return null;
-	let { href: t, target: n } = ce("", "admin");
-	return f(k, {
-		label: I("privacy.menu"),
-		icon: _,
+function J({ of: e }) {
+	if (!ie.value || !b()) return null;
+	let { href: t, target: n } = le("", "admin");
+	return u(O, {
+		label: F("privacy.menu"),
+		icon: p,
 		worded: !0,
-		children: nn.map((r) => f(P, {
+		children: rn.map((r) => u(M, {
 			bare: !0,
 			onClick: () => open(`${t}?${new URLSearchParams({
 				page: "privacy",
 				tab: r,
 				...e
 			})}`, n),
-			children: I(`privacy.${r}`)
+			children: F(`privacy.${r}`)
 		}, r))
 	});
 }
 // src/contacts/sections/Facts.tsx
-function X({ label: e, children: t }) {
-	return f("div", { children: [f("dt", { children: e }), f("dd", { children: t })] });
+function Y({ label: e, children: t }) {
+	return u("div", { children: [u("dt", { children: e }), u("dd", { children: t })] });
 }
-function Z({ name: e, value: t }) {
-	return e === "system.deferred" ? null : f("div", { children: [f("dt", { children: R(e) }), f("dd", {
+function X({ name: e, value: t }) {
+	return e === "system.deferred" ? null : u("div", { children: [u("dt", { children: L(e) }), u("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
 		title: t,
-		children: /(^|\.)language$/.test(e) ? c(t) : f(F, { text: t })
+		children: /(^|\.)language$/.test(e) ? o(t) : u(P, { text: t })
 	})] });
 }
-function Q({ identifiers: e }) {
-	return f(t, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => f(X, {
-		label: R(e),
-		children: f("span", {
+function Z({ identifiers: e }) {
+	return u(D, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => u(Y, {
+		label: L(e),
+		children: u("span", {
 			class: "row",
-			children: [f("span", {
+			children: [u("span", {
 				class: "cut grow",
 				dir: "auto",
 				title: n ? `${t} (${n})` : t,
 				children: t
-			}), f(rn, { verified: r })]
+			}), u(an, { verified: r })]
 		})
 	}, `${e} ${n} ${t}`)) });
 }
-function rn({ verified: e }) {
-	let t = I(e ? "verified" : "unverified");
-	return f("span", {
+function an({ verified: e }) {
+	let t = F(e ? "verified" : "unverified");
+	return u("span", {
 		class: "row",
 		role: "img",
 		"aria-label": t,
 		title: t,
-		children: e ? f(_, {
+		children: e ? u(p, {
 			size: "small",
 			class: "proved"
-		}) : f(n, {
+		}) : u(n, {
 			size: "small",
 			class: "soft"
 		})
 	});
 }
 // src/contacts/sections/History.tsx
-var an = 4;
-function on({ contact: e, session: t, selected: n, onOpen: r }) {
-	let i = S(!1), { busy: a, error: o, run: s } = C(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, u = rt(c, t);
-	if (u.length === 0 && !l) return null;
-	let d = i.value ? u : u.slice(0, an);
-	return f("section", {
+var on = 4;
+function sn({ contact: e, session: t, selected: n, onOpen: r }) {
+	let i = N(!1), { busy: a, error: o, run: s } = v(), { entries: c = [], cursor: l = null } = e.history.data.value ?? {}, d = it(c, t);
+	if (d.length === 0 && !l) return null;
+	let f = i.value ? d : d.slice(0, on);
+	return u("section", {
 		class: "contact-section contact-history",
 		children: [
-			f("h2", { children: [I("history.title"), f("span", {
+			u("h2", { children: [F("history.title"), u("span", {
 				class: "small-text soft",
-				children: l ? `${u.length}+` : u.length
+				children: l ? `${d.length}+` : d.length
 			})] }),
-			f("ul", {
+			u("ul", {
 				class: "past",
-				children: d.map((e) => f("li", { children: [e.record && f(sn, {
+				children: f.map((e) => u("li", { children: [e.record && u(cn, {
 					entry: e,
 					record: e.record,
 					selected: n,
 					onOpen: r
-				}), e.item && f(ln, {
+				}), e.item && u(un, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(d.length < u.length || l) && f(P, {
+			(f.length < d.length || l) && u(M, {
 				bare: !0,
 				small: !0,
 				disabled: a.value,
 				onClick: () => {
-					d.length === u.length && s(() => e.loadOlder()), i.value = !0;
+					f.length === d.length && s(() => e.loadOlder()), i.value = !0;
 				},
-				children: I("showMore")
+				children: F("showMore")
 			}),
-			f(w, { text: o.value })
+			u(y, { text: o.value })
 		]
 	});
 }
-function sn({ entry: e, record: t, selected: n, onOpen: r }) {
+function cn({ entry: e, record: t, selected: n, onOpen: r }) {
 	let { session: i, service: a, disposition: o, last_agent: s, channel: c } = t, l = [
-		m(a),
-		o && h(o),
-		s && g(s)
+		S(a),
+		o && ae(o),
+		s && f(s)
 	].filter(Boolean).join(", ");
-	return f("button", {
+	return u("button", {
 		type: "button",
 		"aria-current": n === i ? "true" : void 0,
 		title: l,
 		onClick: () => r(t),
 		children: [
-			f(et, {
+			u(tt, {
 				channel: c,
 				size: "small"
 			}),
-			f("span", {
+			u("span", {
 				class: "cut",
 				children: [
-					V(e) && f("b", { children: [I("history.open"), " "] }),
-					f(tt, {
+					B(e) && u("b", { children: [F("history.open"), " "] }),
+					u(nt, {
 						channel: c,
 						bare: !0
 					}),
@@ -545,181 +545,181 @@ function sn({ entry: e, record: t, selected: n, onOpen: r }) {
 					l
 				]
 			}),
-			f(un, { at: e.at })
+			u(Q, { at: e.at })
 		]
 	});
 }
-var cn = new Map([["call", le], ["email", re]]);
-function ln({ at: e, item: { kind: n, title: r, text: i, url: a } }) {
-	let o = S(!1), s = cn.get(n) ?? oe;
-	return f(t, { children: [f("button", {
+var ln = new Map([["call", ue], ["email", re]]);
+function un({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
+	let a = N(!1), o = ln.get(t) ?? ce;
+	return u(D, { children: [u("button", {
 		type: "button",
-		"aria-expanded": o.value,
-		onClick: () => o.value = !o.value,
+		"aria-expanded": a.value,
+		onClick: () => a.value = !a.value,
 		children: [
-			f(s, { size: "small" }),
-			f("span", {
+			u(o, { size: "small" }),
+			u("span", {
 				class: "cut",
 				dir: "auto",
-				children: r
+				children: n
 			}),
-			f(un, { at: e })
+			u(Q, { at: e })
 		]
-	}), o.value && f("p", {
+	}), a.value && u("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: f(F, { text: [
-			`${R(n)}: ${r}`,
-			i,
-			a
+		children: u(P, { text: [
+			`${L(t)}: ${n}`,
+			r,
+			i
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var un = ({ at: e }) => f("time", {
+var Q = ({ at: e }) => u("time", {
 	dateTime: e,
-	title: T(e),
-	children: o(e)
+	title: c(e),
+	children: g(e)
 });
 // src/contacts/sections/Links.tsx
 function dn({ session: e, revision: t }) {
-	let { data: n } = i(() => O("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
-	return n.value?.links.length ? f("div", {
+	let { data: n } = i(() => A("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
+	return n.value?.links.length ? u("div", {
 		class: "contact-links",
-		children: [n.value.links.map(({ name: e, title: t, url: n }) => f("a", {
+		children: [n.value.links.map(({ name: e, title: t, url: n }) => u("a", {
 			class: "button low",
 			href: n,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [f(ne, { size: "small" }), f("span", {
+			children: [u(te, { size: "small" }), u("span", {
 				class: "cut",
 				children: t
 			})]
-		}, e)), !n.value.verified && f("p", {
+		}, e)), !n.value.verified && u("p", {
 			class: "row small-text",
-			children: [f(v, { size: "small" }), I("links.unverified")]
+			children: [u(m, { size: "small" }), F("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
 var er = 2;
 function tr({ contact: e, readOnly: t }) {
-	let n = S(!1), r = S(!1), { busy: i, error: a, run: o } = C(), s = e.notes.data.value?.notes;
+	let n = N(!1), r = N(!1), { busy: i, error: a, run: o } = v(), s = e.notes.data.value?.notes;
 	if (!s || t && s.length === 0) return null;
 	let c = r.value ? s : s.slice(0, er);
-	return f("section", {
+	return u("section", {
 		class: "contact-section contact-notes",
 		children: [
-			f("h2", { children: [I("notes.title"), !t && !n.value && f(P, {
+			u("h2", { children: [F("notes.title"), !t && !n.value && u(M, {
 				bare: !0,
 				small: !0,
-				icon: D,
-				"aria-label": I("notes.addLong"),
+				icon: E,
+				"aria-label": F("notes.addLong"),
 				onClick: () => n.value = !0,
-				children: I("notes.add")
+				children: F("notes.add")
 			})] }),
-			n.value && f(rr, {
+			n.value && u(rr, {
 				busy: i.value,
 				onSave: async (t) => {
 					(!t || await o(() => e.addNote(t))) && (n.value = !1);
 				},
 				onCancel: () => n.value = !1
 			}),
-			f(w, { text: a.value }),
-			c.map((n) => f(nr, {
+			u(y, { text: a.value }),
+			c.map((n) => u(nr, {
 				note: n,
 				onDelete: n.deletable && !t ? () => void o(() => e.deleteNote(n.note_id)) : null
 			}, n.note_id)),
-			c.length < s.length && f(P, {
+			c.length < s.length && u(M, {
 				bare: !0,
 				small: !0,
 				onClick: () => r.value = !0,
-				children: I("showMore")
+				children: F("showMore")
 			})
 		]
 	});
 }
 function nr({ note: { text: t, author: n, at: r }, onDelete: i }) {
-	let a = S(!1), s = n.startsWith("agent:") ? g(n.slice(6)) : n.replace(/^key:/, "");
-	return f("div", {
+	let a = N(!1), o = n.startsWith("agent:") ? f(n.slice(6)) : n.replace(/^key:/, "");
+	return u("div", {
 		class: "saved-note",
-		children: [f(de, {
+		children: [u(et, {
 			text: t,
 			markdown: !0
-		}), f("div", {
+		}), u("div", {
 			class: "row",
-			children: [f("span", {
+			children: [u("span", {
 				class: "small-text soft grow",
 				children: [
-					s,
+					o,
 					", ",
-					o(r)
+					g(r)
 				]
-			}), i && f(P, {
+			}), i && u(M, {
 				small: !0,
 				...a.value ? {} : {
 					bare: !0,
 					icon: e,
-					iconLabel: I("notes.delete")
+					iconLabel: F("notes.delete")
 				},
 				onClick: a.value ? i : () => a.value = !0,
 				onBlur: () => a.value = !1,
-				children: a.value && I("notes.confirm")
+				children: a.value && F("notes.confirm")
 			})]
 		})]
 	});
 }
-function rr({ busy: e, onSave: t, onCancel: n }) {
-	let r = p(null);
-	return b(() => r.current?.focus(), []), f("form", {
+function rr({ busy: e, onSave: n, onCancel: r }) {
+	let i = x(null);
+	return t(() => i.current?.focus(), []), u("form", {
 		class: "new-note",
 		onSubmit: (e) => {
-			e.preventDefault(), t(r.current?.value.trim() ?? "");
+			e.preventDefault(), n(i.current?.value.trim() ?? "");
 		},
-		children: [f("textarea", {
-			ref: r,
+		children: [u("textarea", {
+			ref: i,
 			class: "field",
 			rows: 2,
 			dir: "auto",
-			"aria-label": I("notes.text")
-		}), f("div", {
+			"aria-label": F("notes.text")
+		}), u("div", {
 			class: "row",
-			children: [f(P, {
+			children: [u(M, {
 				type: "submit",
 				small: !0,
 				disabled: e,
-				children: I("save")
-			}), f(P, {
+				children: F("save")
+			}), u(M, {
 				bare: !0,
 				small: !0,
-				onClick: n,
-				children: N("form.cancel")
+				onClick: r,
+				children: T("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
 function ir({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
-	return t.length === 0 ? null : f("section", {
+	return t.length === 0 ? null : u("section", {
 		class: "contact-section",
-		children: [f("h2", { children: e }), f("ul", {
+		children: [u("h2", { children: e }), u("ul", {
 			class: "contact-list",
 			"aria-label": e,
-			children: t.map((e) => f("li", {
+			children: t.map((e) => u("li", {
 				class: "row",
-				children: [f("div", {
+				children: [u("div", {
 					class: "grow",
-					children: [f("p", {
+					children: [u("p", {
 						class: "cut",
 						dir: "auto",
-						children: L(e)
-					}), f("p", {
+						children: I(e)
+					}), u("p", {
 						class: "cut small-text soft",
-						children: z(e)
+						children: R(e)
 					})]
-				}), r && f(P, {
+				}), r && u(M, {
 					small: !0,
 					disabled: i,
-					"aria-label": `${n}: ${L(e)}`,
+					"aria-label": `${n}: ${I(e)}`,
 					onClick: () => r(e),
 					children: n
 				})]
@@ -728,135 +728,135 @@ function ir({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 	});
 }
 // src/contacts/ContactPanel.tsx
-function $({ contact: e, conversation: n, status: r, actions: i, readOnly: a = !1, selected: o, onOpen: s, children: c }) {
-	let l = S(null), { busy: u, error: d, run: p } = C(), { value: m } = e.profile.data, { value: h } = e.profile.problem, g = m?.identifiers ?? [], _ = m ? nt(m, n?.attributes) : n?.attributes ?? {}, v = m?.attributes.name ?? n?.name ?? (m ? L(m) : ""), y = Object.entries(_).filter(([e, t]) => (e !== "name" || t !== v) && !B(e, t, g)), b = !m && h?.code === "not_allowed" && h.details.field === "through", T = m !== null && !a, E = (e) => () => l.value = e;
-	return f(t, { children: [
-		f("section", {
+function $({ contact: e, conversation: t, status: n, actions: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
+	let c = N(null), { busy: l, error: d, run: f } = v(), { value: p } = e.profile.data, { value: m } = e.profile.problem, h = p?.identifiers ?? [], g = p ? rt(p, t?.attributes) : t?.attributes ?? {}, b = p?.attributes.name ?? t?.name ?? (p ? I(p) : ""), x = Object.entries(g).filter(([e, t]) => (e !== "name" || t !== b) && !z(e, t, h)), S = !p && m?.code === "not_allowed" && m.details.field === "through", C = p !== null && !i, w = (e) => () => c.value = e;
+	return u(D, { children: [
+		u("section", {
 			class: "contact-section contact-profile",
-			"data-contact": m?.contact_id,
+			"data-contact": p?.contact_id,
 			children: [
-				f("div", {
+				u("div", {
 					class: "row who",
 					children: [
-						f(x, {
-							name: v,
+						u(_, {
+							name: b,
 							class: "big"
 						}),
-						f("div", {
+						u("div", {
 							class: "grow",
-							children: [f("h2", {
+							children: [u("h2", {
 								dir: "auto",
-								children: v
-							}), r]
+								children: b
+							}), n]
 						}),
-						T && f(k, {
-							label: I("menu"),
-							icon: ae,
+						C && u(O, {
+							label: F("menu"),
+							icon: se,
 							children: [
-								f(P, {
+								u(M, {
 									bare: !0,
-									onClick: E("edit"),
-									children: I("edit.title")
+									onClick: w("edit"),
+									children: F("edit.title")
 								}),
-								f(P, {
+								u(M, {
 									bare: !0,
-									onClick: E("find"),
-									children: I("merge.find")
+									onClick: w("find"),
+									children: F("merge.find")
 								}),
-								n && f(P, {
+								t && u(M, {
 									bare: !0,
-									onClick: E("link"),
-									children: I("link.title")
+									onClick: w("link"),
+									children: F("link.title")
 								})
 							]
 						})
 					]
 				}),
-				f("div", {
+				u("div", {
 					class: "contact-actions",
-					children: [i, m && f(Y, { of: { contact: m.contact_id } })]
+					children: [r, p && u(J, { of: { contact: p.contact_id } })]
 				}),
-				f("dl", {
+				u("dl", {
 					class: "facts",
 					children: [
-						f(Q, { identifiers: g }),
-						y.map(([e, t]) => f(Z, {
+						u(Z, { identifiers: h }),
+						x.map(([e, t]) => u(X, {
 							name: e,
 							value: t
 						}, e)),
-						c
+						s
 					]
 				}),
-				f(ue, {
-					label: I("tags.title"),
-					addLabel: I("tags.add"),
-					tags: m?.tags ?? [],
-					available: ee(n?.unit),
-					onChange: T ? (t) => void p(() => e.changeTags(t)) : void 0
+				u(de, {
+					label: F("tags.title"),
+					addLabel: F("tags.add"),
+					tags: p?.tags ?? [],
+					available: ee(t?.unit),
+					onChange: C ? (t) => void f(() => e.changeTags(t)) : void 0
 				}),
-				n && f(dn, {
-					session: n.session,
-					revision: n.revision
+				t && u(dn, {
+					session: t.session,
+					revision: t.revision
 				}),
-				b && !a && f("p", {
+				S && !i && u("p", {
 					class: "small-text soft",
-					children: I("notRouted")
+					children: F("notRouted")
 				}),
-				f(w, { text: d.value || (h && !a && !b ? M(h) : "") })
+				u(y, { text: d.value || (m && !i && !S ? j(m) : "") })
 			]
 		}),
-		f(ir, {
-			title: I("duplicates.title"),
-			contacts: m?.duplicates ?? [],
-			action: I("merge.go"),
-			onSelect: T ? (e) => l.value = { merge: e } : null
+		u(ir, {
+			title: F("duplicates.title"),
+			contacts: p?.duplicates ?? [],
+			action: F("merge.go"),
+			onSelect: C ? (e) => c.value = { merge: e } : null
 		}),
-		f(ir, {
-			title: I("members.title"),
-			contacts: m?.members ?? [],
-			action: I("members.split"),
-			disabled: u.value,
-			onSelect: T ? (t) => void p(() => e.split(t.contact_id)) : null
+		u(ir, {
+			title: F("members.title"),
+			contacts: p?.members ?? [],
+			action: F("members.split"),
+			disabled: l.value,
+			onSelect: C ? (t) => void f(() => e.split(t.contact_id)) : null
 		}),
-		f(on, {
+		u(sn, {
 			contact: e,
-			session: n?.session,
-			selected: o,
-			onOpen: s
+			session: t?.session,
+			selected: a,
+			onOpen: o
 		}),
-		f(tr, {
+		u(tr, {
 			contact: e,
-			readOnly: a
+			readOnly: i
 		}),
-		f(ar, {
+		u(ar, {
 			contact: e,
-			conversation: n,
-			open: l.value,
-			onChange: (e) => l.value = e
+			conversation: t,
+			open: c.value,
+			onChange: (e) => c.value = e
 		})
 	] });
 }
 function ar({ contact: e, conversation: t, open: n, onChange: r }) {
 	let { value: i } = e.profile.data, a = () => r(null);
 	if (!n || !i) return null;
-	if (n === "edit") return f(ot, {
+	if (n === "edit") return u(st, {
 		contact: e,
 		profile: i,
 		onClose: a
 	});
-	if (typeof n == "object") return f(dt, {
+	if (typeof n == "object") return u(en, {
 		contact: e,
 		profile: i,
 		other: n.merge,
 		onClose: a
 	});
 	let o = async ({ contact_id: e }) => {
-		t && await J(t.session, e), t?.onLinked?.(e), a();
+		t && await q(t.session, e), t?.onLinked?.(e), a();
 	}, s = n === "link";
-	return f(ut, {
-		title: I(s ? "link.title" : "merge.find"),
-		hint: s ? I("link.hint") : "",
-		action: I(s ? "link.go" : "merge.next"),
+	return u(dt, {
+		title: F(s ? "link.title" : "merge.find"),
+		hint: s ? F("link.hint") : "",
+		action: F(s ? "link.go" : "merge.next"),
 		except: i.contact_id,
 		onSelect: s ? o : async (e) => r({ merge: e }),
 		onClose: a
@@ -864,33 +864,33 @@ function ar({ contact: e, conversation: t, open: n, onChange: r }) {
 }
 // src/contacts/dialogs/ContactDialog.tsx
 function or({ summary: e, conversation: t, actions: n, onOpen: r, onClose: i }) {
-	let { busy: a, error: o, run: s } = C(), c = async (t) => {
-		await s(() => J(t, e.contact_id)) && i();
+	let { busy: a, error: o, run: s } = v(), c = async (t) => {
+		await s(() => q(t, e.contact_id)) && i();
 	};
-	return f(y, {
-		label: L(e),
+	return u(h, {
+		label: I(e),
 		class: "form-dialog contact-dialog",
 		onClose: i,
-		children: [ie.value ? f(sr, {
+		children: [oe.value ? u(sr, {
 			id: e.contact_id,
 			actions: n,
 			onOpen: r
-		}) : f(cr, {
+		}) : u(cr, {
 			summary: e,
 			actions: n
-		}), f("div", {
+		}), u("div", {
 			class: "contact-section",
-			children: [f(w, { text: o.value }), f("div", {
+			children: [u(y, { text: o.value }), u("div", {
 				class: "row actions",
-				children: [f(P, {
+				children: [u(M, {
 					onClick: i,
-					children: N("form.close")
-				}), t && f(P, {
+					children: T("form.close")
+				}), t && u(M, {
 					disabled: a.value,
 					onClick: () => void c(t.session),
-					children: f("span", {
+					children: u("span", {
 						class: "cut",
-						children: I("link.named", { name: l(t.name) })
+						children: F("link.named", { name: l(t.name) })
 					})
 				})]
 			})]
@@ -898,46 +898,46 @@ function or({ summary: e, conversation: t, actions: n, onOpen: r, onClose: i }) 
 	});
 }
 function sr({ id: e, actions: t, onOpen: n }) {
-	return f($, {
-		contact: q(e),
+	return u($, {
+		contact: K(e),
 		actions: t,
 		onOpen: n
 	});
 }
 function cr({ summary: e, actions: t }) {
-	let n = L(e);
-	return f("section", {
+	let n = I(e);
+	return u("section", {
 		class: "contact-section",
 		children: [
-			f("div", {
+			u("div", {
 				class: "row who",
-				children: [f(x, {
+				children: [u(_, {
 					name: n,
 					class: "big"
-				}), f("div", {
+				}), u("div", {
 					class: "grow",
-					children: [f("h2", {
+					children: [u("h2", {
 						dir: "auto",
 						children: n
-					}), f("p", {
+					}), u("p", {
 						class: "small-text soft",
 						children: e.names.slice(1).map(l).join(", ")
 					})]
 				})]
 			}),
-			f("div", {
+			u("div", {
 				class: "contact-actions",
 				children: t
 			}),
-			f("dl", {
+			u("dl", {
 				class: "facts",
-				children: f(Q, { identifiers: e.identifiers })
+				children: u(Z, { identifiers: e.identifiers })
 			}),
-			f("p", {
+			u("p", {
 				class: "small-text soft",
-				children: I("summaryOnly")
+				children: F("summaryOnly")
 			})
 		]
 	});
 }
-export { Y as a, X as i, $ as n, q as o, Z as r, K as s, or as t };
+export { J as a, Y as i, $ as n, K as o, X as r, G as s, or as t };

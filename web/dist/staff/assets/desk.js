@@ -1,10 +1,10 @@
-import { $ as e, $n as t, $t as n, A as r, At as i, B as a, Bn as o, C as s, Cn as c, Ct as l, D as u, Dn as d, Dt as f, E as p, F as m, Fn as h, Ft as g, G as _, Gn as v, Gt as y, H as b, Hn as x, Ht as S, I as C, It as w, Jn as T, Jt as E, K as D, Kn as O, Kt as k, L as A, Ln as ee, Lt as j, Mn as te, Mt as ne, N as re, Nn as ie, Nt as ae, O as oe, On as se, Ot as ce, P as le, Pn as ue, Pt as de, Q as M, Qn as N, Qt as fe, R as pe, Rn as P, Rt as me, S as he, Sn as F, St as ge, Tt as _e, U as et, Un as I, Ut as tt, V as nt, Vn as rt, Vt as L, Wn as R, Wt as it, Y as at, Yn as ot, Yt as st, _ as ct, _t as lt, a as ut, an as dt, b as ft, bn as pt, bt as mt, c as ht, cn as gt, d as _t, dn as en, en as z, er as tn, g as nn, gn as rn, gt as an, h as on, ht as sn, in as cn, j as ln, jt as un, k as dn, kt as B, l as fn, m as pn, mn as V, mt as mn, o as hn, ot as gn, pt as _n, q as er, qt as tr, rn as H, s as nr, sn as rr, st as ir, tt as ar, v as U, vn as or, w as W, wn as G, wt as sr, x as cr, xn as lr, yn as ur, z as K, zn as dr } from "./shared.js";
-import { C as fr, S as q, _ as pr, a as mr, b as hr, d as gr, f as _r, g as ei, h as ti, m as ni, n as ri, o as ii, p as ai, r as oi, s as si, t as ci, u as li, v as ui, x as di, y as fi } from "./channels.js";
-import { i as pi, n as mi, o as hi, r as gi, s as _i, t as ea } from "./contacts.js";
-import { n as ta, t as na } from "./labels.js";
-import { D as ra, E as ia, O as aa, T as oa, _ as sa, a as ca, c as la, g as ua, i as da, k as fa, m as pa, n as ma, r as ha, s as ga, t as _a, v as eo, w as to, x as no, y as ro } from "./talk.js";
+import { $ as e, $n as t, $t as n, A as r, At as i, B as a, Bn as o, C as s, Cn as c, Ct as l, D as u, Dt as d, E as f, F as p, Fn as m, Ft as h, G as g, Gn as _, Gt as v, H as y, Hn as b, Ht as x, I as S, In as C, It as w, Jt as T, K as E, Kn as D, Kt as O, L as k, Lt as A, Mt as ee, N as te, Nn as ne, Nt as re, O as ie, On as ae, Ot as oe, P as se, Pn as ce, Pt as le, Q as ue, R as de, Rn as fe, Rt as pe, S as me, Sn as he, St as ge, Tn as j, Tt as _e, U as et, Un as M, Ut as N, V as tt, Vn as nt, Wn as P, Wt as rt, Xn as it, Xt as at, Y as ot, Yn as F, Yt as I, _ as st, _n as ct, _t as lt, a as ut, an as dt, b as ft, bn as pt, bt as mt, c as ht, cn as gt, d as _t, en, er as L, fn as tn, g as nn, gt as rn, h as an, hn as R, ht as on, in as z, j as sn, jt as cn, k as ln, kn as un, kt as B, l as dn, ln as fn, m as pn, mt as mn, o as hn, on as gn, ot as _n, pt as er, q as tr, qn as nr, qt as rr, s as ir, st as ar, tn as V, tr as or, tt as sr, v as H, w as U, wn as cr, wt as lr, x as ur, xn as dr, yn as fr, z as W, zn as G } from "./shared.js";
+import { C as pr, S as K, _ as mr, a as hr, b as gr, d as _r, f as ei, g as ti, h as ni, m as ri, n as ii, o as ai, p as oi, r as si, s as ci, t as li, u as ui, v as di, x as fi, y as pi } from "./channels.js";
+import { i as mi, n as hi, o as gi, r as _i, s as ea, t as ta } from "./contacts.js";
+import { n as na, t as ra } from "./labels.js";
+import { D as ia, E as aa, O as oa, T as sa, _ as ca, a as la, c as ua, g as da, i as fa, k as pa, m as ma, n as ha, r as ga, s as _a, t as eo, v as to, w as no, x as ro, y as io } from "./talk.js";
 // src/desk/i18n.ts
-var J = ue({
+var q = m({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -275,7 +275,7 @@ var J = ue({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => ie(() => import("./desk-de.js"), [], import.meta.url) }), io = {
+}, { de: () => ce(() => import("./desk-de.js"), [], import.meta.url) }), J = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -300,12 +300,12 @@ var J = ue({
 	"part",
 	"write",
 	"sendAndPark"
-], oo = new rr("localStorage", "holdfast.desk."), so = R(oo.get("keys") ?? {}), Y = (e) => so.value[e] ?? io[e];
+], oo = new gt("localStorage", "holdfast.desk."), so = _(oo.get("keys") ?? {}), Y = (e) => so.value[e] ?? J[e];
 function co(e, t) {
-	let n = Object.keys(io);
+	let n = Object.keys(J);
 	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
 	let { [e]: r, ...i } = so.value;
-	return so.value = t && t !== io[e] ? {
+	return so.value = t && t !== J[e] ? {
 		...i,
 		[e]: t
 	} : i, oo.set("keys", so.value), !0;
@@ -333,38 +333,38 @@ function fo(e) {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(io).find((e) => Y(e) === t);
+	let r = Object.keys(J).find((e) => Y(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
 function po({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return J("why.preferred");
-	let i = st(r);
+	if (e === 0) return q("why.preferred");
+	let i = at(r);
 	return [
-		t > 1 ? J("why.first", {
+		t > 1 ? q("why.first", {
 			count: t,
-			idle: G(n)
-		}) : J("why.only"),
-		i && J("why.skills", { skills: i }),
-		e > 1 && J("why.expanded", { tier: e })
+			idle: j(n)
+		}) : q("why.only"),
+		i && q("why.skills", { skills: i }),
+		e > 1 && q("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function mo({ mode: e, from: t, nick: n, session: r }, i) {
-	if (e) return J(`offer.${e}`, { name: t ? h(j(t)) : J("offer.colleague") });
-	let a = U(n, r);
-	return J(i, { name: i === "title.offer" ? a : h(a) });
+function X({ mode: e, from: t, nick: n, session: r }, i) {
+	if (e) return q(`offer.${e}`, { name: t ? C(A(t)) : q("offer.colleague") });
+	let a = H(n, r);
+	return q(i, { name: i === "title.offer" ? a : C(a) });
 }
-function ho({ offer: t, rings: n, onAccept: r, onDecline: i }) {
-	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m, channel: g } = t, _ = t.note || t.summary || t.first, v = Date.parse(d), b = Math.max(0, Math.ceil((v - C.value) / 1e3)), x = U(a, t.session), S = [o && E(o), y(s)].filter((e, t, n) => e && n.indexOf(e) === t), T = u.map(j).join(", "), D = w("span", {
+function mo({ offer: t, rings: n, onAccept: r, onDecline: i }) {
+	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m, channel: h } = t, g = t.note || t.summary || t.first, _ = Date.parse(d), v = Math.max(0, Math.ceil((_ - S.value) / 1e3)), y = H(a, t.session), b = [o && I(o), O(s)].filter((e, t, n) => e && n.indexOf(e) === t), x = u.map(A).join(", "), T = w("span", {
 		class: "left",
-		children: [b, w("span", {
+		children: [v, w("span", {
 			class: "unseen",
-			children: [" ", J("offer.left")]
+			children: [" ", q("offer.left")]
 		})]
-	}), O = w("div", {
+	}), E = w("div", {
 		class: "tide",
-		style: { "--t": (v - C.value) / Math.max(1, v - f) }
+		style: { "--t": (_ - S.value) / Math.max(1, _ - f) }
 	});
 	return n ? w("li", {
 		class: `offer rings ${p || m ? "explained" : ""}`,
@@ -376,60 +376,60 @@ function ho({ offer: t, rings: n, onAccept: r, onDecline: i }) {
 					class: "grow",
 					children: [w("b", {
 						dir: "auto",
-						children: x
+						children: y
 					}), w("p", {
 						class: "row small-text soft",
-						children: [g ? w(q, { channel: g }) : w(de, { size: "small" }), w("span", {
+						children: [h ? w(K, { channel: h }) : w(le, { size: "small" }), w("span", {
 							class: "cut",
-							children: S.join(", ")
+							children: b.join(", ")
 						})]
 					})]
-				}), D]
+				}), T]
 			}),
-			p && w("b", { children: mo(t, "title.offer") }),
-			_ && w("p", {
+			p && w("b", { children: X(t, "title.offer") }),
+			g && w("p", {
 				class: "first",
 				dir: "auto",
-				title: _,
-				children: _
+				title: g,
+				children: g
 			}),
 			l && w("p", {
 				class: "small-text",
-				children: J("offer.afterwards")
+				children: q("offer.afterwards")
 			}),
-			!l && !p && (c || T) && w("p", {
+			!l && !p && (c || x) && w("p", {
 				class: "small-text soft",
 				children: [
-					c && J("offer.waits", { time: G(A(c)) }),
+					c && q("offer.waits", { time: j(k(c)) }),
 					" ",
-					T && J("offer.before", { names: h(T) })
+					x && q("offer.before", { names: C(x) })
 				]
 			}),
 			m && !p && w("p", {
 				class: "small-text soft why-me",
 				children: [
-					w("b", { children: J("why.title") }),
+					w("b", { children: q("why.title") }),
 					" ",
 					po(m)
 				]
 			}),
 			w("div", {
 				class: "row",
-				children: [w(K, {
+				children: [w(W, {
 					primary: !0,
 					class: "grow",
 					onClick: r,
 					children: [
-						J("offer.accept"),
+						q("offer.accept"),
 						" ",
 						w("kbd", { children: Y("accept") })
 					]
-				}), w(K, {
+				}), w(W, {
 					onClick: i,
-					children: J("offer.decline")
+					children: q("offer.decline")
 				})]
 			}),
-			O
+			E
 		]
 	}) : w("li", {
 		class: "offer brief",
@@ -438,32 +438,32 @@ function ho({ offer: t, rings: n, onAccept: r, onDecline: i }) {
 			w("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [S.join(", "), _].filter(Boolean).join("\n"),
-				children: p ? `${J(`invite.${p}`)}: ${x}` : x
+				title: [b.join(", "), g].filter(Boolean).join("\n"),
+				children: p ? `${q(`invite.${p}`)}: ${y}` : y
 			}),
-			w(q, {
-				channel: g,
+			w(K, {
+				channel: h,
 				bare: !0
 			}),
-			D,
-			w(K, {
+			T,
+			w(W, {
 				small: !0,
-				"aria-label": J("offer.acceptWhom", { name: x }),
+				"aria-label": q("offer.acceptWhom", { name: y }),
 				onClick: r,
-				children: J("offer.accept")
+				children: q("offer.accept")
 			}),
-			w(K, {
+			w(W, {
 				bare: !0,
 				small: !0,
-				iconLabel: J("offer.declineWhom", { name: x }),
+				iconLabel: q("offer.declineWhom", { name: y }),
 				icon: e,
 				onClick: i
 			}),
-			O
+			E
 		]
 	});
 }
-function go(e, t, n) {
+function ho(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -494,7 +494,7 @@ function go(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var _o = {
+var go = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -525,13 +525,13 @@ var _o = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, es = (e) => e.overdue !== null && X(e);
-function ts(e, t, n) {
+}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, _o = (e) => e.overdue !== null && Z(e);
+function es(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				..._o,
+				...go,
 				service: e,
 				channel: n,
 				unit: o,
@@ -542,23 +542,23 @@ function ts(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return ss(e, t.party, n);
-		case "left": return cs(e, t, n);
+		case "joined": return os(e, t.party, n);
+		case "left": return ss(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: fs(e.here, t.party, { away: t.type === "away" })
+			here: ds(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return ls(e, t);
-		case "notice": return ds(e, t);
-		case "attachment_pending": return ls(e, {
+		case "message": return cs(e, t);
+		case "notice": return us(e, t);
+		case "attachment_pending": return cs(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return rs(e, t.of, t.text, t.seq);
-		case "message_deleted": return rs(e, t.of, "");
-		case "message_redacted": return t.field ? e : is(e, t);
+		case "message_edited": return ns(e, t.of, t.text, t.seq);
+		case "message_deleted": return ns(e, t.of, "");
+		case "message_redacted": return t.field ? e : rs(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -570,7 +570,7 @@ function ts(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: ps(e.data, t.set, t.removed)
+			data: fs(e.data, t.set, t.removed)
 		};
 		case "delivery_target_added": return t.kind === "email" ? {
 			...e,
@@ -595,7 +595,7 @@ function ts(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return as(e, t, n);
+		case "assigned": return is(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -617,9 +617,9 @@ function ts(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? ns(r, t.at) : r;
+			return t.agent === n ? ts(r, t.at) : r;
 		}
-		case "stopped": return ns(e, t.at);
+		case "stopped": return ts(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -630,17 +630,17 @@ function ts(e, t, n) {
 		case "unparked":
 		case "tags_changed":
 		case "follow_up_resolved":
-		case "reply_deadline_missed": return os(e, t, n);
+		case "reply_deadline_missed": return as(e, t, n);
 		default: return t.type, e;
 	}
 }
-var ns = (e, t) => e.phase === "done" ? e : {
+var ts = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, rs = (e, t, n, r) => e.last && e.last.seq === t ? {
+}, ns = (e, t, n, r) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
@@ -648,7 +648,7 @@ var ns = (e, t) => e.phase === "done" ? e : {
 		...r && { edit: r }
 	}
 } : e;
-function is(e, { of: t, ranges: n }) {
+function rs(e, { of: t, ranges: n }) {
 	let i = e.notes.map((e) => e.seq === t ? {
 		...e,
 		text: r(e.text, n)
@@ -662,7 +662,7 @@ function is(e, { of: t, ranges: n }) {
 		} : a
 	};
 }
-function as(e, t, n) {
+function is(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -672,10 +672,10 @@ function as(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function os(e, t, n) {
+function as(e, t, n) {
 	let r = {
 		...e,
-		...go(e, t, n)
+		...ho(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -684,9 +684,9 @@ function os(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? ns(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? ts(r, t.at) : r;
 }
-function ss(e, t, n) {
+function os(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -704,17 +704,17 @@ function ss(e, t, n) {
 		here: r
 	};
 }
-function cs(e, { party: t, reason: n, at: r }, i) {
+function ss(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? ns(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? ts(o, r) : o;
 }
-function ls(e, t) {
-	let n = us(e, t);
+function cs(e, t) {
+	let n = ls(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -732,7 +732,7 @@ function ls(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function us(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
+function ls(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) {
 	if (a !== void 0 && a !== "all") return e;
 	let s = e.here.get(n), c = {
 		...e,
@@ -753,37 +753,37 @@ function us(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o }) 
 		overdue: null
 	} : e;
 }
-function ds(e, t) {
+function us(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : rs(e, t.attachment, t.name);
-	if (t.kind === "file") return ls(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : ns(e, t.attachment, t.name);
+	if (t.kind === "file") return cs(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return ln(t) ? {
+	if (t.kind !== "nick") return sn(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = fs(e.here, n, { nick: r });
+	let { nick: r } = t, i = ds(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function fs(e, t, n) {
+function ds(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function ps(e, t = {}, n = []) {
+function fs(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -792,51 +792,51 @@ function ps(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var ms = R(document.hasFocus()), hs = () => {
-	ms.value = document.hasFocus();
+var ps = _(document.hasFocus()), ms = () => {
+	ps.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, hs);
-document.addEventListener("visibilitychange", hs);
+for (let e of ["focus", "blur"]) window.addEventListener(e, ms);
+document.addEventListener("visibilitychange", ms);
 // src/desk/alarm/bell.ts
-var gs = 3, _s = 120, ec = [[659, 0], [880, .16]], tc = R(!1), Z = null;
-function nc() {
-	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
-	let { state: e } = Z;
-	Z.resume().then(() => {
-		tc.value = !1;
-	}), tc.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+var hs = 3, gs = 120, _s = [[659, 0], [880, .16]], ec = _(!1), Q = null;
+function tc() {
+	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
+	let { state: e } = Q;
+	Q.resume().then(() => {
+		ec.value = !1;
+	}), ec.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function rc(e, t, n) {
-	if (!Z) return null;
-	let r = Z.createOscillator(), i = Z.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
+function nc(e, t, n) {
+	if (!Q) return null;
+	let r = Q.createOscillator(), i = Q.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
 }
-function ic(e, t) {
-	nc();
-	let n = Z?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), _s); i += gs) for (let [e, a] of ec) r.push(rc(n + i + a, e, t));
+function rc(e, t) {
+	tc();
+	let n = Q?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), gs); i += hs) for (let [e, a] of _s) r.push(nc(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function ac(e) {
-	nc(), rc(Z?.currentTime ?? 0, 587, e / 2);
+function ic(e) {
+	tc(), nc(Q?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var oc = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${g}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, sc = {
-	calm: oc("#0b5f74", "#fff"),
-	unread: oc("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: oc("#d23a2b", "#fff")
+var ac = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${h}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, oc = {
+	calm: ac("#0b5f74", "#fff"),
+	unread: ac("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: ac("#d23a2b", "#fff")
 };
-function cc(e, t) {
+function sc(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== sc[e] && (n.href = sc[e]);
+	n && n.href !== oc[e] && (n.href = oc[e]);
 }
 // src/desk/alarm/tabs.ts
-var lc = class {
+var cc = class {
 	constructor(e) {
-		this.isFirst = !navigator.locks, this.id = V(), this.looked = new Set(), this.ended = new AbortController();
+		this.isFirst = !navigator.locks, this.id = R(), this.looked = new Set(), this.ended = new AbortController();
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -858,36 +858,36 @@ var lc = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, uc = 1e4, dc = new rr("localStorage", "holdfast.desk."), fc = {
+}, lc = 1e4, uc = new gt("localStorage", "holdfast.desk."), dc = {
 	off: 0,
 	low: .06,
 	full: .25
-}, Q = R(dc.get("loudness") ?? "full");
-function pc() {
+}, $ = _(uc.get("loudness") ?? "full");
+function fc() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function mc(e) {
-	let t = new lc(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, nc, { signal: r.signal });
+function pc(e) {
+	let t = new cc(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, tc, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ic(r, fc[Q.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? hc(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? rc(r, dc[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? mc(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = I(() => {
+	}, a = P(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = x(() => [...e.conversations.value.values()].filter((t) => !ms.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = I(() => {
+	}), o = M(() => [...e.conversations.value.values()].filter((t) => !ps.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = P(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > uc && (c = Date.now(), ac(fc[Q.peek()])), s = n;
-	}), u = x(() => [...e.conversations.value.values()].filter(({ facts: e }) => es(e.value)).length), d = u.peek(), f = I(() => {
-		u.value > d && e.isSettled && t.isFirst && ac(fc[Q.peek()]), d = u.value;
-	}), p = I(() => {
+		n > s && e.isSettled && t.isFirst && Date.now() - c > lc && (c = Date.now(), ic(dc[$.peek()])), s = n;
+	}), u = M(() => [...e.conversations.value.values()].filter(({ facts: e }) => _o(e.value)).length), d = u.peek(), f = P(() => {
+		u.value > d && e.isSettled && t.isFirst && ic(dc[$.peek()]), d = u.value;
+	}), p = P(() => {
 		let [t] = e.offers.value;
-		if (t) return cc("rings", mo(t, "title.offer"));
+		if (t) return sc("rings", X(t, "title.offer"));
 		let n = o.value;
-		cc(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
+		sc(n ? "unread" : "calm", n ? q("title.unread", { count: n }) : q("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -900,10 +900,10 @@ function mc(e) {
 		r.abort(), t.stop();
 	};
 }
-function hc(e) {
+function mc(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = mo(e, "notify.offer");
+	let i = X(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -915,13 +915,13 @@ function hc(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var gc = [
+var hc = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function _c(e) {
+function gc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -929,46 +929,46 @@ function _c(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? J(t[e]) : e;
+	return Object.hasOwn(t, e) ? q(t[e]) : e;
 }
-var el = () => L.value?.reasons.length ? L.value.reasons : gc;
-function tl({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!i && n?.reason && !r ? `: ${_c(n.reason)}` : ""}`;
+var _c = () => x.value?.reasons.length ? x.value.reasons : hc;
+function el({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? q("own.ready") : q("own.notReady")}${!i && n?.reason && !r ? `: ${gc(n.reason)}` : ""}`;
 	return w("header", { children: [
 		w("span", {
 			class: "own",
-			children: [w(K, {
+			children: [w(W, {
 				id: "ready",
 				small: !0,
 				"aria-pressed": i,
-				title: J(i ? "own.rest" : "own.go"),
+				title: q(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					pc(), e.go(i ? "not_ready" : "ready");
+					fc(), e.go(i ? "not_ready" : "ready");
 				},
 				children: [w("span", { class: `dot ${i && a ? "on" : ""}` }), w("span", {
 					class: "cut",
-					children: a || !n ? w("b", { children: o }) : J("own.unsure", { state: o })
+					children: a || !n ? w("b", { children: o }) : q("own.unsure", { state: o })
 				})]
 			}), w(nn, {
-				label: J("own.menu"),
-				icon: ar,
-				children: [w(K, {
+				label: q("own.menu"),
+				icon: sr,
+				children: [w(W, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: J("own.ready")
-				}), el().map((t) => w(K, {
+					children: q("own.ready")
+				}), _c().map((t) => w(W, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						J("own.notReady"),
+						q("own.notReady"),
 						": ",
-						_c(t)
+						gc(t)
 					]
 				}, t))]
 			})]
 		}),
 		w("span", { class: "grow" }),
-		w(K, {
+		w(W, {
 			bare: !0,
 			small: !0,
 			class: "commands",
@@ -976,42 +976,42 @@ function tl({ desk: e, onCommands: t }) {
 			onClick: t,
 			children: [w("span", {
 				class: "unseen",
-				children: J("commands.title")
+				children: q("commands.title")
 			}), w("kbd", { children: Y("commands") })]
 		})
 	] });
 }
-function nl({ desk: e }) {
+function tl({ desk: e }) {
 	let { state: t, reason: n } = e.own.value ?? {};
 	return t !== "not_ready" || n !== "no_answer" ? null : w("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [w("p", { children: J("own.noAnswer") }), w(K, {
+		children: [w("p", { children: q("own.noAnswer") }), w(W, {
 			small: !0,
 			disabled: e.wanted.value !== null,
 			onClick: () => void e.go("ready"),
-			children: J("own.go")
+			children: q("own.go")
 		})]
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var rl = "agent ", il = "queue ", al = "step ";
-function ol(e) {
-	let { value: t } = L;
+var nl = "agent ", rl = "queue ", il = "step ";
+function al(e) {
+	let { value: t } = x;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: il + e,
-		label: y(e),
-		group: J("transfer.queue")
-	})), r = t.agents.filter(({ agent: e }) => e !== H.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
 		value: rl + e,
+		label: O(e),
+		group: q("transfer.queue")
+	})), r = t.agents.filter(({ agent: e }) => e !== z.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: nl + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(y).join(", ")].filter(Boolean).join(" · "),
-		group: J("transfer.colleague")
-	})), i = (tr(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: al + e,
+		hint: [t && t !== e && e, n.map(O).join(", ")].filter(Boolean).join(" · "),
+		group: q("transfer.colleague")
+	})), i = (T(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+		value: il + e,
 		label: t,
-		group: J("transfer.step")
+		group: q("transfer.step")
 	}));
 	return [
 		...n,
@@ -1019,23 +1019,23 @@ function ol(e) {
 		...r
 	];
 }
-var sl = "transfer";
-function cl({ one: e }) {
-	let t = P(""), n = P(""), r = e.draft("transfer"), i = P(!0), o = ol(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(al)), c = (a) => {
-		let s = new FormData(a), c = String(s.get("target") ?? "").trim(), l = ca(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+var ol = "transfer";
+function sl({ one: e }) {
+	let t = G(""), n = G(""), r = e.draft("transfer"), i = G(!0), o = al(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(il)), c = (a) => {
+		let s = new FormData(a), c = String(s.get("target") ?? "").trim(), l = la(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
 		if (o.length && !l) {
-			let e = o.map(({ label: e }) => h(e)).slice(0, 8);
-			n.value = J("transfer.unknown", {
-				name: h(c),
+			let e = o.map(({ label: e }) => C(e)).slice(0, 8);
+			n.value = q("transfer.unknown", {
+				name: C(c),
 				names: e.join(", ")
 			});
 			return;
 		}
 		let u = function(e, t) {
-			return e.startsWith(al) ? {
+			return e.startsWith(il) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(rl) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+			} : e.startsWith(nl) ? { agent: e.slice(6) } : { queue: e.slice(6) };
 		}(l?.value ?? `${s.get("kind")} ${c}`, i.value);
 		e.forget("transfer"), r.value.trim() && e.model.thread.post({
 			op: "note",
@@ -1046,9 +1046,9 @@ function cl({ one: e }) {
 		}), r.value = "", t.value = "", n.value = "", a.closest("[popover]")?.hidePopover();
 	};
 	return w(nn, {
-		id: sl,
-		label: J("transfer.go"),
-		icon: ce,
+		id: ol,
+		label: q("transfer.go"),
+		icon: oe,
 		worded: !0,
 		form: !0,
 		children: w("form", {
@@ -1057,20 +1057,20 @@ function cl({ one: e }) {
 				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				!L.value && w(a, {
-					label: J("transfer.kind"),
+				!x.value && w(a, {
+					label: q("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: J("transfer.queue")
+						label: q("transfer.queue")
 					}, {
 						value: "agent",
-						label: J("transfer.colleague")
+						label: q("transfer.colleague")
 					}]
 				}),
-				w(ha, {
+				w(ga, {
 					name: "target",
-					label: J(s ? "transfer.toOrStep" : L.value ? "transfer.to" : "transfer.name"),
+					label: q(s ? "transfer.toOrStep" : x.value ? "transfer.to" : "transfer.name"),
 					choices: o,
 					text: t.value,
 					onText: (e) => {
@@ -1078,44 +1078,44 @@ function cl({ one: e }) {
 					},
 					trouble: n.value
 				}),
-				ca(o, t.value)?.value.startsWith(al) && w("label", {
+				la(o, t.value)?.value.startsWith(il) && w("label", {
 					class: "row",
 					children: [w("input", {
 						type: "checkbox",
 						checked: i.value,
 						onChange: ({ currentTarget: e }) => i.value = e.checked
-					}), J("transfer.return")]
+					}), q("transfer.return")]
 				}),
 				w(a, {
-					label: J("transfer.note"),
+					label: q("transfer.note"),
 					name: "word",
 					lines: 2,
 					value: r.value,
 					onInput: ({ currentTarget: e }) => r.value = e.value
 				}),
-				w(K, {
+				w(W, {
 					type: "submit",
 					primary: !0,
-					children: J("transfer.go")
+					children: q("transfer.go")
 				})
 			]
 		})
 	});
 }
 // src/desk/side/Finish.tsx
-var ll = "finish";
-function ul({ one: e, hidden: t }) {
-	let { service: n, disposition: r } = e.facts.value, i = P(""), o = function(e) {
-		return (L.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var cl = "finish";
+function ll({ one: e, hidden: t }) {
+	let { service: n, disposition: r } = e.facts.value, i = G(""), o = function(e) {
+		return (x.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: k(e)
+			label: rr(e)
 		}));
 	}(n), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ca(o, n);
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = la(o, n);
 		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => h(e)).slice(0, 8);
-			i.value = J("finish.unknown", {
-				name: h(n),
+			let e = o.map(({ label: e }) => C(e)).slice(0, 8);
+			i.value = q("finish.unknown", {
+				name: C(n),
 				names: e.join(", ")
 			});
 			return;
@@ -1130,37 +1130,37 @@ function ul({ one: e, hidden: t }) {
 	};
 	return w("section", {
 		hidden: t,
-		children: [w("h2", { children: J("finish.title") }), w("form", {
-			id: ll,
+		children: [w("h2", { children: q("finish.title") }), w("form", {
+			id: cl,
 			class: "conclude",
 			onSubmit: (e) => {
 				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				w(ha, {
+				w(ga, {
 					name: "disposition",
-					label: J("finish.result"),
+					label: q("finish.result"),
 					choices: o,
 					text: s.value,
-					hint: r && k(r),
+					hint: r && rr(r),
 					onText: (e) => {
 						s.value = e, i.value = "";
 					},
 					trouble: i.value
 				}),
 				w(a, {
-					label: J("finish.note"),
+					label: q("finish.note"),
 					name: "note",
 					lines: 2,
 					value: c.value,
 					onInput: ({ currentTarget: e }) => c.value = e.value
 				}),
-				w(K, {
+				w(W, {
 					type: "submit",
-					icon: at,
+					icon: ot,
 					disabled: l,
 					children: [
-						l ? te("talk.sending") : J("finish.go"),
+						l ? ne("talk.sending") : q("finish.go"),
 						" ",
 						w("kbd", { children: Y("finish") })
 					]
@@ -1170,10 +1170,10 @@ function ul({ one: e, hidden: t }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function dl(e, { consult: t, mode: n, agent: r }) {
+function ul(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: J(`colleague.${e}Whom`, { name: j(r) }),
+		label: q(`colleague.${e}Whom`, { name: A(r) }),
 		run: t
 	});
 	return [
@@ -1192,7 +1192,7 @@ function dl(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function fl({ one: e, consult: t }) {
+function dl({ one: e, consult: t }) {
 	let n = [
 		"consult",
 		"transfer",
@@ -1201,50 +1201,50 @@ function fl({ one: e, consult: t }) {
 	return w("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": j(t.agent),
-		children: dl(e, t).map(({ name: e, label: t, run: r }) => w(K, {
+		"aria-label": A(t.agent),
+		children: ul(e, t).map(({ name: e, label: t, run: r }) => w(W, {
 			small: !0,
 			title: t,
 			disabled: n,
 			onClick: r,
-			children: J(`colleague.${e}`)
+			children: q(`colleague.${e}`)
 		}, e))
 	});
 }
-function pl({ one: e, consult: { consult: t, mode: n, target: r } }) {
-	let i = la(r);
+function fl({ one: e, consult: { consult: t, mode: n, target: r } }) {
+	let i = ua(r);
 	return w("li", { children: [
-		w(pe, { icon: M }),
+		w(de, { icon: ue }),
 		w("span", {
 			class: "grow cut",
 			children: i
 		}),
 		w("span", {
 			class: "small-text soft",
-			children: J(`people.invited.${n}`)
+			children: q(`people.invited.${n}`)
 		}),
-		X(e.facts.value) && w(K, {
+		Z(e.facts.value) && w(W, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("colleague.cancelWhom", { name: i }),
+			"aria-label": q("colleague.cancelWhom", { name: i }),
 			onClick: () => e.request({
 				op: "end_consult",
 				consult: t
 			}),
-			children: J("notes.later")
+			children: q("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var ml = 10;
-function hl(e) {
-	let t = L.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var pl = 10;
+function ml(e) {
+	let t = x.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function gl({ desk: e }) {
-	let n = hl(e);
-	return w(t, { children: [...new Set(n.map(({ queue: e }) => e ?? ""))].sort().map((t) => {
-		let r = n.filter((e) => e.queue === t), i = J("pull.title", { queue: y(t) });
+function hl({ desk: e }) {
+	let t = ml(e);
+	return w(L, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = q("pull.title", { queue: O(n) });
 		return w("section", {
 			"aria-label": i,
 			children: [w("h2", { children: [
@@ -1252,22 +1252,22 @@ function gl({ desk: e }) {
 				" ",
 				r.length,
 				" ",
-				r.length > 1 && w("span", { children: J("list.longest") })
-			] }), w("ul", { children: r.slice(0, ml).map((t) => w(_l, {
+				r.length > 1 && w("span", { children: q("list.longest") })
+			] }), w("ul", { children: r.slice(0, pl).map((t) => w(gl, {
 				desk: e,
 				row: t
 			}, t.session)) })]
-		}, t);
+		}, n);
 	}) });
 }
-function _l({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
-	let o = U(n, t);
+function gl({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
+	let o = H(n, t);
 	return w("li", {
 		class: "takeable",
 		children: [w("div", {
 			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				w(M, {}),
+				w(ue, {}),
 				w("span", {
 					class: "name",
 					children: [
@@ -1276,153 +1276,153 @@ function _l({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel
 							dir: "auto",
 							children: o
 						}),
-						w(q, {
+						w(K, {
 							channel: a,
 							bare: !0
 						}),
 						i && w("span", {
 							class: "overdue",
-							children: J("line.overdue")
+							children: q("line.overdue")
 						})
 					]
 				}),
 				w("span", {
 					class: "time",
-					children: G(A(r))
+					children: j(k(r))
 				})
 			]
-		}), w(K, {
+		}), w(W, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("pull.takeWhom", { name: o }),
+			"aria-label": q("pull.takeWhom", { name: o }),
 			disabled: e.pulling.value.has(t),
 			onClick: () => void e.pull(t),
-			children: J("pull.take")
+			children: q("pull.take")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var eu = ({ state: e }) => e === "signed_out";
-function tu(e, { unit: t, here: n }, r) {
+var _l = ({ state: e }) => e === "signed_out";
+function eu(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !eu(e)).map(nu),
+		...a.filter((e) => !_l(e)).map(tu),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
 				value: `queue ${e}`,
-				label: y(e),
-				hint: J("transfer.queue"),
+				label: O(e),
+				hint: q("transfer.queue"),
 				target: { queue: e },
-				status: J("invite.available", { count: n }),
+				status: q("invite.available", { count: n }),
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(eu).map(nu)
+		...a.filter(_l).map(tu)
 	];
 }
-function nu(e) {
+function tu(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [st(r), i.map(y).join(", ")].filter(Boolean).join(" · "),
+		hint: [at(r), i.map(O).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: ru(e),
-		disabled: eu(e)
+		status: nu(e),
+		disabled: _l(e)
 	};
 }
-function ru({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? J("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${J(e === "ready" ? "own.ready" : "own.notReady")} · ${J("invite.load", {
+function nu({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? q("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${q(e === "ready" ? "own.ready" : "own.notReady")} · ${q("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function iu(e) {
-	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : W(e);
+function ru(e) {
+	return e.code === "not_signed_in" ? q("invite.notSignedIn") : e.code === "at_capacity" ? q("invite.atCapacity") : U(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var au = ["consult", "conference"], ou = 50, su = 3e3;
-function cu({ one: e, onClose: t }) {
-	let n = P(""), r = P(""), i = P("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = he(iu);
-	N(() => {
-		tt();
-		let e = setInterval(tt, su);
+var iu = ["consult", "conference"], au = 50, ou = 3e3;
+function su({ one: e, onClose: n }) {
+	let r = G(""), i = G(""), o = G("consult"), s = e.draft("invite"), { busy: c, error: l, run: d } = me(ru);
+	t(() => {
+		rt();
+		let e = setInterval(rt, ou);
 		return () => clearInterval(e);
 	}, []);
-	let d = e.facts.value, f = da(tu(L.value, d, H.value?.agent ?? ""), n.value).slice(0, ou), m = f.filter(({ disabled: e }) => !e), g = m.find(({ value: e }) => e === r.value) ?? (n.value.trim() ? m[0] : void 0), _ = async ({ target: n }) => {
+	let p = e.facts.value, m = fa(eu(x.value, p, z.value?.agent ?? ""), r.value).slice(0, au), h = m.filter(({ disabled: e }) => !e), g = h.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? h[0] : void 0), _ = async ({ target: t }) => {
 		let r = {
-			id: V(),
-			...n,
-			mode: i.value,
-			...o.value.trim() ? { note: o.value.trim() } : {}
+			id: R(),
+			...t,
+			mode: o.value,
+			...s.value.trim() ? { note: s.value.trim() } : {}
 		};
-		await l(() => cn("POST /v1/sessions/{session}/consults", {
+		await d(() => dt("POST /v1/sessions/{session}/consults", {
 			path: { session: e.session },
 			body: r
-		})) && (o.value = "", t());
+		})) && (s.value = "", n());
 	};
-	return w(p, {
-		title: J("invite.long"),
-		action: J("invite.go"),
-		disabled: !g || s.value,
-		error: c.value,
+	return w(f, {
+		title: q("invite.long"),
+		action: q("invite.go"),
+		disabled: !g || c.value,
+		error: l.value,
 		onSubmit: () => g && void _(g),
-		onClose: t,
+		onClose: n,
 		children: [
 			w(a, {
-				label: J("invite.find"),
+				label: q("invite.find"),
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => n.value = e.value
+				onInput: ({ currentTarget: e }) => r.value = e.value
 			}),
 			w("fieldset", {
 				class: "options",
 				children: [w("legend", {
 					class: "unseen",
-					children: J("invite.whom")
+					children: q("invite.whom")
 				}), w("div", {
 					class: "scrolls",
-					children: [f.map((e) => w(u, {
+					children: [m.map((e) => w(u, {
 						name: "invitee",
 						value: e.value,
 						checked: e === g,
 						disabled: e.disabled,
 						detail: e.hint,
 						status: e.status,
-						onSelect: () => r.value = e.value,
+						onSelect: () => i.value = e.value,
 						children: e.label
-					}, e.value)), f.length === 0 && w("p", {
+					}, e.value)), m.length === 0 && w("p", {
 						class: "soft",
-						children: ur("choose.none")
+						children: pt("choose.none")
 					})]
 				})]
 			}),
 			w("fieldset", {
 				class: "options",
-				children: [w("legend", { children: J("invite.mode") }), au.map((t) => w(u, {
+				children: [w("legend", { children: q("invite.mode") }), iu.map((t) => w(u, {
 					name: "mode",
 					value: t,
-					checked: i.value === t,
-					detail: J(`invite.${t}Hint`, { name: h(e.name) }),
-					onSelect: () => i.value = t,
-					children: J(`invite.${t}`)
+					checked: o.value === t,
+					detail: q(`invite.${t}Hint`, { name: C(e.name) }),
+					onSelect: () => o.value = t,
+					children: q(`invite.${t}`)
 				}, t))]
 			}),
 			w(a, {
-				label: J("invite.note"),
+				label: q("invite.note"),
 				lines: 2,
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				value: s.value,
+				onInput: ({ currentTarget: e }) => s.value = e.value
 			})
 		]
 	});
 }
 // src/desk/parking/presets.ts
-var lu = 36e5, uu = 8, du = 720 * lu;
-function fu(e) {
-	let t = new Date(e + 2 * lu - 1).setMinutes(0, 0, 0), n = (t) => {
+var cu = 36e5, lu = 8, uu = 720 * cu;
+function du(e) {
+	let t = new Date(e + 2 * cu - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(uu, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(lu, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -1430,42 +1430,42 @@ function fu(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var pu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var fu = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function mu({ one: e }) {
+function pu({ one: e }) {
 	let t = e.isPending("park");
 	return w("section", {
 		class: "park",
-		"aria-label": J("park.go"),
+		"aria-label": q("park.go"),
 		children: [w("p", {
 			class: "small-text soft",
-			children: J("park.hint")
+			children: q("park.hint")
 		}), w("div", {
 			class: "row",
-			children: [fu(C.value).slice(0, 2).map((n, r) => w(K, {
+			children: [du(S.value).slice(0, 2).map((n, r) => w(W, {
 				small: !0,
 				class: "grow",
 				disabled: t,
-				"aria-label": J("park.until", { due: F(n, C.value) }),
+				"aria-label": q("park.until", { due: c(n, S.value) }),
 				onClick: () => e.park({ due: new Date(n).toISOString() }),
-				children: F(n, C.value)
-			}, r)), w(K, {
+				children: c(n, S.value)
+			}, r)), w(W, {
 				small: !0,
-				icon: er,
-				iconLabel: J("park.options"),
+				icon: tr,
+				iconLabel: q("park.options"),
 				onClick: () => e.dialog.value = "park"
 			})]
 		})]
 	});
 }
-function hu({ one: e, onClose: t }) {
-	let r = v(() => en.now(), []), i = (tr(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, o = P(pu(r + i)), s = e.draft("park"), c = n.value.map(({ workbin: e }) => ({
+function mu({ one: e, onClose: t }) {
+	let r = D(() => tn.now(), []), i = (T(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, o = G(fu(r + i)), s = e.draft("park"), l = en.value.map(({ workbin: e }) => ({
 		value: e,
-		label: fe(e)
+		label: n(e)
 	}));
-	return w(p, {
-		title: J("park.long"),
-		action: J("park.go"),
+	return w(f, {
+		title: q("park.long"),
+		action: q("park.go"),
 		onSubmit: (n) => {
 			let [r, i] = [String(n.get("workbin") ?? ""), s.value.trim()];
 			e.park({
@@ -1478,40 +1478,40 @@ function hu({ one: e, onClose: t }) {
 		onClose: t,
 		children: [
 			w(a, {
-				label: J("park.due"),
+				label: q("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: pu(r + 6e4),
-				max: pu(r + du),
+				min: fu(r + 6e4),
+				max: fu(r + uu),
 				value: o.value,
 				onInput: ({ currentTarget: e }) => o.value = e.value
 			}),
 			w("div", {
 				class: "row presets",
-				children: fu(r).map((e, t) => w(K, {
+				children: du(r).map((e, t) => w(W, {
 					small: !0,
-					onClick: () => o.value = pu(e),
-					children: F(e, r)
+					onClick: () => o.value = fu(e),
+					children: c(e, r)
 				}, t))
 			}),
-			c.length > 0 && w(a, {
-				label: J("park.workbin"),
+			l.length > 0 && w(a, {
+				label: q("park.workbin"),
 				name: "workbin",
-				choices: c
+				choices: l
 			}),
 			w(a, {
-				label: J("park.onDue"),
+				label: q("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: J("park.route")
+					label: q("park.route")
 				}, {
 					value: "close",
-					label: J("park.close")
+					label: q("park.close")
 				}]
 			}),
 			w(a, {
-				label: J("park.note"),
+				label: q("park.note"),
 				lines: 2,
 				value: s.value,
 				onInput: ({ currentTarget: e }) => s.value = e.value
@@ -1520,11 +1520,11 @@ function hu({ one: e, onClose: t }) {
 	});
 }
 // src/desk/parking/Thread.tsx
-var gu = 5;
-async function _u(e, t) {
+var hu = 5;
+async function gu(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < gu && (i === 0 || r); i += 1) {
-		let i = await z("GET /v1/threads/{thread}", {
+	for (let i = 0; i < hu && (i === 0 || r); i += 1) {
+		let i = await V("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1536,178 +1536,178 @@ async function _u(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function ed({ one: e, thread: t }) {
-	let { data: n } = s(() => _u(t, e.session), e.session);
+function _u({ one: e, thread: t }) {
+	let { data: n } = s(() => gu(t, e.session), e.session);
 	return n.value?.length ? w("nav", {
 		class: "thread row",
-		"aria-label": J("thread.title"),
+		"aria-label": q("thread.title"),
 		children: [w("span", {
 			class: "small-text soft",
-			children: J("thread.title")
-		}), n.value.map((t) => w(K, {
+			children: q("thread.title")
+		}), n.value.map((t) => w(W, {
 			bare: !0,
 			small: !0,
 			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 			onClick: () => e.past.value = t,
 			children: [
-				d(t.started),
+				ae(t.started),
 				" ",
-				se(t.started)
+				un(t.started)
 			]
 		}, t.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function td({ desk: e, one: t, name: n, onFinish: r }) {
+function ed({ desk: e, one: t, name: n, onFinish: r }) {
 	let { phase: i } = t.facts.value;
 	return i === "taking" ? w("p", {
 		class: "done",
-		children: J("done.taking", { name: h(n) })
+		children: q("done.taking", { name: C(n) })
 	}) : i === "wrap-up" ? w("div", {
 		class: "done row",
 		children: [w("span", {
 			class: "grow",
-			children: J("done.file")
-		}), w(K, {
+			children: q("done.file")
+		}), w(W, {
 			primary: !0,
 			class: "fold",
 			onClick: r,
-			children: J("finish.go")
+			children: q("finish.go")
 		})]
-	}) : w(nd, {
+	}) : w(td, {
 		desk: e,
 		one: t
 	});
 }
-function nd({ desk: e, one: { session: t, facts: n } }) {
-	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? J("done.as", { result: h(k(r)) }) : J("done.done"), c = T(null);
-	N(() => {
-		document.activeElement === document.body && c.current?.querySelector("button")?.focus();
+function td({ desk: e, one: { session: n, facts: r } }) {
+	let { disposition: i, parked: a, nick: o } = r.value, s = e.workbins.find(n)?.unread, l = i ? q("done.as", { result: C(rr(i)) }) : q("done.done"), u = F(null);
+	t(() => {
+		document.activeElement === document.body && u.current?.querySelector("button")?.focus();
 	}, []);
-	let l = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	let d = e.conversations.value.get(e.order.value.waiting[0] ?? "");
 	return w("div", {
-		ref: c,
+		ref: u,
 		class: "done row",
 		children: [
 			w("span", {
 				class: "grow",
-				children: i ? J("done.parked", { due: F(i.due) }) : o ? J("workbin.wrote", { name: h(U(a, t)) }) : s
+				children: a ? q("done.parked", { due: c(a.due) }) : s ? q("workbin.wrote", { name: C(H(o, n)) }) : l
 			}),
-			l && w(K, {
+			d && w(W, {
 				primary: !0,
-				onClick: () => e.choose(l.session),
-				children: J("done.next", { name: h(l.name) })
+				onClick: () => e.choose(d.session),
+				children: q("done.next", { name: C(d.name) })
 			}),
-			w(K, {
-				onClick: () => e.close(t),
-				children: J("done.close")
+			w(W, {
+				onClick: () => e.close(n),
+				children: q("done.close")
 			}),
-			(i || o) && w(K, {
-				disabled: e.pulling.value.has(t),
-				onClick: () => void e.pull(t),
-				children: J("workbin.resume")
+			(a || s) && w(W, {
+				disabled: e.pulling.value.has(n),
+				onClick: () => void e.pull(n),
+				children: q("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var rd = (e, t) => {
+var nd = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : ga(e, t);
-		case "concluded": return e.agent === H.value?.agent ? null : ga(e, t);
-		case "disposition": return ga({
+		case "joined": return e.party.role === "customer" ? null : _a(e, t);
+		case "concluded": return e.agent === z.value?.agent ? null : _a(e, t);
+		case "disposition": return _a({
 			...e,
-			code: k(e.code)
+			code: rr(e.code)
 		}, t);
-		default: return ga(e, t);
+		default: return _a(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function id({ one: e, isServing: t }) {
+function rd({ one: e, isServing: t }) {
 	return w(nn, {
-		label: J("more.title"),
-		icon: sn,
-		children: [t && w(K, {
+		label: q("more.title"),
+		icon: on,
+		children: [t && w(W, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: J("more.close")
-		}), w(K, {
+			children: q("more.close")
+		}), w(W, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: J(t ? "more.leave" : "more.leaveCoaching")
+			children: q(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function ad({ one: e, past: n }) {
-	return w(t, { children: [w("p", {
+function id({ one: e, past: t }) {
+	return w(L, { children: [w("p", {
 		class: "notice quiet",
 		children: [w("span", {
 			class: "grow",
-			children: J("past.title", {
-				service: E(n.service),
-				day: lr(n.started)
+			children: q("past.title", {
+				service: I(t.service),
+				day: he(t.started)
 			})
-		}), w(K, {
+		}), w(W, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: J("past.back")
+			children: q("past.back")
 		})]
-	}), w(od, {
-		session: n.session,
+	}), w(ad, {
+		session: t.session,
 		through: e.session
-	}, n.session)] });
+	}, t.session)] });
 }
-function od({ session: e, through: t }) {
-	let n = P(null), r = P("");
-	return N(() => (_a(e, t).then((e) => n.value = e, (e) => r.value = e instanceof gt ? W(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? w(ci, {
-		model: n.value,
-		describe: rd
+function ad({ session: e, through: n }) {
+	let r = G(null), i = G("");
+	return t(() => (eo(e, n).then((e) => r.value = e, (e) => i.value = e instanceof fn ? U(e.details) : String(e)), () => r.peek()?.dispose()), [e]), r.value ? w(li, {
+		model: r.value,
+		describe: nd
 	}) : w("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || J("past.loads")
+		children: i.value || q("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var sd = (e) => JSON.parse(e);
-function cd({ name: e }) {
+var od = (e) => JSON.parse(e);
+function sd({ name: e }) {
 	return w("p", {
 		class: "row grow",
-		children: [w(ir, {}), w("span", {
+		children: [w(ar, {}), w("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function ld({ file: t }) {
+function cd({ file: t }) {
 	return t.value ? w("div", {
 		class: "row attached",
-		children: [w(cd, { name: sd(t.value)[1] }), w(K, {
+		children: [w(sd, { name: od(t.value)[1] }), w(W, {
 			bare: !0,
 			small: !0,
-			iconLabel: J("responses.noFile"),
+			iconLabel: q("responses.noFile"),
 			icon: e,
 			onClick: () => t.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var ud = {
+var ld = {
 	choices: 5,
 	letters: 24
 };
-function dd(e, t) {
+function ud(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= ud.choices && n.every((e) => e.length <= ud.letters) ? "quick_replies" : "list",
+		type: n.length <= ld.choices && n.every((e) => e.length <= ld.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1715,17 +1715,17 @@ function dd(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function fd({ shown: t, lines: n, isOpen: r }) {
-	let i = dd(t.value, n.value);
+function dd({ shown: t, lines: n, isOpen: r }) {
+	let i = ud(t.value, n.value);
 	return !i && !r.value ? null : w("div", {
 		class: "beside",
-		children: [t.value && i ? w(ro, { content: i }) : w("textarea", {
+		children: [t.value && i ? w(io, { content: i }) : w("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": J("choices.lines"),
-			placeholder: J("choices.lines"),
+			"aria-label": q("choices.lines"),
+			placeholder: q("choices.lines"),
 			value: n.value,
 			ref: (e) => {
 				e && !n.peek() && e.focus();
@@ -1733,10 +1733,10 @@ function fd({ shown: t, lines: n, isOpen: r }) {
 			onInput: ({ currentTarget: e }) => {
 				n.value = e.value;
 			}
-		}), w(K, {
+		}), w(W, {
 			bare: !0,
 			small: !0,
-			iconLabel: J("choices.drop"),
+			iconLabel: q("choices.drop"),
 			icon: e,
 			onClick: () => {
 				t.value = "", n.value = "", r.value = !1;
@@ -1745,28 +1745,28 @@ function fd({ shown: t, lines: n, isOpen: r }) {
 	});
 }
 // src/desk/responses/Responses.tsx
-var pd = "responses";
-function md({ finder: e, customer: t, channel: n, onTake: r }) {
-	let i = T(null), a = e.found.value, o = e.at.value;
-	if (N(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
-	let s = a[o];
+var fd = "responses";
+function pd({ finder: e, customer: n, channel: r, onTake: i }) {
+	let a = F(null), o = e.found.value, s = e.at.value;
+	if (t(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [s]), !o) return null;
+	let c = o[s];
 	return w("div", {
 		class: "responses",
 		children: [w("div", {
-			id: pd,
-			ref: i,
+			id: fd,
+			ref: a,
 			role: "listbox",
-			"aria-label": J("responses.title"),
+			"aria-label": q("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => w("div", {
-				id: `${pd}-${n}`,
+			children: [o.map((t, n) => w("div", {
+				id: `${fd}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": n === o,
+				"aria-selected": n === s,
 				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
-				onClick: r,
+				onClick: i,
 				children: [w("b", {
 					class: "cut",
 					dir: "auto",
@@ -1776,41 +1776,41 @@ function md({ finder: e, customer: t, channel: n, onTake: r }) {
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && w("p", {
+			}, t.name)), !o.length && w("p", {
 				class: "soft",
-				children: J("responses.none")
+				children: q("responses.none")
 			})]
-		}), s && w(hd, {
-			one: s,
-			customer: t,
-			channel: n
+		}), c && w(md, {
+			one: c,
+			customer: n,
+			channel: r
 		})]
 	});
 }
-function hd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
-	let a = i?.capabilities && di(e, t, i.capabilities);
+function md({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+	let a = i?.capabilities && fi(e, t, i.capabilities);
 	return w("div", {
 		class: "preview",
 		children: [
 			w("p", {
 				class: "small-text soft",
-				children: J("responses.seen", { name: r })
+				children: q("responses.seen", { name: r })
 			}),
 			!a && w("div", {
 				class: "message mine last",
 				children: w("div", {
 					class: "what",
 					children: [
-						w(no, {
-							text: t ? aa(e, t) : e,
+						w(ro, {
+							text: t ? oa(e, t) : e,
 							markdown: !i
 						}),
-						t && w(ro, { content: t }),
-						n && w(cd, { name: n })
+						t && w(io, { content: t }),
+						n && w(sd, { name: n })
 					]
 				})
 			}),
-			i && w(fi, {
+			i && w(pi, {
 				channel: i,
 				text: e,
 				content: t,
@@ -1823,20 +1823,20 @@ function hd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) 
 					" ",
 					w("kbd", { children: "↓" }),
 					" ",
-					J("commands.choose"),
+					q("commands.choose"),
 					" ",
 					w("kbd", { children: "Enter" }),
 					" ",
-					J("responses.take")
+					q("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var gd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, _d = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ef = class {
+var hd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, gd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), _d = class {
 	constructor(e) {
-		this.found = R(null), this.at = R(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
+		this.found = _(null), this.at = _(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1849,7 +1849,7 @@ var gd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, _d = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await z("GET /v1/responses", { query: {
+		let { responses: t } = await V("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1857,99 +1857,99 @@ var gd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, _d = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function tf(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = v(() => new ef(e), [e]), o = i ? gd(t.value) : null;
-	return N(() => a.look(o), [a, o]), v(() => {
-		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(gd(t.peek()));
-			let i = await a.take();
-			i && (t.value = _d(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+function ef(e, { text: n, shown: r, file: i, isOn: a }) {
+	let o = D(() => new _d(e), [e]), s = a ? hd(n.value) : null;
+	return t(() => o.look(s), [o, s]), D(() => {
+		let e = !1, t = !1, s = async () => {
+			e = !0, o.look(hd(n.peek()));
+			let a = await o.take();
+			a && (n.value = gd(n.peek(), a.text), r.value = a.content ? JSON.stringify(a.content) : "", a.file && (i.value = JSON.stringify([a.name, a.file]))), a && t && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, t = !1;
 		};
 		return {
-			finder: a,
+			finder: o,
 			take: s,
-			onKey: (n) => {
-				let r = a.found.peek();
-				if (!i || gd(t.peek()) === null || r?.length === 0) return !1;
+			onKey: (r) => {
+				let i = o.found.peek();
+				if (!a || hd(n.peek()) === null || i?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
-				}[n.key];
-				if (c) a.move(c);
-				else if (ra(n)) e ? o = !0 : s();
+				}[r.key];
+				if (c) o.move(c);
+				else if (ia(r)) e ? t = !0 : s();
 				else return !1;
-				return n.preventDefault(), !0;
+				return r.preventDefault(), !0;
 			}
 		};
 	}, [
-		a,
-		t,
+		o,
 		n,
 		r,
-		i
+		i,
+		a
 	]);
 }
 // src/desk/sheet/Write.tsx
-function nf({ desk: n, one: r, name: i, channel: a }) {
-	let { audience: o } = r.facts.value, s = o !== "all", c = s ? "staff" : r.to.value, l = c === "staff", u = h(i), d = P(!1), f = r.draft(c), [p, m, g] = [
-		r.draft("content"),
-		r.draft("choices"),
-		r.draft("file")
-	], { finder: _, take: v, onKey: y } = tf(r.session, {
-		text: f,
-		shown: p,
-		file: g,
-		isOn: !l
-	}), b = _.found.value, x = r.draft("quote"), S = ii(a), C = l ? null : S, E = a?.templates.length && !l ? () => r.dialog.value = "template" : void 0, D = l ? void 0 : dd(p.value, m.value), O = r.canPark && !l && !C, k = T(!1), A = () => {
-		k.current = !0, document.querySelector("#write")?.form?.requestSubmit(), k.current = !1;
+function tf({ desk: t, one: n, name: r, channel: i }) {
+	let { audience: a } = n.facts.value, o = a !== "all", s = o ? "staff" : n.to.value, c = s === "staff", l = C(r), u = G(!1), d = n.draft(s), [f, p, m] = [
+		n.draft("content"),
+		n.draft("choices"),
+		n.draft("file")
+	], { finder: h, take: g, onKey: _ } = ef(n.session, {
+		text: d,
+		shown: f,
+		file: m,
+		isOn: !c
+	}), v = h.found.value, y = n.draft("quote"), b = ai(i), x = c ? null : b, S = i?.templates.length && !c ? () => n.dialog.value = "template" : void 0, T = c ? void 0 : ud(f.value, p.value), E = n.canPark && !c && !x, D = F(!1), O = () => {
+		D.current = !0, document.querySelector("#write")?.form?.requestSubmit(), D.current = !1;
 	};
-	return ot(() => {
-		s && (r.to.value = r.draft("staff").value ? "staff" : "all");
-	}, [s, f.value]), w("div", {
+	return it(() => {
+		o && (n.to.value = n.draft("staff").value ? "staff" : "all");
+	}, [o, d.value]), w("div", {
 		class: "writes",
 		children: [
-			C && w(pr, {
-				obstacle: C,
-				onTemplate: E
+			x && w(mr, {
+				obstacle: x,
+				onTemplate: S
 			}),
-			b && w(md, {
-				finder: _,
-				customer: u,
-				channel: a,
-				onTake: () => void v()
+			v && w(pd, {
+				finder: h,
+				customer: l,
+				channel: i,
+				onTake: () => void g()
 			}),
-			w(ia, {
+			w(aa, {
 				id: "write",
-				class: l ? "whispers" : "",
-				draft: f,
-				onKey: (e) => y(e) ? !0 : C && ra(e) ? (e.preventDefault(), !0) : !O || e.isComposing || fo(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), A(), !0),
-				list: b?.length ? {
-					id: pd,
-					row: `${pd}-${_.at.value}`
+				class: c ? "whispers" : "",
+				draft: d,
+				onKey: (e) => _(e) ? !0 : x && ia(e) ? (e.preventDefault(), !0) : !E || e.isComposing || fo(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), O(), !0),
+				list: v?.length ? {
+					id: fd,
+					row: `${fd}-${h.at.value}`
 				} : void 0,
-				disabled: C === "optedOut",
-				focus: n.wantsToWrite,
-				hint: l ? J("write.whisperHint", { name: u }) : te("write.hint"),
+				disabled: x === "optedOut",
+				focus: t.wantsToWrite,
+				hint: c ? q("write.whisperHint", { name: l }) : ne("write.hint"),
 				onSend: (e) => {
-					r.fresh.value = void 0;
-					let t = x.value && !l ? { reply_to: Number(x.value) } : {}, n = r.model.send(function(e, t) {
-						return !t || !["quick_replies", "list"].includes(t.type) || aa(e, t) !== e ? e : `${e}
-${fa(t.items.map(({ title: e = "" }) => e))}`;
-					}(e, D), {
-						audience: c,
+					n.fresh.value = void 0;
+					let t = y.value && !c ? { reply_to: Number(y.value) } : {}, r = n.model.send(function(e, t) {
+						return !t || !["quick_replies", "list"].includes(t.type) || oa(e, t) !== e ? e : `${e}
+${pa(t.items.map(({ title: e = "" }) => e))}`;
+					}(e, T), {
+						audience: s,
 						...t,
-						...D ? { content: D } : {}
+						...T ? { content: T } : {}
 					});
-					l || (g.value && r.model.files?.addFromResponse(...sd(g.value)), k.current && r.parkAfter(n), x.value = "", g.value = "", p.value = "", m.value = "", d.value = !1);
+					c || (m.value && n.model.files?.addFromResponse(...od(m.value)), D.current && n.parkAfter(r), y.value = "", m.value = "", f.value = "", p.value = "", u.value = !1);
 				},
 				onTyping: (e) => {
-					l || n.socket.send({
+					c || t.socket.send({
 						op: "typing",
-						session: r.session,
+						session: n.session,
 						on: e
 					});
 				},
-				before: w(t, { children: [w("div", {
+				before: w(L, { children: [w("div", {
 					class: "row",
 					children: [
 						w("fieldset", {
@@ -1957,131 +1957,131 @@ ${fa(t.items.map(({ title: e = "" }) => e))}`;
 							children: [
 								w("legend", {
 									class: "unseen",
-									children: J("write.to")
+									children: q("write.to")
 								}),
-								!s && w(rf, {
-									one: r,
+								!o && w(nf, {
+									one: n,
 									to: "all",
-									label: J("write.toCustomer", { name: u })
+									label: q("write.toCustomer", { name: l })
 								}),
-								w(rf, {
-									one: r,
+								w(nf, {
+									one: n,
 									to: "staff",
-									label: J("write.toColleagues"),
-									isOnly: s
+									label: q("write.toColleagues"),
+									isOnly: o
 								})
 							]
 						}),
 						w("span", { class: "grow" }),
-						l && w("span", {
+						c && w("span", {
 							class: "small-text soft cut",
-							children: J("write.unseen", { name: u })
+							children: q("write.unseen", { name: l })
 						})
 					]
-				}), x.value && !l && w("div", {
+				}), y.value && !c && w("div", {
 					class: "row quoting",
-					children: [w(oi, {
-						model: r.model,
-						seq: Number(x.value)
-					}), w(K, {
+					children: [w(si, {
+						model: n.model,
+						seq: Number(y.value)
+					}), w(W, {
 						bare: !0,
 						small: !0,
 						icon: e,
-						iconLabel: hr("quote.drop"),
-						onClick: () => x.value = ""
+						iconLabel: gr("quote.drop"),
+						onClick: () => y.value = ""
 					})]
 				})] }),
-				after: w(t, { children: [
-					!l && w(fd, {
-						shown: p,
-						lines: m,
-						isOpen: d
+				after: w(L, { children: [
+					!c && w(dd, {
+						shown: f,
+						lines: p,
+						isOpen: u
 					}),
-					!l && w(ld, { file: g }),
-					a && !l && !C && w(t, { children: [w(fi, {
-						channel: a,
-						text: f.value,
-						content: D,
-						hasFile: g.value !== ""
-					}), w(ui, {
-						channel: a,
-						text: f.value,
-						content: D
+					!c && w(cd, { file: m }),
+					i && !c && !x && w(L, { children: [w(pi, {
+						channel: i,
+						text: d.value,
+						content: T,
+						hasFile: m.value !== ""
+					}), w(di, {
+						channel: i,
+						text: d.value,
+						content: T
 					})] }),
 					w("div", {
 						class: "row",
 						children: [
-							!C && w(eo, {
-								model: r.model,
-								audience: c,
+							!x && w(to, {
+								model: n.model,
+								audience: s,
 								low: !0
 							}),
-							!l && C !== "optedOut" && w(t, { children: [w(K, {
+							!c && x !== "optedOut" && w(L, { children: [w(W, {
 								bare: !0,
 								small: !0,
 								icon: _e,
 								onClick: () => {
-									b || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									v || (d.value += d.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: J("responses.open")
-							}), w(K, {
+								children: q("responses.open")
+							}), w(W, {
 								bare: !0,
 								small: !0,
-								iconLabel: J("choices.open"),
-								icon: _n,
-								"aria-pressed": d.value,
-								onClick: () => d.value = !d.value
+								iconLabel: q("choices.open"),
+								icon: er,
+								"aria-pressed": u.value,
+								onClick: () => u.value = !u.value
 							})] }),
-							E && !C && w(K, {
+							S && !x && w(W, {
 								bare: !0,
 								small: !0,
-								icon: ir,
-								iconLabel: hr("template.title"),
-								onClick: E
+								icon: ar,
+								iconLabel: gr("template.title"),
+								onClick: S
 							}),
 							w("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !s && !O && !C && J(l ? "write.back" : "write.how", { key: Y("whisper") })
+								children: !o && !E && !x && q(c ? "write.back" : "write.how", { key: Y("whisper") })
 							}),
-							O && w(K, {
+							E && w(W, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
 								title: Y("sendAndPark"),
-								onClick: A,
+								onClick: O,
 								children: w("span", {
 									class: "cut",
-									children: J("park.send")
+									children: q("park.send")
 								})
 							}),
-							w(K, {
+							w(W, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: C !== null,
+								disabled: x !== null,
 								children: [
-									l ? J("write.whisper") : te("write.send"),
+									c ? q("write.whisper") : ne("write.send"),
 									" ",
-									w(sr, { mirror: !0 })
+									w(lr, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			a && r.dialog.value === "template" && w(ni, {
-				templates: a.templates,
-				onSend: (e) => r.model.thread.post({
+			i && n.dialog.value === "template" && w(ri, {
+				templates: i.templates,
+				onSend: (e) => n.model.thread.post({
 					op: "send",
 					...e
 				}),
-				onClose: () => r.dialog.value = null
+				onClose: () => n.dialog.value = null
 			})
 		]
 	});
 }
-function rf({ one: e, to: t, label: n, isOnly: r }) {
+function nf({ one: e, to: t, label: n, isOnly: r }) {
 	return w("label", { children: [
 		w("input", {
 			type: "radio",
@@ -2090,7 +2090,7 @@ function rf({ one: e, to: t, label: n, isOnly: r }) {
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && w(gn, { size: "small" }),
+		t === "staff" && w(_n, { size: "small" }),
 		w("span", {
 			class: "cut",
 			children: n
@@ -2098,7 +2098,7 @@ function rf({ one: e, to: t, label: n, isOnly: r }) {
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var af = {
+var rf = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2109,31 +2109,31 @@ var af = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, of = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? iu(e) : W(e);
-function sf(e) {
-	let t = af[e.frame.op];
-	return ri(e) ?? (t ? J(t) : e.frame.op);
+}, af = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ru(e) : U(e);
+function of(e) {
+	let t = rf[e.frame.op];
+	return ii(e) ?? (t ? q(t) : e.frame.op);
 }
-var cf = "conversation-tags";
-function lf({ desk: e, one: t, onList: n, onPerson: r }) {
-	let { model: a } = t, { service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d, data: f } = t.facts.value, p = si(a), m = c === "open" && d === "all", h = (e) => {
+var sf = "conversation-tags";
+function cf({ desk: e, one: t, onList: n, onPerson: r }) {
+	let { model: a } = t, { service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: d, data: f } = t.facts.value, p = ci(a), m = c === "open" && d === "all", h = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, { name: g } = t, _ = X(t.facts.value), v = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && E(o), s && y(s)].filter((e, t, n) => e && n.indexOf(e) === t);
+	}, { name: g } = t, _ = Z(t.facts.value), v = () => t.dialog.value = null, y = e.order.value.waiting.length, b = [o && I(o), s && O(s)].filter((e, t, n) => e && n.indexOf(e) === t);
 	return w("section", {
 		class: "sheet",
-		"aria-label": J("sheet.title", { name: g }),
+		"aria-label": q("sheet.title", { name: g }),
 		children: [
 			w("header", { children: [
-				n && w(K, {
+				n && w(W, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": J("sheet.back", { count: b }),
+					"aria-label": q("sheet.back", { count: y }),
 					onClick: n,
 					children: [
 						w(ge, { class: "back-arrow" }),
 						" ",
-						b || ""
+						y || ""
 					]
 				}),
 				w("h2", {
@@ -2141,186 +2141,186 @@ function lf({ desk: e, one: t, onList: n, onPerson: r }) {
 					dir: "auto",
 					children: g
 				}),
-				w(q, { channel: t.facts.value.channel }),
+				w(K, { channel: t.facts.value.channel }),
 				pn(f) && w("span", {
 					class: "left-message",
-					children: J("sheet.leftMessage")
+					children: q("sheet.leftMessage")
 				}),
 				w("span", {
 					class: "soft cut grow",
-					children: x.join(", ")
+					children: b.join(", ")
 				}),
-				_ && S() && w(K, {
+				_ && N() && w(W, {
 					bare: !0,
 					small: !0,
-					icon: nt,
-					title: J("invite.long"),
+					icon: tt,
+					title: q("invite.long"),
 					onClick: () => t.dialog.value = "invite",
 					children: w("span", {
 						class: "word extra",
-						children: J("invite.go")
+						children: q("invite.go")
 					})
 				}),
-				_ && w(cl, { one: t }),
-				t.canPark && w(K, {
+				_ && w(sl, { one: t }),
+				t.canPark && w(W, {
 					bare: !0,
 					small: !0,
 					icon: B,
-					title: J("park.long"),
+					title: q("park.long"),
 					onClick: () => t.dialog.value = "park",
 					children: w("span", {
 						class: "word extra",
-						children: J("park.go")
+						children: q("park.go")
 					})
 				}),
-				c === "open" && l && w(K, {
+				c === "open" && l && w(W, {
 					small: !0,
 					onClick: () => t.leave(),
-					children: J(`colleague.leave.${l}`)
+					children: q(`colleague.leave.${l}`)
 				}),
-				c === "open" && !l && w(id, {
+				c === "open" && !l && w(rd, {
 					one: t,
 					isServing: _
 				}),
-				w(K, {
+				w(W, {
 					small: !0,
 					class: "fold",
 					icon: i,
 					onClick: r,
-					children: J("person.title")
+					children: q("person.title")
 				})
 			] }),
-			w(uf, { one: t }),
-			u && w(ed, {
+			w(lf, { one: t }),
+			u && w(_u, {
 				one: t,
 				thread: u
 			}),
-			t.past.value ? w(ad, {
+			t.past.value ? w(id, {
 				one: t,
 				past: t.past.value
-			}) : w(ci, {
+			}) : w(li, {
 				model: a,
-				describe: rd,
+				describe: nd,
 				canWrite: m,
 				onQuote: m && p?.capabilities?.quotes ? h : void 0,
 				unread: t.fresh.value,
 				children: [
-					w(pa, { model: a }),
-					w(ua, {
+					w(ma, { model: a }),
+					w(da, {
 						model: a,
-						explain: of,
-						describeWrite: sf,
+						explain: af,
+						describeWrite: of,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => w(ff, {
+						actions: (e) => w(df, {
 							one: t,
 							entry: e
 						})
 					}),
-					w(sa, { model: a })
+					w(ca, { model: a })
 				]
 			}),
-			w(pf, { one: t }),
-			c === "open" ? w(nf, {
+			w(ff, { one: t }),
+			c === "open" ? w(tf, {
 				desk: e,
 				one: t,
 				name: g,
 				channel: p
-			}) : w(td, {
+			}) : w(ed, {
 				desk: e,
 				one: t,
 				name: g,
 				onFinish: r
 			}),
-			_ && t.dialog.value === "invite" && w(cu, {
+			_ && t.dialog.value === "invite" && w(su, {
 				one: t,
 				onClose: v
 			}),
-			_ && t.dialog.value === "park" && w(hu, {
+			_ && t.dialog.value === "park" && w(mu, {
 				one: t,
 				onClose: v
 			})
 		]
 	});
 }
-function uf({ one: e }) {
+function lf({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return w(ma, {
-		id: cf,
-		label: J("tags.title"),
-		addLabel: J("tags.add"),
+	return w(ha, {
+		id: sf,
+		label: q("tags.title"),
+		addLabel: q("tags.add"),
 		tags: t,
-		available: me(n),
+		available: pe(n),
 		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var df = [
+var uf = [
 	410,
 	413,
 	422
 ];
-function ff({ one: e, entry: t }) {
+function df({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !df.includes(a?.status ?? 0) ? w(K, {
+	return i.op === "send" ? n === "refused" && !uf.includes(a?.status ?? 0) ? w(W, {
 		small: !0,
 		onClick: () => e.model.resend(t),
-		children: J("pending.again")
-	}) : n !== "sending" || r ? null : w(K, {
+		children: q("pending.again")
+	}) : n !== "sending" || r ? null : w(W, {
 		bare: !0,
 		small: !0,
 		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: J("pending.back")
+		children: q("pending.back")
 	}) : null;
 }
-function pf({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: i, email: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - C.value) / 1e3) : 0;
-	return le.value ? n === "open" ? es(e.facts.value) ? w("p", {
+function ff({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: i, email: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - S.value) / 1e3) : 0;
+	return se.value ? n === "open" ? _o(e.facts.value) ? w("p", {
 		class: "notice overdue",
-		children: [w(ae, {}), J("sheet.overdue", { name: h(e.name) })]
+		children: [w(re, {}), q("sheet.overdue", { name: C(e.name) })]
 	}) : t ? w("p", {
 		class: "notice",
-		children: J("sheet.closes", { time: G(o) })
+		children: q("sheet.closes", { time: j(o) })
 	}) : r.get(i)?.away ? w("p", {
 		class: "notice quiet",
-		children: [w(a ? mn : gn, {}), J(a ? "sheet.awayEmail" : "sheet.away", {
-			name: h(e.name),
-			email: h(a?.address ?? "")
+		children: [w(a ? mn : _n, {}), q(a ? "sheet.awayEmail" : "sheet.away", {
+			name: C(e.name),
+			email: C(a?.address ?? "")
 		})]
 	}) : null : null : w("p", {
 		class: "notice",
 		role: "status",
-		children: [w(an, {}), w("span", { children: [
-			w("b", { children: J("lost.since", { time: pt(re.value) }) }),
+		children: [w(rn, {}), w("span", { children: [
+			w("b", { children: q("lost.since", { time: dr(te.value) }) }),
 			" ",
-			J("lost.writeOn")
+			q("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function mf(e) {
-	let { value: t } = e.facts, n = X(t) && S(), r = (t.phase === "open" || t.phase === "wrap-up") && me(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function pf(e) {
+	let { value: t } = e.facts, n = Z(t) && N(), r = (t.phase === "open" || t.phase === "wrap-up") && pe(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: J("invite.long"),
-			icon: nt,
+			label: q("invite.long"),
+			icon: tt,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: J("park.long"),
+			label: q("park.long"),
 			icon: B,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: J("tags.add"),
-			icon: f,
+			label: q("tags.add"),
+			icon: d,
 			key: "tag",
-			run: () => ct("conversation-tags")
+			run: () => st("conversation-tags")
 		},
-		...i.flatMap((t) => dl(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => ul(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
 			icon: lt
@@ -2330,154 +2330,154 @@ function mf(e) {
 		group: "here"
 	}));
 }
-function hf(e) {
+function mf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: J(t, { name: U(i, r) }),
+		label: q(t, { name: H(i, r) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", B)), ...hl(e).map(n("pull.takeWhom", M))];
+	return [...t.map(n("workbin.resumeWhom", B)), ...ml(e).map(n("pull.takeWhom", ue))];
 }
 // src/desk/commands/commands.ts
-var gf = () => document.getElementById("write")?.focus();
-function _f(e, t) {
+var hf = () => document.getElementById("write")?.focus();
+function gf(e, t) {
 	return [
+		..._f(e, t),
 		...ep(e, t),
-		...tp(e, t),
-		...np(e),
+		...tp(e),
 		...function(e) {
 			let t = {
 				name: "",
 				identifiers: []
 			};
-			return !S() || _r(L.value?.channels, t).length === 0 ? [] : [{
+			return !N() || ei(x.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: hr("new.title"),
-				icon: D,
+				label: gr("new.title"),
+				icon: E,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...hf(e)
+		...mf(e)
 	];
 }
-function ep(t, n) {
+function _f(t, n) {
 	let { value: r } = t.current;
 	if (!r) return [];
-	let { phase: a } = r.facts.value, o = X(r.facts.value);
+	let { phase: a } = r.facts.value, o = Z(r.facts.value);
 	return [
 		o && {
 			group: "here",
-			label: J("transfer.long"),
-			icon: ce,
+			label: q("transfer.long"),
+			icon: oe,
 			key: "transfer",
-			run: () => ct("transfer")
+			run: () => st("transfer")
 		},
 		o && {
 			group: "here",
-			label: J("write.toColleagues"),
-			icon: gn,
+			label: q("write.toColleagues"),
+			icon: _n,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), gf();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), hf();
 			}(t)
 		},
 		(o || a === "wrap-up") && {
 			group: "here",
-			label: J("finish.long"),
-			icon: at,
+			label: q("finish.long"),
+			icon: ot,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${ll} [name="disposition"]`), n = document.getElementById(ll)?.contains(document.activeElement);
-				n ? document.querySelector(`#${ll}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${cl} [name="disposition"]`), n = document.getElementById(cl)?.contains(document.activeElement);
+				n ? document.querySelector(`#${cl}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(n)
 		},
-		...mf(r),
+		...pf(r),
 		o && {
 			group: "here",
-			label: J("more.close"),
+			label: q("more.close"),
 			icon: e,
 			run: () => r.model.thread.post({ op: "close" })
 		},
 		a === "open" && {
 			group: "here",
-			label: J(o ? "more.leave" : "more.leaveCoaching"),
-			icon: b,
+			label: q(o ? "more.leave" : "more.leaveCoaching"),
+			icon: y,
 			run: () => r.leave()
 		},
 		{
 			group: "here",
-			label: J("person.long"),
+			label: q("person.long"),
 			icon: i,
 			key: "person",
 			run: () => n.showPerson()
 		},
 		a === "done" && {
 			group: "here",
-			label: J("done.close"),
+			label: q("done.close"),
 			icon: e,
 			run: () => t.close(r.session)
 		}
 	].filter((e) => e !== !1);
 }
-function tp(t, n) {
-	let [r] = t.offers.value, i = r ? U(r.nick, r.session) : "";
+function ep(t, n) {
+	let [r] = t.offers.value, i = r ? H(r.nick, r.session) : "";
 	return [
 		r !== void 0 && {
 			group: "self",
-			label: J("offer.acceptWhom", { name: i }),
-			icon: at,
+			label: q("offer.acceptWhom", { name: i }),
+			icon: ot,
 			key: "accept",
 			run: () => t.accept(r)
 		},
 		r !== void 0 && {
 			group: "self",
-			label: J("offer.declineWhom", { name: i }),
+			label: q("offer.declineWhom", { name: i }),
 			icon: e,
 			key: "decline",
 			run: () => t.decline(r)
 		},
 		{
 			group: "self",
-			label: J("own.toggle"),
-			icon: M,
+			label: q("own.toggle"),
+			icon: ue,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(t)
 		},
-		...el().map((e) => ({
+		..._c().map((e) => ({
 			group: "self",
-			label: `${J("own.notReady")}: ${_c(e)}`,
-			icon: M,
+			label: `${q("own.notReady")}: ${gc(e)}`,
+			icon: ue,
 			run: () => void t.go("not_ready", e)
 		})),
-		...Object.keys(fc).filter((e) => e !== Q.value).map((e) => ({
+		...Object.keys(dc).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
-			label: J(`sound.${e}`),
+			label: q(`sound.${e}`),
 			icon: et,
 			run: () => function(e) {
-				Q.value = e, dc.set("loudness", e), ac(fc[e]);
+				$.value = e, uc.set("loudness", e), ic(dc[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: J("keys.title"),
-			icon: _n,
+			label: q("keys.title"),
+			icon: er,
 			key: "keys",
 			run: n.showKeys
 		},
 		{
 			group: "self",
-			label: J("own.signOut"),
-			icon: sr,
-			run: () => void dt()
+			label: q("own.signOut"),
+			icon: lr,
+			run: () => void gn()
 		}
 	].filter((e) => e !== !1);
 }
-function np(e) {
+function tp(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2486,43 +2486,43 @@ function np(e) {
 		return {
 			group: "others",
 			label: `${t.name}${r}`,
-			icon: de,
+			icon: le,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: J("keys.next"),
-			icon: ar,
+			label: q("keys.next"),
+			icon: sr,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: J("keys.previous"),
-			icon: un,
+			label: q("keys.previous"),
+			icon: cn,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function rp({ name: e, nth: t }, n, r) {
+function np({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: gf,
-		part: ip
+		write: hf,
+		part: rp
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = _f(n, r).find(({ key: t }) => t === e);
+	let a = gf(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function ip() {
+function rp() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2532,7 +2532,7 @@ function ip() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var ap = {
+var ip = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -2552,11 +2552,11 @@ var ap = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function op(e) {
-	return e === "park" || e === "sendAndPark" ? L.value?.services.some(it) ?? !1 : e === "tag" ? me().length > 0 : e !== "invite" || S();
+function ap(e) {
+	return e === "park" || e === "sendAndPark" ? x.value?.services.some(v) ?? !1 : e === "tag" ? pe().length > 0 : e !== "invite" || N();
 }
-function sp({ onClose: e }) {
-	let t = P(null), n = P(""), r = (e, r) => {
+function op({ onClose: e }) {
+	let t = G(null), n = G(""), r = (e, r) => {
 		if (t.value !== r || [
 			"Control",
 			"Alt",
@@ -2566,24 +2566,24 @@ function sp({ onClose: e }) {
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
 		let i = e.key === "Escape" ? null : uo(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && co(r, i) ? "" : J(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		n.value = a && co(r, i) ? "" : q(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return w(oe, {
-		label: J("keys.title"),
+	return w(ie, {
+		label: q("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			w("h2", { children: J("keys.title") }),
-			w("dl", { children: Object.keys(io).filter(op).map((e) => w("div", { children: [w("dt", { children: J(ap[e]) }), w("dd", { children: ao.includes(e) ? w("kbd", { children: Y(e) }) : w("button", {
+			w("h2", { children: q("keys.title") }),
+			w("dl", { children: Object.keys(J).filter(ap).map((e) => w("div", { children: [w("dt", { children: q(ip[e]) }), w("dd", { children: ao.includes(e) ? w("kbd", { children: Y(e) }) : w("button", {
 				type: "button",
-				"aria-label": J("keys.change", {
-					command: J(ap[e]),
+				"aria-label": q("keys.change", {
+					command: q(ip[e]),
 					key: Y(e)
 				}),
 				onClick: () => t.value = e,
 				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: w("kbd", { children: t.value === e ? J("keys.press") : Y(e) })
+				children: w("kbd", { children: t.value === e ? q("keys.press") : Y(e) })
 			}) })] }, e)) }),
 			w("p", {
 				class: "trouble",
@@ -2594,49 +2594,49 @@ function sp({ onClose: e }) {
 				class: "row",
 				children: [w("span", {
 					class: "grow small-text soft",
-					children: J("keys.how")
-				}), w(K, {
+					children: q("keys.how")
+				}), w(W, {
 					onClick: e,
-					children: J("keys.close")
+					children: q("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var cp = [
+var sp = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], lp = {
+], cp = {
 	all: 8,
 	found: 12
 };
-function up(e, t) {
+function lp(e, t) {
 	let n = _t(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
 		let t = _t(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function dp({ all: e, customer: t, onContact: n, onClose: r }) {
-	let i = P(""), a = P(0), o = T(null), { contacts: s } = _i(S() ? i.value : ""), c = s.map((e) => ({
+function up({ all: e, customer: n, onContact: r, onClose: i }) {
+	let a = G(""), o = G(0), s = F(null), { contacts: c } = ea(N() ? a.value : ""), u = c.map((e) => ({
 		group: "contacts",
-		label: ta(e),
-		detail: na(e),
+		label: na(e),
+		detail: ra(e),
 		icon: lt,
-		run: () => n(e)
-	})), u = [...up(e, i.value), ...c], d = J(S() ? "commands.findContacts" : "commands.find"), f = cp.map((e) => ({
+		run: () => r(e)
+	})), d = [...lp(e, a.value), ...u], f = q(N() ? "commands.findContacts" : "commands.find"), p = sp.map((e) => ({
 		group: e,
-		rows: u.filter((t) => t.group === e).slice(0, i.value ? lp.found : lp.all)
-	})).filter(({ rows: e }) => e.length), p = f.flatMap((e) => e.rows), m = (e) => {
-		e && (r(), setTimeout(e.run));
+		rows: d.filter((t) => t.group === e).slice(0, a.value ? cp.found : cp.all)
+	})).filter(({ rows: e }) => e.length), m = p.flatMap((e) => e.rows), h = (e) => {
+		e && (i(), setTimeout(e.run));
 	};
-	return N(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), w(oe, {
-		label: J("commands.title"),
+	return t(() => s.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o.value]), w(ie, {
+		label: q("commands.title"),
 		class: "palette",
-		onClose: r,
+		onClose: i,
 		children: [
 			w("div", {
 				class: "ask",
@@ -2647,19 +2647,19 @@ function dp({ all: e, customer: t, onContact: n, onClose: r }) {
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": p.length ? `command-${a.value}` : void 0,
-						"aria-label": d,
-						placeholder: d,
+						"aria-activedescendant": m.length ? `command-${o.value}` : void 0,
+						"aria-label": f,
+						placeholder: f,
 						onInput: ({ currentTarget: e }) => {
-							i.value = e.value, a.value = 0;
+							a.value = e.value, o.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) a.value = (a.value + t + p.length) % Math.max(1, p.length);
-							else if (e.key === "Enter" && !e.isComposing) m(p[a.value]);
+							if (t) o.value = (o.value + t + m.length) % Math.max(1, m.length);
+							else if (e.key === "Enter" && !e.isComposing) h(m[o.value]);
 							else return;
 							e.preventDefault();
 						}
@@ -2669,27 +2669,27 @@ function dp({ all: e, customer: t, onContact: n, onClose: r }) {
 			}),
 			w("div", {
 				id: "commands",
-				ref: o,
+				ref: s,
 				role: "listbox",
-				"aria-label": J("commands.title"),
+				"aria-label": q("commands.title"),
 				class: "found",
-				children: [f.map(({ group: e, rows: n }) => w("div", {
+				children: [p.map(({ group: e, rows: t }) => w("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
 					children: [w("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? J("commands.here", { name: t }) : J(`commands.${e}`)
-					}), n.map((e) => {
-						let t = p.indexOf(e), { icon: n, key: r, label: i, detail: o } = e;
+						children: e === "here" ? q("commands.here", { name: n }) : q(`commands.${e}`)
+					}), t.map((e) => {
+						let t = m.indexOf(e), { icon: n, key: r, label: i, detail: a } = e;
 						return w("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === a.value,
-							onPointerMove: () => a.value = t,
-							onClick: () => m(e),
+							"aria-selected": t === o.value,
+							onPointerMove: () => o.value = t,
+							onClick: () => h(e),
 							children: [
 								w(n, {}),
 								w("span", {
@@ -2698,9 +2698,9 @@ function dp({ all: e, customer: t, onContact: n, onClose: r }) {
 									children: [
 										i,
 										" ",
-										o && w("span", {
+										a && w("span", {
 											class: "soft small-text",
-											children: o
+											children: a
 										})
 									]
 								}),
@@ -2708,9 +2708,9 @@ function dp({ all: e, customer: t, onContact: n, onClose: r }) {
 							]
 						}, t);
 					})]
-				}, e)), p.length === 0 && w("p", {
+				}, e)), m.length === 0 && w("p", {
 					class: "group",
-					children: J("commands.none")
+					children: q("commands.none")
 				})]
 			}),
 			w("p", {
@@ -2720,47 +2720,47 @@ function dp({ all: e, customer: t, onContact: n, onClose: r }) {
 					" ",
 					w("kbd", { children: "↓" }),
 					" ",
-					J("commands.choose")
+					q("commands.choose")
 				] }), w("span", { children: [
 					w("kbd", { children: "Enter" }),
 					" ",
-					J("commands.do")
+					q("commands.do")
 				] })]
 			})
 		]
 	});
 }
 // src/desk/sheet/NewMessage.tsx
-function fp({ desk: e }) {
+function dp({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? w(gr, {
+	return t ? w(_r, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function pp({ desk: t }) {
+function fp({ desk: t }) {
 	return t.trouble.value ? w("p", {
 		class: "toast",
 		role: "alert",
-		children: [t.trouble.value, w(K, {
+		children: [t.trouble.value, w(W, {
 			bare: !0,
 			small: !0,
 			icon: e,
-			iconLabel: J("trouble.close"),
+			iconLabel: q("trouble.close"),
 			onClick: () => t.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/side/Person.tsx
-function mp({ one: e }) {
+function pp({ one: e }) {
 	let { nick: t, contact: n, data: r } = e.facts.value, { name: i } = e, a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
 	return w("section", {
 		class: "contact-section",
 		children: [w("div", {
 			class: "row who",
-			children: [w(pe, {
+			children: [w(de, {
 				name: i,
 				class: "big"
 			}), w("div", {
@@ -2768,114 +2768,114 @@ function mp({ one: e }) {
 				children: [w("h2", {
 					dir: "auto",
 					children: i
-				}), w(hp, { facts: e.facts.value })]
+				}), w(mp, { facts: e.facts.value })]
 			})]
 		}), w("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => w(gi, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => w(_i, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function hp({ facts: { identity: e, link: t } }) {
+function mp({ facts: { identity: e, link: t } }) {
 	let n = e !== "" || t?.verified;
 	return w("p", {
 		class: "small-text soft row",
-		children: [n ? w(ne, {
+		children: [n ? w(ee, {
 			size: "small",
 			class: "proved"
 		}) : w(i, { size: "small" }), w("span", {
 			class: "cut",
-			children: e ? J("person.proved", { identity: h(e) }) : J(n ? "person.verified" : "person.said")
+			children: e ? q("person.proved", { identity: C(e) }) : q(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function gp({ desk: e, one: n }) {
-	let { link: r, nick: i, unit: a, contact: o, data: c, phase: l, channel: u, invitedAs: f, isClosed: p } = n.facts.value, { session: m } = n, h = hi(r?.contact_id ?? m, m, r?.seq), g = r?.previous, { value: _ } = h.profile.data, v = u !== "" && !_ && !!h.profile.problem.value, { data: y } = s(async () => v ? mr(m) : null, `${m} ${v}`), b = y.value?.address, x = b ? [{
+function hp({ desk: e, one: t }) {
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: c, channel: l, invitedAs: u, isClosed: d } = t.facts.value, { session: f } = t, p = gi(n?.contact_id ?? f, f, n?.seq), m = n?.previous, { value: h } = p.profile.data, g = l !== "" && !h && !!p.profile.problem.value, { data: _ } = s(async () => g ? hr(f) : null, `${f} ${g}`), v = _.value?.address, y = v ? [{
 		kind: "channel",
-		scope: u,
-		value: b,
+		scope: l,
+		value: v,
 		verified: !1
-	}] : [], S = {
-		name: _?.attributes.name ?? i,
-		identifiers: _?.identifiers ?? x,
-		channel: u
+	}] : [], b = {
+		name: h?.attributes.name ?? r,
+		identifiers: h?.identifiers ?? y,
+		channel: l
 	};
-	return w(mi, {
-		contact: h,
+	return w(hi, {
+		contact: p,
 		conversation: {
-			session: m,
-			name: n.name,
-			unit: a,
-			attributes: o,
+			session: f,
+			name: t.name,
+			unit: i,
+			attributes: a,
 			revision: JSON.stringify([
-				r?.seq,
-				h.profile.data.value?.version,
-				c
+				n?.seq,
+				p.profile.data.value?.version,
+				o
 			])
 		},
-		status: w(hp, { facts: n.facts.value }),
-		actions: w(t, { children: [w(li, {
-			recipient: S,
+		status: w(mp, { facts: t.facts.value }),
+		actions: w(L, { children: [w(ui, {
+			recipient: b,
 			onOpen: (t) => e.newMessage.value = t
-		}), !f && w(ai, {
-			session: m,
-			name: n.name,
-			isOnChannel: u !== "",
-			revision: p
+		}), !u && w(oi, {
+			session: f,
+			name: t.name,
+			isOnChannel: l !== "",
+			revision: d
 		})] }),
-		readOnly: l === "done",
-		selected: n.past.value?.session,
-		onOpen: (e) => n.past.value = e,
+		readOnly: c === "done",
+		selected: t.past.value?.session,
+		onOpen: (e) => t.past.value = e,
 		children: [
-			b && w(gi, {
+			v && w(_i, {
 				name: "channel",
-				value: b
+				value: v
 			}),
-			Object.entries(c).map(([e, t]) => w(gi, {
+			Object.entries(o).map(([e, t]) => w(_i, {
 				name: e,
 				value: t
 			}, e)),
-			g && w(pi, {
-				label: J("person.previous"),
+			m && w(mi, {
+				label: q("person.previous"),
 				children: [
-					j(g.agent),
+					A(m.agent),
 					", ",
-					d(g.at)
+					ae(m.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var _p = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function em(e, t) {
-	let { records: n } = await z("GET /v1/records", { query: {
+var gp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function _p(e, t) {
+	let { records: n } = await V("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && _p(t, n));
+	return n.filter((n) => n.session !== e && gp(t, n));
 }
 // src/desk/side/Earlier.tsx
-var tm = 5;
-function nm({ one: e }) {
-	let t = P([]), n = P(!1), { session: r } = e;
-	if (dr(() => {
+var em = 5;
+function tm({ one: e }) {
+	let t = G([]), n = G(!1), { session: r } = e;
+	if (o(() => {
 		let { contact: n, identity: i } = e.facts.value;
-		!L.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || em(r, {
+		!x.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || _p(r, {
 			contact: n,
 			identity: i
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, tm);
+	let i = n.value ? t.value : t.value.slice(0, em);
 	return w("section", { children: [
 		w("h2", { children: [
-			J("earlier.title"),
+			q("earlier.title"),
 			" ",
 			w("span", {
 				class: "small-text soft",
@@ -2889,49 +2889,49 @@ function nm({ one: e }) {
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					w(de, { size: "small" }),
+					w(le, { size: "small" }),
 					w("span", {
 						class: "cut",
-						children: [E(t.service), t.disposition && k(t.disposition)].filter(Boolean).join(", ")
+						children: [I(t.service), t.disposition && rr(t.disposition)].filter(Boolean).join(", ")
 					}),
 					w("time", {
 						dateTime: t.started,
-						children: lr(t.started)
+						children: he(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && w(K, {
+		i.length < t.value.length && w(W, {
 			bare: !0,
 			small: !0,
 			onClick: () => n.value = !0,
-			children: J("earlier.all", { count: t.value.length })
+			children: q("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var rm = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? j(t) : "");
-function im({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = P(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+var nm = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? q("people.you") : n.party(e)?.nick || (t ? A(t) : "");
+function rm({ one: e }) {
+	let { notes: t, phase: n } = e.facts.value, r = G(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
 	return !a && t.length === 0 ? null : w("section", { children: [
-		w("h2", { children: [J("notes.title"), a && !r.value && w(K, {
+		w("h2", { children: [q("notes.title"), a && !r.value && w(W, {
 			bare: !0,
 			small: !0,
 			icon: mt,
 			onClick: () => r.value = !0,
-			children: J("notes.add")
+			children: q("notes.add")
 		})] }),
 		t.map((t) => w("div", {
 			class: "saved-note",
-			children: [w(no, {
+			children: [w(ro, {
 				text: t.text,
 				markdown: !0
 			}), w("span", {
 				class: "small-text soft",
 				children: [
-					rm(t, e),
+					nm(t, e),
 					" ",
-					se(t.at)
+					un(t.at)
 				]
 			})]
 		}, t.seq)),
@@ -2947,169 +2947,169 @@ function im({ one: e }) {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": J("notes.text"),
+				"aria-label": q("notes.text"),
 				value: i.value,
 				ref: (e) => e?.focus(),
 				onInput: ({ currentTarget: e }) => i.value = e.value
 			}), w("div", {
 				class: "row",
-				children: [w(K, {
+				children: [w(W, {
 					type: "submit",
 					small: !0,
-					children: J("notes.save")
-				}), w(K, {
+					children: q("notes.save")
+				}), w(W, {
 					bare: !0,
 					small: !0,
 					onClick: () => r.value = !1,
-					children: J("notes.later")
+					children: q("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function am({ one: e }) {
+function im({ one: e }) {
 	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
 	if (i.length === 0) return null;
-	let a = ({ role: t, nick: n }) => t === "customer" ? U(n, e.session) : n ?? "";
-	return w("section", { children: [w("h2", { children: J("people.title") }), w("ul", {
+	let a = ({ role: t, nick: n }) => t === "customer" ? H(n, e.session) : n ?? "";
+	return w("section", { children: [w("h2", { children: q("people.title") }), w("ul", {
 		class: "people",
 		children: [i.map((t) => w("li", {
-			class: om(t) ? "unseen-by-customer" : "",
+			class: am(t) ? "unseen-by-customer" : "",
 			children: [
-				w(pe, {
+				w(de, {
 					name: a(t),
 					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: _ } : {}
+					...t.role === "bot" ? { icon: g } : {}
 				}),
 				w("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? J("people.you") : a(t)
+					children: t.party === n ? q("people.you") : a(t)
 				}),
 				w("span", {
 					class: "small-text soft",
-					children: sm(t, e)
+					children: om(t, e)
 				}),
-				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => w(fl, {
+				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => w(dl, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => w(pl, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => w(fl, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var om = ({ audience: e = "all" }) => e !== "all";
-function sm(e, t) {
-	if (e.away) return J("people.away");
-	if (t.model.typists.value.has(e.party)) return J("people.writes");
+var am = ({ audience: e = "all" }) => e !== "all";
+function om(e, t) {
+	if (e.away) return q("people.away");
+	if (t.model.typists.value.has(e.party)) return q("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : om(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? q(`people.${n.mode}`) : e.audience === "supervisors" ? q("people.watches") : am(e) ? q("people.coaches") : e.role === "customer" ? q("people.customer") : e.party === t.facts.value.me ? q("people.youAnswer") : q(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function cm({ desk: n, one: r, isOpen: i, onClose: a }) {
-	let { phase: o, audience: s, invitedAs: c } = r.facts.value;
+function sm({ desk: t, one: n, isOpen: r, onClose: i }) {
+	let { phase: a, audience: o, invitedAs: s } = n.facts.value;
 	return w("aside", {
-		class: `side ${i ? "open" : ""}`,
-		"aria-label": J("person.title"),
+		class: `side ${r ? "open" : ""}`,
+		"aria-label": q("person.title"),
 		children: [
-			w(K, {
+			w(W, {
 				bare: !0,
 				small: !0,
 				class: "fold",
 				icon: e,
-				iconLabel: J("person.close"),
-				onClick: a
+				iconLabel: q("person.close"),
+				onClick: i
 			}),
-			S() && o !== "taking" ? w(gp, {
-				desk: n,
-				one: r
-			}) : w(t, { children: [w(mp, { one: r }), !S() && w(nm, { one: r }, r.session)] }),
-			w(im, { one: r }),
-			w(am, { one: r }),
-			s === "all" && !c && w(ul, {
-				one: r,
-				hidden: o === "done" || o === "taking"
+			N() && a !== "taking" ? w(hp, {
+				desk: t,
+				one: n
+			}) : w(L, { children: [w(pp, { one: n }), !N() && w(tm, { one: n }, n.session)] }),
+			w(rm, { one: n }),
+			w(im, { one: n }),
+			o === "all" && !s && w(ll, {
+				one: n,
+				hidden: a === "done" || a === "taking"
 			}),
-			r.canPark && w(mu, { one: r })
+			n.canPark && w(pu, { one: n })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var lm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, um = R(lm());
-addEventListener("hashchange", () => um.value = lm());
-function dm({ desk: e, session: t }) {
-	N(() => m(() => e.socket.lastReceivedAt), [e]);
-	let n = P(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
+var cm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, lm = _(cm());
+addEventListener("hashchange", () => lm.value = cm());
+function um({ desk: e, session: n }) {
+	t(() => p(() => e.socket.lastReceivedAt), [e]);
+	let r = G(!1), { value: i } = e.current, a = e.offers.value.find((e) => e.session === n);
 	return w("div", {
 		class: "staff desk embedded",
 		children: [
-			w("main", { children: [r && !i ? w("div", {
+			w("main", { children: [i && !a ? w("div", {
 				class: "panel",
-				"data-phase": r.facts.value.phase,
-				"data-session": t,
-				children: [w(lf, {
+				"data-phase": i.facts.value.phase,
+				"data-session": n,
+				children: [w(cf, {
 					desk: e,
-					one: r,
-					onPerson: () => n.value = !n.value
-				}), w(cm, {
+					one: i,
+					onPerson: () => r.value = !r.value
+				}), w(sm, {
 					desk: e,
-					one: r,
-					isOpen: n.value,
-					onClose: () => n.value = !1
+					one: i,
+					isOpen: r.value,
+					onClose: () => r.value = !1
 				})]
 			}) : w("section", {
 				class: "sheet wide",
-				"aria-label": J("empty.title"),
+				"aria-label": q("empty.title"),
 				children: w("div", {
 					class: "empty",
-					children: i ? w("ul", {
-						"aria-label": J("offer.title"),
-						children: w(ho, {
-							offer: i,
+					children: a ? w("ul", {
+						"aria-label": q("offer.title"),
+						children: w(mo, {
+							offer: a,
 							rings: !0,
-							onAccept: () => e.accept(i),
-							onDecline: () => e.decline(i)
+							onAccept: () => e.accept(a),
+							onDecline: () => e.decline(a)
 						})
 					}) : w("p", {
 						role: "status",
-						children: J("embedded.notYours")
+						children: q("embedded.notYours")
 					})
 				})
-			}), w(pp, { desk: e })] }),
-			w(fp, { desk: e }),
+			}), w(fp, { desk: e })] }),
+			w(dp, { desk: e }),
 			w("footer", {
-				class: `status ${le.value ? "" : "lost"}`,
+				class: `status ${se.value ? "" : "lost"}`,
 				children: [
 					w("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
 					w("span", { class: "grow" }),
-					w(nr, { state: e.socket.state.value })
+					w(ir, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/followUps/FollowUpSheet.tsx
-function fm(e) {
-	return e.code === "follow_up_resolved" ? J("followUp.gone") : e.code === "session_open" ? J("followUp.session_open") : W(e);
+function dm(e) {
+	return e.code === "follow_up_resolved" ? q("followUp.gone") : e.code === "session_open" ? q("followUp.session_open") : U(e);
 }
-function pm({ via: e, obstacle: t }) {
-	return J(e === "template" ? "followUp.template" : t ? `followUp.${t}` : e === "email" ? "followUp.email" : "followUp.channel");
+function fm({ via: e, obstacle: t }) {
+	return q(e === "template" ? "followUp.template" : t ? `followUp.${t}` : e === "email" ? "followUp.email" : "followUp.channel");
 }
-function mm({ desk: e, entry: t }) {
-	let { session: n, head: r, service: i } = t, a = U(t.nick, t.session), o = s(() => z("GET /v1/follow-ups/{session}", { path: { session: n } }), n, e.followUps.count.value), { value: c } = o.problem, l = c ? void 0 : o.data.value?.reach, u = Object.entries({
+function pm({ desk: e, entry: t }) {
+	let { session: n, head: r, service: i } = t, a = H(t.nick, t.session), o = s(() => V("GET /v1/follow-ups/{session}", { path: { session: n } }), n, e.followUps.count.value), { value: c } = o.problem, l = c ? void 0 : o.data.value?.reach, u = Object.entries({
 		...r.contact,
 		...o.data.value?.data
 	});
 	return w("section", {
 		class: "sheet wide preview-sheet follow-up",
-		"aria-label": J("sheet.title", { name: a }),
+		"aria-label": q("sheet.title", { name: a }),
 		children: [
 			w("header", { children: [
 				w("h2", {
@@ -3117,14 +3117,14 @@ function mm({ desk: e, entry: t }) {
 					dir: "auto",
 					children: a
 				}),
-				w(q, { channel: r.channel }),
+				w(K, { channel: r.channel }),
 				w("span", {
 					class: "soft cut grow",
-					children: E(i)
+					children: I(i)
 				}),
 				w("span", {
 					class: "soft",
-					children: J(`followUp.${t.reason}`)
+					children: q(`followUp.${t.reason}`)
 				})
 			] }),
 			u.length > 0 && w("dl", {
@@ -3132,38 +3132,38 @@ function mm({ desk: e, entry: t }) {
 				tabIndex: 0,
 				children: u.map(([e, t]) => w("div", { children: [w("dt", {
 					class: "soft",
-					children: rn(e.replace(/^customer\./, ""))
+					children: ct(e.replace(/^customer\./, ""))
 				}), w("dd", {
 					dir: "auto",
 					children: t
 				})] }, e))
 			}),
-			w(od, { session: n }),
-			w(hm, {
+			w(ad, { session: n }),
+			w(mm, {
 				desk: e,
 				session: n,
 				reach: l,
-				status: c ? fm(c.details) : ""
+				status: c ? dm(c.details) : ""
 			})
 		]
 	});
 }
-function hm({ desk: e, session: t, reach: n, status: r }) {
-	let { busy: i, error: o, run: s } = he(fm), c = oa(e.store, `session.${t}.follow-up`), l = T({
+function mm({ desk: e, session: t, reach: n, status: r }) {
+	let { busy: i, error: o, run: s } = me(dm), c = sa(e.store, `session.${t}.follow-up`), l = F({
 		body: "",
 		key: ""
 	}), u = () => e.choose(e.near(0) ?? null, !1), d = () => {
 		c.value = "", e.followUps.remove(t);
 	}, f = (n) => {
 		n.preventDefault();
-		let r = new FormData(n.currentTarget), i = r.has("template") ? ei(r) : { text: c.value.trim() };
+		let r = new FormData(n.currentTarget), i = r.has("template") ? ti(r) : { text: c.value.trim() };
 		l.current.body !== JSON.stringify(i) && (l.current = {
 			body: JSON.stringify(i),
-			key: V()
+			key: R()
 		});
 		let a = { "Idempotency-Key": l.current.key };
 		s(async () => {
-			let n = await z("POST /v1/follow-ups/{session}/reply", {
+			let n = await V("POST /v1/follow-ups/{session}/reply", {
 				path: { session: t },
 				header: a,
 				body: i
@@ -3171,7 +3171,7 @@ function hm({ desk: e, session: t, reach: n, status: r }) {
 			d(), e.showAssigned(n.session);
 		});
 	}, p = async () => {
-		await z("POST /v1/follow-ups/{session}/dismiss", { path: { session: t } }), d(), u();
+		await V("POST /v1/follow-ups/{session}/dismiss", { path: { session: t } }), d(), u();
 	}, m = !!n && n.via !== "none";
 	return w("form", {
 		class: "done",
@@ -3179,11 +3179,11 @@ function hm({ desk: e, session: t, reach: n, status: r }) {
 		children: [
 			w("p", {
 				role: "status",
-				children: n ? pm(n) : r
+				children: n ? fm(n) : r
 			}),
-			n?.via === "template" && w(ti, { templates: n.templates }),
+			n?.via === "template" && w(ni, { templates: n.templates }),
 			m && n.via !== "template" && w(a, {
-				label: J("followUp.text"),
+				label: q("followUp.text"),
 				lines: 3,
 				dir: "auto",
 				required: !0,
@@ -3198,21 +3198,21 @@ function hm({ desk: e, session: t, reach: n, status: r }) {
 			w("div", {
 				class: "row",
 				children: [
-					m && w(K, {
+					m && w(W, {
 						type: "submit",
 						primary: !0,
 						disabled: i.value,
-						children: J("followUp.send")
+						children: q("followUp.send")
 					}),
-					n && w(K, {
+					n && w(W, {
 						disabled: i.value,
 						onClick: () => void s(p),
-						children: J("followUp.dismiss")
+						children: q("followUp.dismiss")
 					}),
 					w("span", { class: "grow" }),
-					w(K, {
+					w(W, {
 						onClick: u,
-						children: J("followUp.close")
+						children: q("followUp.close")
 					})
 				]
 			})
@@ -3220,34 +3220,34 @@ function hm({ desk: e, session: t, reach: n, status: r }) {
 	});
 }
 // src/desk/followUps/FollowUpList.tsx
-function gm({ desk: e }) {
+function hm({ desk: e }) {
 	let { entries: t, count: n, hasMore: r } = e.followUps;
 	return t.value.length === 0 && !r.value ? null : w("section", {
 		class: "workbin",
-		"aria-label": J("followUp.title"),
+		"aria-label": q("followUp.title"),
 		children: [
 			w("h2", { children: [
-				w("b", { children: J("followUp.title") }),
+				w("b", { children: q("followUp.title") }),
 				" ",
 				n.value,
 				" ",
-				n.value > 1 && w("span", { children: J("followUp.order") })
+				n.value > 1 && w("span", { children: q("followUp.order") })
 			] }),
-			w("ul", { children: t.value.map((t) => w(_m, {
+			w("ul", { children: t.value.map((t) => w(gm, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			r.value && w(K, {
+			r.value && w(W, {
 				bare: !0,
 				small: !0,
 				class: "more",
 				onClick: () => e.followUps.showMore(),
-				children: J("workbin.more")
+				children: q("workbin.more")
 			})
 		]
 	});
 }
-function _m({ desk: e, entry: t }) {
+function gm({ desk: e, entry: t }) {
 	let n = e.preview.value?.session === t.session;
 	return w("li", { children: w("button", {
 		type: "button",
@@ -3262,13 +3262,13 @@ function _m({ desk: e, entry: t }) {
 					w("b", {
 						class: "cut",
 						dir: "auto",
-						children: U(t.nick, t.session)
+						children: H(t.nick, t.session)
 					}),
 					t.reason === "undelivered" && w("span", {
 						class: "count",
-						children: J("followUp.undelivered")
+						children: q("followUp.undelivered")
 					}),
-					w(q, {
+					w(K, {
 						channel: t.head.channel,
 						bare: !0
 					})
@@ -3276,69 +3276,69 @@ function _m({ desk: e, entry: t }) {
 			}),
 			w("span", {
 				class: "time",
-				children: F(t.since, C.value)
+				children: c(t.since, S.value)
 			})
 		]
 	}) });
 }
 // src/desk/parking/WorkbinLists.tsx
-function eh({ desk: e }) {
-	let r = n.value.filter(({ personal: e, own: t }) => e && !t);
-	return w(t, { children: [e.workbins.listings.value.map((t) => w(th, {
+function _m({ desk: e }) {
+	let t = en.value.filter(({ personal: e, own: t }) => e && !t);
+	return w(L, { children: [e.workbins.listings.value.map((t) => w(eh, {
 		desk: e,
 		listing: t
-	}, t.workbin)), r.length > 0 && w("select", {
+	}, t.workbin)), t.length > 0 && w("select", {
 		class: "field colleague-workbin",
-		"aria-label": J("workbin.colleague"),
+		"aria-label": q("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
 		children: [w("option", {
 			value: "",
-			children: J("workbin.colleague")
-		}), r.map(({ workbin: e, title: t }) => w("option", {
+			children: q("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => w("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function th({ desk: e, listing: t }) {
-	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
-	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
-	let a = fe(n);
+function eh({ desk: e, listing: t }) {
+	let { workbin: r, hasMore: i } = t, a = t.entries.filter(({ session: t }) => !e.isActive(t));
+	if (a.length === 0 && r !== e.workbins.colleague.value) return null;
+	let o = n(r);
 	return w("section", {
 		class: "workbin",
-		"aria-label": a,
+		"aria-label": o,
 		children: [
 			w("h2", { children: [
-				w("b", { children: a }),
+				w("b", { children: o }),
 				" ",
-				i.length,
-				r && "+",
+				a.length,
+				i && "+",
 				" ",
-				w("span", { children: J("workbin.order") })
+				w("span", { children: q("workbin.order") })
 			] }),
-			w("ul", { children: i.map((t) => w(nh, {
+			w("ul", { children: a.map((t) => w(th, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
-			r && w(K, {
+			i && w(W, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => e.workbins.showMore(n),
-				children: J("workbin.more")
+				onClick: () => e.workbins.showMore(r),
+				children: q("workbin.more")
 			})
 		]
 	});
 }
-function nh({ desk: e, entry: t }) {
-	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = U(r, n), c = e.preview.value?.session === n;
+function th({ desk: e, entry: t }) {
+	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = H(r, n), l = e.preview.value?.session === n;
 	return w("li", {
 		class: "takeable",
 		children: [w("button", {
 			type: "button",
-			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
-			"aria-current": c ? "true" : void 0,
+			class: `line brief ${a ? "unread" : ""} ${l ? "here" : ""}`,
+			"aria-current": l ? "true" : void 0,
 			onClick: () => e.showPreview(t),
 			children: [
 				w(B, {}),
@@ -3352,9 +3352,9 @@ function nh({ desk: e, entry: t }) {
 						}),
 						a && w("span", {
 							class: "count",
-							children: J("workbin.unread")
+							children: q("workbin.unread")
 						}),
-						w(q, {
+						w(K, {
 							channel: o.channel,
 							bare: !0
 						})
@@ -3362,21 +3362,21 @@ function nh({ desk: e, entry: t }) {
 				}),
 				w("span", {
 					class: "time",
-					children: F(i, C.value)
+					children: c(i, S.value)
 				})
 			]
-		}), w(K, {
+		}), w(W, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("workbin.resumeWhom", { name: s }),
+			"aria-label": q("workbin.resumeWhom", { name: s }),
 			disabled: e.pulling.value.has(n),
 			onClick: () => void e.pull(n),
-			children: J("workbin.resume")
+			children: q("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var $ = [
+var nh = [
 	"waiting",
 	"answered",
 	"filing",
@@ -3402,13 +3402,13 @@ function oh(e) {
 }
 function sh(e) {
 	let t;
-	return x(() => {
+	return M(() => {
 		let n = e();
-		return t = t && $.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && nh.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
 function ch(e, t) {
-	let n = new Set($.flatMap((e) => t[e])), r = new Set($.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+	let n = new Set(nh.flatMap((e) => t[e])), r = new Set(nh.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3419,23 +3419,23 @@ function ch(e, t) {
 // src/desk/list/Line.tsx
 var lh = 300;
 function uh({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { last: i, since: a, phase: o, customer: s, invitedAs: c, channel: l } = e.facts.value, { value: u } = e.unread, { name: d } = e, f = e.model.typists.value.has(s), p = i?.by === e.facts.value.customer, m = v(() => !i || p ? i?.text ?? "" : to(i.text), [i, p]), h = t || o === "done" ? "" : e.unsent, g = h || (f ? J("line.writes") : o === "taking" ? J("line.taking") : m), _ = w("span", {
+	let { last: i, since: a, phase: o, customer: s, invitedAs: c, channel: l } = e.facts.value, { value: u } = e.unread, { name: d } = e, f = e.model.typists.value.has(s), p = i?.by === e.facts.value.customer, m = D(() => !i || p ? i?.text ?? "" : no(i.text), [i, p]), h = t || o === "done" ? "" : e.unsent, g = h || (f ? q("line.writes") : o === "taking" ? q("line.taking") : m), _ = w("span", {
 		class: `last cut ${f ? "writes" : ""}`,
 		dir: "auto",
 		children: [h && w("b", {
 			class: "draft",
-			children: [J("line.draft"), " "]
+			children: [q("line.draft"), " "]
 		}), g]
-	}), y = a && !n ? A(a) : 0, b = es(e.facts.value);
+	}), v = a && !n ? k(a) : 0, y = _o(e.facts.value);
 	return w("li", { children: w("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${b || y >= lh ? "hot" : y >= lh * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${y || v >= lh ? "hot" : v >= lh * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": b ? 1 : y / lh },
+		style: { "--t": y ? 1 : v / lh },
 		onClick: () => r(e.session),
 		children: [
-			w(fr, { channel: l }),
+			w(pr, { channel: l }),
 			w("span", {
 				class: "name",
 				children: [
@@ -3448,35 +3448,35 @@ function uh({ one: e, isHere: t, brief: n, onOpen: r }) {
 						class: "count",
 						children: [u, w("span", {
 							class: "unseen",
-							children: [" ", J("line.unread", { count: u })]
+							children: [" ", q("line.unread", { count: u })]
 						})]
 					}),
-					w(q, {
+					w(K, {
 						channel: l,
 						bare: !0
 					}),
-					b && w("span", {
+					y && w("span", {
 						class: "overdue",
-						children: J("line.overdue")
+						children: q("line.overdue")
 					}),
 					c && w("span", {
 						class: `invited ${c}`,
-						children: J(`invite.${c}`)
+						children: q(`invite.${c}`)
 					}),
 					n && _
 				]
 			}),
 			w("span", {
 				class: "time",
-				children: a && !n ? G(y) : i && w(dh, { at: i.at })
+				children: a && !n ? j(v) : i && w(dh, { at: i.at })
 			}),
 			!n && _
 		]
 	}) });
 }
 function dh({ at: e }) {
-	let n = Math.floor(A(e) / 60);
-	return n < 1 ? w(t, { children: J("line.now") }) : n < 60 ? w(t, { children: J("line.minutes", { minutes: n }) }) : w(t, { children: c(e, C.value) === 0 ? se(e) : lr(e, C.value) });
+	let t = Math.floor(k(e) / 60);
+	return t < 1 ? w(L, { children: q("line.now") }) : t < 60 ? w(L, { children: q("line.minutes", { minutes: t }) }) : w(L, { children: cr(e, S.value) === 0 ? un(e) : he(e, S.value) });
 }
 // src/desk/list/Lines.tsx
 var fh = 8e3, ph = {
@@ -3489,27 +3489,27 @@ function mh({ desk: e, onCommands: t, onOpen: n }) {
 	let { order: r, onPointer: i, onRest: a } = _h(e), { value: o } = e.offers;
 	return w("aside", {
 		class: "lines",
-		"aria-label": J("list.title"),
+		"aria-label": q("list.title"),
 		children: [
 			w("h1", {
 				class: "unseen",
-				children: J("list.title")
+				children: q("list.title")
 			}),
-			w(tl, {
+			w(el, {
 				desk: e,
 				onCommands: t
 			}),
 			w("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && mo(o[0], "notify.offer")
+				children: o[0] && X(o[0], "notify.offer")
 			}),
 			w(hh, { desk: e }),
-			w(nl, { desk: e }),
+			w(tl, { desk: e }),
 			w("ul", {
 				class: "offers",
-				"aria-label": J("offer.title"),
-				children: o.map((t, n) => w(ho, {
+				"aria-label": q("offer.title"),
+				children: o.map((t, n) => w(mo, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
@@ -3523,22 +3523,22 @@ function mh({ desk: e, onCommands: t, onOpen: n }) {
 				onFocusIn: i,
 				onFocusOut: a,
 				children: [
-					$.map((t) => (t === "waiting" || r[t].length > 0) && w(gh, {
+					nh.map((t) => (t === "waiting" || r[t].length > 0) && w(gh, {
 						part: t,
 						order: r,
 						desk: e,
 						onOpen: n
 					}, t)),
-					w(gl, { desk: e }),
-					w(gm, { desk: e }),
-					w(eh, { desk: e })
+					w(hl, { desk: e }),
+					w(hm, { desk: e }),
+					w(_m, { desk: e })
 				]
 			})
 		]
 	});
 }
 function hh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].filter(({ facts: e }) => es(e.value)).map(({ name: e }) => J("sheet.overdue", { name: h(e) })), ...e.workbins.unread.value.map(({ nick: e, session: t }) => J("workbin.wrote", { name: h(U(e, t)) }))];
+	let t = [...[...e.conversations.value.values()].filter(({ facts: e }) => _o(e.value)).map(({ name: e }) => q("sheet.overdue", { name: C(e) })), ...e.workbins.unread.value.map(({ nick: e, session: t }) => q("workbin.wrote", { name: C(H(e, t)) }))];
 	return w("p", {
 		class: "unseen",
 		"aria-live": "assertive",
@@ -3553,12 +3553,12 @@ function gh({ part: e, order: t, desk: n, onOpen: r }) {
 		children: [w("h2", { children: [
 			w("b", {
 				id: i,
-				children: J(`list.${e}`)
+				children: q(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && w("span", { children: J(ph[e]) })
+			t[e].length > 1 && w("span", { children: q(ph[e]) })
 		] }), w("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
 			return i ? w(uh, {
@@ -3571,90 +3571,90 @@ function gh({ part: e, order: t, desk: n, onOpen: r }) {
 	});
 }
 function _h(e) {
-	let t = P(!1), n = T(e.order.peek()), r = T(void 0), { value: i } = e.order;
-	n.current = t.value ? ch(n.current, i) : i;
-	let a = () => {
-		clearTimeout(r.current), t.value = !1;
+	let n = G(!1), r = F(e.order.peek()), i = F(void 0), { value: a } = e.order;
+	r.current = n.value ? ch(r.current, a) : a;
+	let o = () => {
+		clearTimeout(i.current), n.value = !1;
 	};
-	return N(() => a, []), {
-		order: n.current,
+	return t(() => o, []), {
+		order: r.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, fh), t.value = !0;
+			clearTimeout(i.current), i.current = setTimeout(o, fh), n.value = !0;
 		},
-		onRest: a
+		onRest: o
 	};
 }
 // src/desk/list/Status.tsx
 var eg = 2, tg = ({ frame: e }) => e.op === "send" || e.op === "note";
 function ng({ desk: e }) {
-	let { value: n } = e.own, r = n?.load ?? n?.busy ?? 0, i = n?.work?.map(({ work: e, weight: t }) => `${h(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(tg).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, eg);
-	return w(t, { children: [
-		n && w("span", { children: [
-			w("b", { children: r }),
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${C(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(tg).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, eg);
+	return w(L, { children: [
+		t && w("span", { children: [
+			w("b", { children: n }),
 			" ",
-			J(r === n.busy ? "status.room" : "status.load", { capacity: n.capacity ?? 0 })
+			q(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		i && w("span", {
+		r && w("span", {
 			class: "cut",
-			children: J("status.external", { names: i })
+			children: q("status.external", { names: r })
 		}),
-		o.map(({ queue: e, waiting: t, longest_since: n }) => w("span", { children: [
-			y(e),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => w("span", { children: [
+			O(e),
 			":",
 			" ",
-			t ? J("status.line", {
+			t ? q("status.line", {
 				count: t,
-				time: n ? G(A(n)) : ""
-			}) : J("status.nobody")
+				time: n ? j(k(n)) : ""
+			}) : q("status.nobody")
 		] }, e)),
-		!le.value && w(t, { children: [a > 0 && w("span", { children: J("status.unsent", { count: a }) }), w("button", {
+		!se.value && w(L, { children: [i > 0 && w("span", { children: q("status.unsent", { count: i }) }), w("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: J("status.try")
+			children: q("status.try")
 		})] }),
-		tc.value && Q.value !== "off" && w("span", {
+		ec.value && $.value !== "off" && w("span", {
 			class: "mute",
-			children: J("status.mute")
+			children: q("status.mute")
 		})
 	] });
 }
 // src/desk/parking/Preview.tsx
 function rg({ desk: e, entry: t }) {
-	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: c } = n ?? t, l = U(i, r), u = s ? J("workbin.wrote", { name: h(l) }) : J("done.parked", { due: F(o) });
+	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: l } = n ?? t, u = H(i, r), d = s ? q("workbin.wrote", { name: C(u) }) : q("done.parked", { due: c(o) });
 	return w("section", {
 		class: "sheet wide preview-sheet",
-		"aria-label": J("sheet.title", { name: l }),
+		"aria-label": q("sheet.title", { name: u }),
 		children: [
 			w("header", { children: [
 				w("h2", {
 					class: "cut",
 					dir: "auto",
-					children: l
+					children: u
 				}),
-				w(q, { channel: c.channel }),
+				w(K, { channel: l.channel }),
 				w("span", {
 					class: "soft cut grow",
-					children: E(a)
+					children: I(a)
 				})
 			] }),
-			w(od, { session: r }, c.last_activity),
+			w(ad, { session: r }, l.last_activity),
 			w("div", {
 				class: "done row",
 				children: [
 					w("span", {
 						class: "grow",
-						children: n ? u : J("workbin.gone")
+						children: n ? d : q("workbin.gone")
 					}),
-					n && w(K, {
+					n && w(W, {
 						primary: !0,
 						disabled: e.pulling.value.has(r),
 						onClick: () => void e.pull(r),
-						children: J("workbin.resume")
+						children: q("workbin.resume")
 					}),
-					w(K, {
+					w(W, {
 						onClick: () => e.choose(e.near(0) ?? null, !1),
-						children: J("done.close")
+						children: q("done.close")
 					})
 				]
 			})
@@ -3663,33 +3663,33 @@ function rg({ desk: e, entry: t }) {
 }
 // src/desk/sheet/Empty.tsx
 function ig({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? hl(e)[0], r = e.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [i] = e.offers.value;
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? ml(e)[0], r = e.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [i] = e.offers.value;
 	return i ? w("section", {
 		class: "sheet wide",
-		"aria-label": J("empty.title"),
+		"aria-label": q("empty.title"),
 		children: w("div", {
 			class: "empty",
 			children: [
 				w(ag, {}),
-				w("h2", { children: mo(i, "title.offer") }),
-				w("p", { children: J("empty.offer", { key: Y("accept") }) })
+				w("h2", { children: X(i, "title.offer") }),
+				w("p", { children: q("empty.offer", { key: Y("accept") }) })
 			]
 		})
 	}) : w("section", {
 		class: "sheet wide",
-		"aria-label": J("empty.title"),
+		"aria-label": q("empty.title"),
 		children: w("div", {
 			class: "empty",
 			children: [
 				w(ag, {}),
-				w("h2", { children: r ? J("empty.queued", { count: r }) : J(n || r === void 0 ? "empty.some" : "empty.nobody") }),
-				w("p", { children: J(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && w(K, {
+				w("h2", { children: r ? q("empty.queued", { count: r }) : q(n || r === void 0 ? "empty.some" : "empty.nobody") }),
+				w("p", { children: q(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && w(W, {
 					primary: !0,
 					onClick: () => {
-						pc(), e.go("ready");
+						fc(), e.go("ready");
 					},
-					children: J("own.go")
+					children: q("own.go")
 				})
 			]
 		})
@@ -3725,7 +3725,7 @@ var ag = () => w("svg", {
 	]
 }), og = 10, sg = 3e4, cg = class {
 	constructor(e) {
-		this.resource = new ft(() => this.read()), this.entries = x(() => this.resource.data.value?.entries ?? []), this.count = x(() => this.resource.data.value?.count ?? 0), this.hasMore = x(() => !!this.resource.data.value?.cursor), this.pages = 1, this.unsubscribe = () => {}, this.counted = x(() => e.value?.follow_ups ?? 0);
+		this.resource = new ft(() => this.read()), this.entries = M(() => this.resource.data.value?.entries ?? []), this.count = M(() => this.resource.data.value?.count ?? 0), this.hasMore = M(() => !!this.resource.data.value?.cursor), this.pages = 1, this.unsubscribe = () => {}, this.counted = M(() => e.value?.follow_ups ?? 0);
 	}
 	start() {
 		this.unsubscribe = this.counted.subscribe(() => void this.resource.load()), this.poll = setInterval(() => document.hidden || void this.resource.load(), sg);
@@ -3751,7 +3751,7 @@ var ag = () => w("svg", {
 			cursor: ""
 		};
 		for (let t = this.counted.peek() > 0 ? this.pages : 0; t > 0; --t) {
-			let t = await z("GET /v1/follow-ups", { query: {
+			let t = await V("GET /v1/follow-ups", { query: {
 				cursor: e.cursor,
 				limit: og
 			} });
@@ -3761,7 +3761,7 @@ var ag = () => w("svg", {
 	}
 }, lg = 10, ug = 3e4, dg = [200, 2e3], fg = class {
 	constructor() {
-		this.resource = new ft(() => this.read()), this.listings = x(() => this.resource.data.value ?? []), this.unread = x(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = R(""), this.pages = new Map(), this.timers = [];
+		this.resource = new ft(() => this.read()), this.listings = M(() => this.resource.data.value ?? []), this.unread = M(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = _(""), this.pages = new Map(), this.timers = [];
 	}
 	start() {
 		this.poll = setInterval(() => document.hidden || void this.resource.load(), ug);
@@ -3785,15 +3785,15 @@ var ag = () => w("svg", {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!L.peek()?.services.some(it)) return [];
-		n.value = (await z("GET /v1/workbins", {})).workbins;
-		let e = n.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!x.peek()?.services.some(v)) return [];
+		en.value = (await V("GET /v1/workbins", {})).workbins;
+		let e = en.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await z("GET /v1/workbins/{workbin}", {
+			let e = await V("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
@@ -3811,7 +3811,7 @@ var ag = () => w("svg", {
 };
 // src/desk/state/board.ts
 async function pg(e) {
-	await tt() && e.send({
+	await rt() && e.send({
 		op: "follow",
 		what: "board"
 	});
@@ -3819,26 +3819,26 @@ async function pg(e) {
 // src/desk/state/conversation.ts
 var mg = class {
 	constructor(e, t, n) {
-		this.to = R("all"), this.fresh = R(void 0), this.past = R(null), this.dialog = R(null), this.seen = R(0), this.next = _o, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+		this.to = _("all"), this.fresh = _(void 0), this.past = _(null), this.dialog = _(null), this.seen = _(0), this.next = go, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
 			serverStarts: n,
 			onEvent: (n) => {
 				n.type === "closed" && n.why === "asked" && n.by === void 0 && t.rechecks?.soon(e);
 				let r = n.type === "message_redacted" && n.field ? this.model.eventList : [n];
-				this.next = r.reduce((e, n) => ts(e, n, t.agent), this.next);
+				this.next = r.reduce((e, n) => es(e, n, t.agent), this.next);
 			}
-		}), this.facts = x(() => this.model.events.value.length ? this.next : _o), I(() => {
+		}), this.facts = M(() => this.model.events.value.length ? this.next : go), P(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = x(() => this.news().length);
+		}), this.unread = M(() => this.news().length);
 	}
 	get name() {
-		return U(this.facts.value.nick, this.session);
+		return H(this.facts.value.nick, this.session);
 	}
 	draft(e) {
-		return oa(this.store, `session.${this.session}.draft.${e}`);
+		return sa(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -3860,8 +3860,8 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		return this.model.outbox.value.some(({ frame: t, state: n }) => t.op === e && n !== "refused");
 	}
 	get canPark() {
-		let { value: e } = this.facts, t = tr(e.service);
-		return X(e) && !!(t?.async || t?.leave_message && e.data["system.deferred"]);
+		let { value: e } = this.facts, t = T(e.service);
+		return Z(e) && !!(t?.async || t?.leave_message && e.data["system.deferred"]);
 	}
 	park(e = {}) {
 		this.request({
@@ -3871,7 +3871,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = I(() => {
+		let t = this.lastShown, n = P(() => {
 			this.model.outbox.value;
 			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
 			!a && (i || r.length > 0) || queueMicrotask(() => {
@@ -3900,21 +3900,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || dn(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || ln(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
 }, hg = 2e3, gg = class {
 	constructor() {
-		this.all = R([]), this.told = new Set();
+		this.all = _([]), this.told = new Set();
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? en.now()
+			heard: t?.heard ?? tn.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - en.now() + hg);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - tn.now() + hg);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3932,7 +3932,7 @@ async function r_(e) {
 	let t = { session: e.session };
 	try {
 		for (let n = 0, r = 0; n < e_; n += 1) {
-			let { events: n, more: i, next: a } = await z("GET /v1/sessions/{session}/events", {
+			let { events: n, more: i, next: a } = await V("GET /v1/sessions/{session}/events", {
 				path: t,
 				query: {
 					from: r,
@@ -3940,12 +3940,12 @@ async function r_(e) {
 					wait: 0
 				}
 			});
-			if (e instanceof on && e.showStored(n.filter((e) => "masked" in e)), !i) break;
+			if (e instanceof an && e.showStored(n.filter((e) => "masked" in e)), !i) break;
 			r = a;
 		}
 		return !1;
 	} catch (e) {
-		return e instanceof gt && e.code === "session_erased";
+		return e instanceof fn && e.code === "session_erased";
 	}
 }
 var i_ = class {
@@ -3981,7 +3981,7 @@ function s_(e, t) {
 // src/desk/state/desk.ts
 var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 	constructor(e, t = null) {
-		this.conversations = R(new Map()), this.own = R(null), this.wanted = R(null), this.board = R(null), this.trouble = R(""), this.chosen = R(null), this.current = x(() => this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new gg(), this.offers = this.offered.all, this.workbins = new fg(), this.followUps = new cg(this.board), this.preview = R(null), this.newMessage = R(null), this.pulling = R(new Set()), this.since = Date.now(), this.rechecks = new i_(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new rr("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new rr("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new ut(e, {
+		this.conversations = _(new Map()), this.own = _(null), this.wanted = _(null), this.board = _(null), this.trouble = _(""), this.chosen = _(null), this.current = M(() => this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new gg(), this.offers = this.offered.all, this.workbins = new fg(), this.followUps = new cg(this.board), this.preview = _(null), this.newMessage = _(null), this.pulling = _(new Set()), this.since = Date.now(), this.rechecks = new i_(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new gt("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new gt("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new ut(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3990,12 +3990,12 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(I(() => this.tab.set("chosen", this.chosen.value)), I(() => this.keepFinished(this.order.value.finished)), I(() => this.read()), ms.subscribe((e) => void (e && this.rechecks.allFinished())), I(() => {
-			ms.value && o(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(P(() => this.tab.set("chosen", this.chosen.value)), P(() => this.keepFinished(this.order.value.finished)), P(() => this.read()), ps.subscribe((e) => void (e && this.rechecks.allFinished())), P(() => {
+			ps.value && nt(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && tt()))), s_(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && rt()))), s_(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -4003,7 +4003,7 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 		this.workbins.stop(), this.followUps.stop(), this.socket.stop();
 	}
 	time() {
-		return en.now();
+		return tn.now();
 	}
 	get isSettled() {
 		return Date.now() - this.since > l_;
@@ -4011,12 +4011,12 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		rt(() => {
+		b(() => {
 			this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n), e && t && this.rechecks.now(e);
 	}
 	showPreview(e) {
-		rt(() => {
+		b(() => {
 			this.choose(null, !1), this.preview.value = e;
 		});
 	}
@@ -4028,12 +4028,12 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await cn("POST /v1/sessions/{session}/pull", {
+				await dt("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: V() }
+					body: { id: R() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = cr(e);
+				this.trouble.value = ur(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -4043,7 +4043,7 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = $.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = nh.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -4065,22 +4065,22 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: V(),
+			id: R(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await cn("POST /v1/agents/me/state", { body: n });
+			await dt("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof gt && (this.trouble.value = W(e.details));
+			e instanceof fn && (this.trouble.value = U(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), rt(() => {
+		t.delete(e), b(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -4094,7 +4094,7 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && ms.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), u_));
+		e && ps.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), u_));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
@@ -4103,10 +4103,10 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = I(() => {
+		let n = P(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = W(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = U(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
@@ -4138,109 +4138,109 @@ var c_ = 10, l_ = 3e3, u_ = 300, d_ = class {
 	}
 };
 function f_({ desk: e }) {
-	let t = P(null), n = P(!1), r = P(null), i = P(!1), a = P(!0), { value: o } = e.current, { value: s } = e.preview, c = v(() => ({
-		showCommands: () => t.value = t.value ? null : _f(e, c),
-		showKeys: () => n.value = !0,
-		showPerson: (e) => i.value = e ?? !i.value
-	}), [e]), l = O((t) => {
-		e.choose(t), a.value = !1;
+	let n = G(null), r = G(!1), i = G(null), a = G(!1), o = G(!0), { value: s } = e.current, { value: c } = e.preview, l = D(() => ({
+		showCommands: () => n.value = n.value ? null : gf(e, l),
+		showKeys: () => r.value = !0,
+		showPerson: (e) => a.value = e ?? !a.value
+	}), [e]), u = nr((t) => {
+		e.choose(t), o.value = !1;
 	}, [e]);
-	return N(() => {
+	return t(() => {
 		let t = (t) => {
 			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : fo(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), rp(r, e, c) && t.preventDefault());
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), np(r, e, l) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), N(() => {
-		i.value = !1, a.value = o === null && s === null;
-	}, [o, s]), w(ht, {
+	}, [e]), t(() => {
+		a.value = !1, o.value = s === null && c === null;
+	}, [s, c]), w(ht, {
 		page: "",
 		socket: e.socket,
 		status: w(ng, { desk: e }),
-		onKeys: c.showKeys,
+		onKeys: l.showKeys,
 		class: "desk",
 		children: [
 			w("main", {
-				class: a.value ? "shows-list" : "",
+				class: o.value ? "shows-list" : "",
 				children: [
 					w(mh, {
 						desk: e,
-						onCommands: c.showCommands,
-						onOpen: l
+						onCommands: l.showCommands,
+						onOpen: u
 					}),
-					o ? w("div", {
+					s ? w("div", {
 						class: "panel",
-						"data-phase": o.facts.value.phase,
-						"data-session": o.session,
-						children: [w(lf, {
+						"data-phase": s.facts.value.phase,
+						"data-session": s.session,
+						children: [w(cf, {
 							desk: e,
-							one: o,
-							onList: () => a.value = !0,
-							onPerson: () => c.showPerson()
-						}), w(cm, {
+							one: s,
+							onList: () => o.value = !0,
+							onPerson: () => l.showPerson()
+						}), w(sm, {
 							desk: e,
-							one: o,
-							isOpen: i.value,
-							onClose: () => i.value = !1
+							one: s,
+							isOpen: a.value,
+							onClose: () => a.value = !1
 						})]
-					}, o.session) : s && "reason" in s ? w(mm, {
+					}, s.session) : c && "reason" in c ? w(pm, {
 						desk: e,
-						entry: s
-					}, s.session) : s ? w(rg, {
+						entry: c
+					}, c.session) : c ? w(rg, {
 						desk: e,
-						entry: s
-					}, s.session) : w(ig, { desk: e }),
-					w(pp, { desk: e })
+						entry: c
+					}, c.session) : w(ig, { desk: e }),
+					w(fp, { desk: e })
 				]
 			}),
-			t.value && w(dp, {
-				all: t.value,
-				customer: o?.name ?? "",
+			n.value && w(up, {
+				all: n.value,
+				customer: s?.name ?? "",
 				onContact: (e) => {
-					e.contact_id === o?.facts.value.link?.contact_id ? c.showPerson(!0) : r.value = e;
+					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : i.value = e;
 				},
-				onClose: () => t.value = null
+				onClose: () => n.value = null
 			}),
-			r.value && w(ea, {
-				summary: r.value,
-				conversation: o && e.isActive(o.session) ? {
-					session: o.session,
-					name: o.name
+			i.value && w(ta, {
+				summary: i.value,
+				conversation: s && e.isActive(s.session) ? {
+					session: s.session,
+					name: s.name
 				} : void 0,
-				actions: w(li, {
+				actions: w(ui, {
 					recipient: {
-						name: r.value.names[0] ?? "",
-						identifiers: r.value.identifiers
+						name: i.value.names[0] ?? "",
+						identifiers: i.value.identifiers
 					},
 					onOpen: (t) => {
-						r.value = null, e.newMessage.value = t;
+						i.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${fn("history")}?session=${e}`),
-				onClose: () => r.value = null
+				onOpen: ({ session: e }) => window.open(`${dn("history")}?session=${e}`),
+				onClose: () => i.value = null
 			}),
-			w(fp, { desk: e }),
-			n.value && w(sp, { onClose: () => n.value = !1 })
+			w(dp, { desk: e }),
+			r.value && w(op, { onClose: () => r.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
 var p_ = document.getElementById("page");
-await ee(navigator.languages, or), p_ && tn(w(
+await fe(navigator.languages, fr), p_ && or(w(
 	// src/desk/Page.tsx
 	function() {
-		let e = H.value?.agent, { value: t } = um, n = v(() => H.value ? new d_(H.value, t) : null, [e, t]);
-		return N(() => {
-			if (!n) return;
-			n.start();
-			let e = t ? void 0 : mc(n);
+		let e = z.value?.agent, { value: n } = lm, r = D(() => z.value ? new d_(z.value, n) : null, [e, n]);
+		return t(() => {
+			if (!r) return;
+			r.start();
+			let e = n ? void 0 : pc(r);
 			return () => {
-				e?.(), n.stop();
+				e?.(), r.stop();
 			};
-		}, [n]), n ? t ? w(dm, {
-			desk: n,
-			session: t
-		}, t) : w(f_, { desk: n }, e) : w(hn, {});
+		}, [r]), r ? n ? w(um, {
+			desk: r,
+			session: n
+		}, n) : w(f_, { desk: r }, e) : w(hn, {});
 	},
 	{}
 ), p_);

@@ -1,10 +1,10 @@
-import { $ as e, $n as t, B as n, Bt as r, C as i, Cn as a, Ct as o, Fn as s, Gn as c, Gt as l, Ht as u, In as d, It as f, Jn as p, Jt as m, Kt as h, Ln as g, Lt as _, Nn as ee, On as v, Pn as te, Qn as y, Rn as b, Rt as ne, Sn as re, St as ie, Tn as ae, Ut as oe, Vt as x, Wn as S, Zt as C, _t as w, a as se, bn as ce, bt as le, c as ue, cn as T, dt as de, en as E, er as et, g as D, gn as tt, hn as nt, i as O, k as rt, nn as k, nt as A, o as it, on as at, pn as ot, r as j, rn as st, sn as ct, tt as lt, un as M, v as ut, vn as dt, wn as N, xn as P, y as en, z as F, zn as tn } from "./shared.js";
-import { S as nn, c as rn, i as an, l as I, p as on, t as sn } from "./channels.js";
-import { a as cn, s as ln, t as L } from "./contacts.js";
-import { n as un, r as dn, t as er } from "./labels.js";
-import { a as tr, b as nr, r as rr, t as ir } from "./talk.js";
+import { $ as e, $n as t, B as n, Bn as r, C as i, Cn as a, Ct as o, En as s, Fn as c, Gn as l, Ht as u, In as d, It as f, Kn as p, Kt as m, Ln as h, Lt as g, Pn as ee, Qt as _, Rn as te, Rt as ne, Sn as v, St as re, Tn as y, Ut as b, Vt as ie, Wt as ae, Yn as oe, Yt as x, _n as se, _t as S, a as ce, bt as le, c as ue, cn as de, dn as et, dt as tt, er as C, g as w, gn as nt, i as T, in as E, k as rt, kn as D, ln as O, mn as it, nt as at, o as ot, qt as k, r as A, rn as j, sn as st, tn as M, tr as ct, tt as lt, v as ut, wn as dt, xn as en, y as tn, yn as nn, z as N, zn as P } from "./shared.js";
+import { S as rn, c as an, i as on, l as F, p as sn, t as cn } from "./channels.js";
+import { a as ln, s as un, t as I } from "./contacts.js";
+import { n as dn, r as er, t as tr } from "./labels.js";
+import { a as nr, b as rr, r as ir, t as ar } from "./talk.js";
 // src/history/contribution.ts
-function ar(e, t, n) {
+function or(e, t, n) {
 	if (e.startsWith("longest_")) return t.numerator >= n.numerator ? t : n;
 	let r = t.numerator + n.numerator, i = (t.denominator ?? 0) + (n.denominator ?? 0);
 	return t.denominator === void 0 && n.denominator === void 0 ? { numerator: r } : {
@@ -12,19 +12,19 @@ function ar(e, t, n) {
 		denominator: i
 	};
 }
-function or({ numerator: e, denominator: t = 1 }, n) {
+function sr({ numerator: e, denominator: t = 1 }, n) {
 	let r = e / t;
 	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
-	if (n === "milliseconds") return N(Math.round(r / 1e3));
+	if (n === "milliseconds") return y(Math.round(r / 1e3));
 	let i = n === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(d.value, {
+	return new Intl.NumberFormat(h.value, {
 		style: i,
 		maximumFractionDigits: 1
 	}).format(r);
 }
-function sr(e, t) {
+function cr(e, t) {
 	try {
-		return new Intl.DateTimeFormat(d.value, {
+		return new Intl.DateTimeFormat(h.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
 			timeZone: t
@@ -34,7 +34,7 @@ function sr(e, t) {
 	}
 }
 // src/history/i18n.ts
-var R = te({
+var L = c({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -166,20 +166,20 @@ var R = te({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => ee(() => import("./history-de.js"), [], import.meta.url) }), cr = "system.sample", lr = S(!1), ur = (e) => e.some((e) => e.type === "created" && cr in e.data || e.type === "data" && cr in e.set), dr = [
+}, { de: () => ee(() => import("./history-de.js"), [], import.meta.url) }), lr = "system.sample", ur = l(!1), dr = (e) => e.some((e) => e.type === "created" && lr in e.data || e.type === "data" && lr in e.set), ei = [
 	"agent",
 	"queue",
 	"service",
 	"channel",
 	"tag",
 	"missed_deadline"
-], z = {
+], R = {
 	conversations: [
 		"q",
 		"from",
 		"to",
 		"contact",
-		...dr,
+		...ei,
 		"state",
 		"disposition"
 	],
@@ -199,74 +199,74 @@ var R = te({
 		"service_level",
 		"unit",
 		"bot",
-		...dr
+		...ei
 	]
-}, ei = [
+}, ti = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], B = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ti = (e) => B(e) === "figure" && e.zone || "", V = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
-function H(e) {
-	let t = (t) => t === "tag" ? V(e) : [e[t] ?? ""].filter(Boolean);
-	return z[B(e)].flatMap((e) => t(e).map((t) => [e, t]));
+], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ni = (e) => z(e) === "figure" && e.zone || "", B = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+function V(e) {
+	let t = (t) => t === "tag" ? B(e) : [e[t] ?? ""].filter(Boolean);
+	return R[z(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var ni = [
+var ri = [
 	"open",
 	"offline",
 	"closed"
-], U = /^\d{4}-\d{2}-\d{2}$/, ri = (e) => U.test(e);
-function ii(e, t = 0) {
-	if (!U.test(e)) return null;
+], H = /^\d{4}-\d{2}-\d{2}$/, ii = (e) => H.test(e);
+function ai(e, t = 0) {
+	if (!H.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ai(e) {
+function oi(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function oi(e) {
+function si(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ai(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${oi(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+}
+function U(e, t) {
+	let n = ai(t, +(e === "to"));
+	return n ? si(n) : "";
 }
 function W(e, t) {
-	let n = ii(t, +(e === "to"));
-	return n ? oi(n) : "";
-}
-function G(e, t) {
-	if (U.test(t)) return t;
+	if (H.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ai(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : oi(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function si(e) {
+function ci(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function ci(e) {
-	let t = new URLSearchParams(), n = B(e) !== "figure";
-	for (let r of z[B(e)]) {
+function li(e) {
+	let t = new URLSearchParams(), n = z(e) !== "figure";
+	for (let r of R[z(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = si(i);
+				let [e, n] = ci(i);
 				t.set(`contact.${e}`, n);
-			} else n && U.test(i) && (r === "from" || r === "to") ? t.set(r, W(r, i)) : t.set(r, i);
+			} else n && H.test(i) && (r === "from" || r === "to") ? t.set(r, U(r, i)) : t.set(r, i);
 		}
 	}
 	return t;
 }
-function K({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(U.test(t) && t === e);
+function G({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(H.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var li = 1e3, q = () => x.value && !u() ? "contact" : "q";
-function ui() {
-	let e = p(null), t = q(), n = O.value[t] ?? "", r = t === "contact" ? "find" : B(O.value) === "items" ? "items" : "text";
-	y(() => {
-		e.current && e.current.value !== n && (e.current.value = n);
-	}, [n]);
-	let i = () => j({
-		[t]: e.current?.value.trim() ?? "",
+var ui = 1e3, K = () => u.value && !b() ? "contact" : "q";
+function di() {
+	let e = oe(null), n = K(), r = T.value[n] ?? "", i = n === "contact" ? "find" : z(T.value) === "items" ? "items" : "text";
+	t(() => {
+		e.current && e.current.value !== r && (e.current.value = r);
+	}, [r]);
+	let a = () => A({
+		[n]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
 	}, { step: !0 });
@@ -274,7 +274,7 @@ function ui() {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), i();
+			e.preventDefault(), a();
 		},
 		children: [
 			f(o, {}),
@@ -282,27 +282,27 @@ function ui() {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: li,
-				"aria-label": R(`${r}.label`),
-				placeholder: R(`${r}.hint`),
+				maxLength: ui,
+				"aria-label": L(`${i}.label`),
+				placeholder: L(`${i}.hint`),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && n && i();
+					!e.value && r && a();
 				}
 			}),
-			f(F, {
+			f(N, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: R("find.go")
+				children: L("find.go")
 			}),
-			t === "q" && f(di, {})
+			n === "q" && f(ea, {})
 		]
 	});
 }
-function di() {
-	return f(D, {
-		label: R("help.title"),
-		icon: de,
+function ea() {
+	return f(w, {
+		label: L("help.title"),
+		icon: tt,
 		form: !0,
 		class: "bare",
 		children: f("div", {
@@ -311,47 +311,47 @@ function di() {
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => f("div", { children: [f("dt", { children: f("code", { children: R(`help.${e}Example`) }) }), f("dd", { children: R(`help.${e}`) })] }, e)) }), f("p", {
+			].map((e) => f("div", { children: [f("dt", { children: f("code", { children: L(`help.${e}Example`) }) }), f("dd", { children: L(`help.${e}`) })] }, e)) }), f("p", {
 				class: "soft",
-				children: R("help.more")
+				children: L("help.more")
 			})]
 		})
 	});
 }
 // src/history/finder/Chips.tsx
-var ea = (e, t) => {
-	let n = G(e, t);
+var ta = (e, t) => {
+	let n = W(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(d.value, i).format(r);
-}, ta = (e) => e === "web" ? R("filter.web") : r(e);
-function na(e, t, n = "") {
+	return new Intl.DateTimeFormat(h.value, i).format(r);
+}, na = (e) => e === "web" ? L("filter.web") : ie(e);
+function ra(e, t, n = "") {
 	switch (e) {
 		case "from":
-		case "to": return R(`filter.${e}Is`, { day: n && !ri(t) ? sr(t, n) : ea(e, t) });
+		case "to": return L(`filter.${e}Is`, { day: n && !ii(t) ? cr(t, n) : ta(e, t) });
 		case "agent":
-		case "bot": return _(t);
-		case "queue": return l(t);
-		case "service": return m(t);
-		case "unit": return tt(t);
-		case "channel": return ta(t);
-		case "tag": return C(t);
+		case "bot": return g(t);
+		case "queue": return m(t);
+		case "service": return x(t);
+		case "unit": return se(t);
+		case "channel": return na(t);
+		case "tag": return _(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? R(`state.${t}`) : t;
+		].includes(t) ? L(`state.${t}`) : t;
 		case "missed_deadline": {
-			let e = ei.find((e) => e === t);
-			return e ? R(`missed.${e}`) : t;
+			let e = ti.find((e) => e === t);
+			return e ? L(`missed.${e}`) : t;
 		}
-		case "disposition": return h(t);
-		case "time": return t === "business" ? R("figure.business") : "";
+		case "disposition": return k(t);
+		case "time": return t === "business" ? L("figure.business") : "";
 		case "metric":
 		case "part":
 		case "of":
@@ -361,19 +361,19 @@ function na(e, t, n = "") {
 		case "zone": return t;
 	}
 }
-function ra() {
-	let n = H(O.value).filter(([e]) => e !== q());
-	return f(t, { children: n.map(([t, n]) => {
-		let r = na(t, n), i = R("filter.away", { filter: `${R(`filter.${t}`)} ${s(r)}` });
+function ia() {
+	let t = V(T.value).filter(([e]) => e !== K());
+	return f(C, { children: t.map(([t, n]) => {
+		let r = ra(t, n), i = L("filter.away", { filter: `${L(`filter.${t}`)} ${d(r)}` });
 		return f("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": i,
 			title: i,
-			onClick: () => j(function(e, t, n) {
-				let r = t === "tag" ? V(e).filter((e) => e !== n) : [];
+			onClick: () => A(function(e, t, n) {
+				let r = t === "tag" ? B(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(O.value, t, n), { step: !0 }),
+			}(T.value, t, n), { step: !0 }),
 			children: [f("span", {
 				dir: "auto",
 				children: r
@@ -382,61 +382,61 @@ function ra() {
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function ia({ text: e }) {
-	let { contacts: n } = ln(e), r = b(null), i = () => r.value = null;
-	return f(t, { children: [n.length > 0 && f("ul", {
+function aa({ text: e }) {
+	let { contacts: t } = un(e), n = P(null), r = () => n.value = null;
+	return f(C, { children: [t.length > 0 && f("ul", {
 		class: "contact-hits",
-		"aria-label": R("contacts.title"),
-		children: n.map((e) => f("li", { children: f("button", {
+		"aria-label": L("contacts.title"),
+		children: t.map((e) => f("li", { children: f("button", {
 			type: "button",
 			class: "button bare",
-			onClick: () => r.value = e,
+			onClick: () => n.value = e,
 			children: [
-				f(w, {}),
+				f(S, {}),
 				f("b", {
 					class: "cut",
 					dir: "auto",
-					children: un(e)
+					children: dn(e)
 				}),
 				f("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: er(e)
+					children: tr(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), r.value && f(L, {
-		summary: r.value,
+	}), n.value && f(I, {
+		summary: n.value,
 		onOpen: ({ session: e }) => {
-			i(), j({ session: e }, { step: !0 });
+			r(), A({ session: e }, { step: !0 });
 		},
-		onClose: i
+		onClose: r
 	})] });
 }
 // src/history/finder/Figure.tsx
-function aa() {
-	let e = O.value;
-	return f(t, { children: [f("header", {
+function oa() {
+	let e = T.value;
+	return f(C, { children: [f("header", {
 		class: "figure-heading",
 		children: [f("div", {
 			class: "grow",
 			children: [f("p", {
 				class: "small-text soft",
-				children: R("figure.title")
+				children: L("figure.title")
 			}), f("h2", {
 				dir: "auto",
-				children: e.label ?? tt(e.metric ?? "")
+				children: e.label ?? se(e.metric ?? "")
 			})]
-		}), f(F, {
+		}), f(N, {
 			small: !0,
-			onClick: () => j(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
-			children: R("figure.leave")
+			onClick: () => A(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
+			children: L("figure.leave")
 		})]
 	}), f("ul", {
 		class: "chips",
-		"aria-label": R("figure.filters"),
-		children: H(e).map(([t, n]) => {
-			let r = na(t, n, e.zone);
+		"aria-label": L("figure.filters"),
+		children: V(e).map(([t, n]) => {
+			let r = ra(t, n, e.zone);
 			return r && f("li", {
 				class: "chip",
 				dir: "auto",
@@ -446,7 +446,7 @@ function aa() {
 	})] });
 }
 // src/history/finder/Filters.tsx
-var oa = [
+var sa = [
 	"contact",
 	"queue",
 	"service",
@@ -454,41 +454,41 @@ var oa = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], sa = 8;
-function ca() {
-	return f(D, {
-		label: R("filter.add"),
+], ca = 8;
+function la() {
+	return f(w, {
+		label: L("filter.add"),
 		icon: le,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: f(la, { held: O.value }, JSON.stringify(O.value))
+		children: f(ua, { held: T.value }, JSON.stringify(T.value))
 	});
 }
-function la({ held: e }) {
-	let t = b(e.agent ? _(e.agent) : ""), r = b(""), i = (x.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function ua({ held: e }) {
+	let t = P(e.agent ? g(e.agent) : ""), r = P(""), i = (u.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), a = B(e) === "items", o = (t) => {
-		let n = new FormData(t), o = (e) => String(n.get(e) ?? "").trim(), c = o("agent"), l = tr(i, c);
-		if (c && i.length && !l) {
-			r.value = R("filter.unknown", { name: s(c) });
+	})), a = z(e) === "items", o = (t) => {
+		let n = new FormData(t), o = (e) => String(n.get(e) ?? "").trim(), s = o("agent"), c = nr(i, s);
+		if (s && i.length && !c) {
+			r.value = L("filter.unknown", { name: d(s) });
 			return;
 		}
 		t.closest("[popover]")?.hidePopover();
-		let u = oa.filter((e) => n.has(e)).map((e) => [e, o(e)]);
-		j({
-			...Object.fromEntries(u),
-			from: W("from", o("from")),
-			to: W("to", o("to")),
-			...a ? {} : { agent: l?.value ?? c },
-			tag: [...V(e), o("tag")].filter(Boolean).join(","),
+		let l = sa.filter((e) => n.has(e)).map((e) => [e, o(e)]);
+		A({
+			...Object.fromEntries(l),
+			from: U("from", o("from")),
+			to: U("to", o("to")),
+			...a ? {} : { agent: c?.value ?? s },
+			tag: [...B(e), o("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
 	return f("form", {
-		"aria-label": R("filter.title"),
+		"aria-label": L("filter.title"),
 		onSubmit: (e) => {
 			e.preventDefault(), o(e.currentTarget);
 		},
@@ -496,90 +496,90 @@ function la({ held: e }) {
 			f("div", {
 				class: "two",
 				children: [f(n, {
-					label: R("filter.from"),
+					label: L("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: G("from", e.from ?? "")
+					defaultValue: W("from", e.from ?? "")
 				}), f(n, {
-					label: R("filter.to"),
+					label: L("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: G("to", e.to ?? "")
+					defaultValue: W("to", e.to ?? "")
 				})]
 			}),
-			!a && q() === "q" && f(n, {
-				label: R("filter.contact"),
-				hint: R("find.hint"),
+			!a && K() === "q" && f(n, {
+				label: L("filter.contact"),
+				hint: L("find.hint"),
 				name: "contact",
 				defaultValue: e.contact ?? ""
 			}),
-			!a && k.value && f(da, {
+			!a && j.value && f(eo, {
 				agents: i,
 				text: t,
 				trouble: r
 			}),
-			!a && f(ua, { held: e }),
-			f(F, {
+			!a && f(da, { held: e }),
+			f(N, {
 				type: "submit",
 				primary: !0,
-				children: R("filter.go")
+				children: L("filter.go")
 			})
 		]
 	});
 }
-function ua({ held: e }) {
-	let n = x.value, r = [...new Set(n?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(n?.channels ?? []).map(({ channel: e }) => e)], a = V(e), o = a.length < sa ? ne().filter((e) => !a.includes(e)) : [], s = R("filter.any");
+function da({ held: e }) {
+	let t = u.value, n = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), r = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], i = B(e), a = i.length < ca ? ne().filter((e) => !i.includes(e)) : [], o = L("filter.any");
 	return f("div", {
 		class: "two",
 		children: [
-			f(J, {
+			f(q, {
 				name: "queue",
 				held: e,
-				any: s,
-				all: n?.queues.map(({ queue: e }) => [e, l(e)])
+				any: o,
+				all: t?.queues.map(({ queue: e }) => [e, m(e)])
 			}),
-			f(J, {
+			f(q, {
 				name: "service",
 				held: e,
-				any: s,
-				all: n?.services.map(({ service: e }) => [e, m(e)])
+				any: o,
+				all: t?.services.map(({ service: e }) => [e, x(e)])
 			}),
-			f(J, {
+			f(q, {
 				name: "state",
 				held: e,
-				any: s,
-				all: ni.map((e) => [e, R(`state.${e}`)])
+				any: o,
+				all: ri.map((e) => [e, L(`state.${e}`)])
 			}),
-			f(J, {
+			f(q, {
 				name: "disposition",
 				held: e,
-				any: s,
-				all: r.length ? r.map((e) => [e, h(e)]) : void 0
+				any: o,
+				all: n.length ? n.map((e) => [e, k(e)]) : void 0
 			}),
-			u() && f(t, { children: [f(J, {
+			b() && f(C, { children: [f(q, {
 				name: "channel",
 				held: e,
-				any: s,
-				all: i.map((e) => [e, ta(e)])
-			}), f(J, {
+				any: o,
+				all: r.map((e) => [e, na(e)])
+			}), f(q, {
 				name: "missed_deadline",
 				held: e,
-				any: s,
-				all: ei.map((e) => [e, R(`deadline.${e}`)])
+				any: o,
+				all: ti.map((e) => [e, L(`deadline.${e}`)])
 			})] }),
-			o.length > 0 && f(J, {
+			a.length > 0 && f(q, {
 				name: "tag",
 				held: {},
-				any: s,
-				all: o.map((e) => [e, C(e)])
+				any: o,
+				all: a.map((e) => [e, _(e)])
 			})
 		]
 	});
 }
-function da({ agents: e, text: t, trouble: n }) {
-	return f(rr, {
+function eo({ agents: e, text: t, trouble: n }) {
+	return f(ir, {
 		name: "agent",
-		label: R("filter.agent"),
+		label: L("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -588,8 +588,8 @@ function da({ agents: e, text: t, trouble: n }) {
 		trouble: n.value
 	});
 }
-function J({ name: e, held: t, any: r, all: i }) {
-	let a = t[e] ?? "", o = R(`filter.${e}`);
+function q({ name: e, held: t, any: r, all: i }) {
+	let a = t[e] ?? "", o = L(`filter.${e}`);
 	if (!i) return f(n, {
 		label: o,
 		name: e,
@@ -611,44 +611,44 @@ function J({ name: e, held: t, any: r, all: i }) {
 	}, s.length);
 }
 // src/history/opening.ts
-var eo = 20, to = 5, no = 3, ro = 200;
-function io(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = an(e).events.find((e) => rt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && rt(n)) ?? "").slice(0, ro);
+var to = 20, no = 5, ro = 3, io = 200;
+function ao(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = on(e).events.find((e) => rt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && rt(n)) ?? "").slice(0, io);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
-		isSample: ur(e)
+		isSample: dr(e)
 	};
 }
-async function ao(e, t) {
+async function oo(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < to && t(); r += 1) {
-		let t = await E("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < no && t(); r += 1) {
+		let t = await M("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: eo,
+				limit: to,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || io(n).text) break;
+		if (n.push(...t.events), !t.more || ao(n).text) break;
 		i = t.next;
 	}
-	return io(n);
+	return ao(n);
 }
-var Y = [];
+var J = [];
 // src/history/finder/ResultLink.tsx
-function oo({ parameter: e, id: t, title: n, at: r, children: i }) {
-	let o = O.value[e], s = a(r, Date.now()) < 2, c = ti(O.value);
+function so({ parameter: e, id: t, title: n, at: r, children: i }) {
+	let a = T.value[e], o = dt(r, Date.now()) < 2, c = ni(T.value);
 	return f("li", { children: f("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
-			...O.value,
+			...T.value,
 			[e]: t
 		})}`,
-		"aria-current": o === t ? "true" : void 0,
+		"aria-current": a === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), j({ [e]: t }, { step: !o }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), A({ [e]: t }, { step: !a }));
 		},
 		children: [
 			f("b", {
@@ -658,52 +658,52 @@ function oo({ parameter: e, id: t, title: n, at: r, children: i }) {
 			}),
 			f("time", {
 				dateTime: r,
-				title: c || ae(r),
-				children: c ? sr(r, c) : s ? `${P(r)}, ${v(r)}` : P(r)
+				title: c || s(r),
+				children: c ? cr(r, c) : o ? `${v(r)}, ${D(r)}` : v(r)
 			}),
 			i
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function so({ snippets: e }) {
-	return f(t, { children: e.map(({ parts: e }, t) => f("span", {
+function Y({ snippets: e }) {
+	return f(C, { children: e.map(({ parts: e }, t) => f("span", {
 		class: "snippet",
 		dir: "auto",
 		children: e.map(({ text: e, match: t }, n) => t ? f("mark", { children: e }, n) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var co = ({ contact: e, identity: t, session: n }, r = "") => ut(e.name || en(r) || e.email || e.phone || t || Object.values(e)[0], n), lo = [
+var co = ({ contact: e, identity: t, session: n }, r = "") => ut(e.name || tn(r) || e.email || e.phone || t || Object.values(e)[0], n), lo = [
 	"new",
 	"open",
 	"offline"
 ];
-function uo({ head: e, contribution: t }) {
-	let { session: n, service: r, queue: i, agents: a, disposition: o, started: s, messages: c, state: u } = e, d = b(null);
-	y(() => {
+function uo({ head: e, contribution: n }) {
+	let { session: r, service: i, queue: a, agents: o, disposition: s, started: c, messages: l, state: u } = e, d = P(null);
+	t(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (Y.length < no ? Promise.resolve() : Y.shift() ?? Promise.resolve()).then(() => M(() => ao(e, t))).catch(() => null);
-			return Y.push(n), n;
-		}(n, () => e).then((t) => {
-			e && t && (d.value = t, t.isSample && (lr.value = !0));
+			let n = (J.length < ro ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => et(() => oo(e, t))).catch(() => null);
+			return J.push(n), n;
+		}(r, () => e).then((t) => {
+			e && t && (d.value = t, t.isSample && (ur.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
-		n,
-		c,
-		I.value
+		r,
+		l,
+		F.value
 	]);
-	let p = i ? l(i) : m(r), g = o && h(o) || (lo.includes(u) ? R(`state.${u}`) : ""), ee = co(e, d.value?.nick);
-	return f(oo, {
+	let p = a ? m(a) : x(i), h = s && k(s) || (lo.includes(u) ? L(`state.${u}`) : ""), ee = co(e, d.value?.nick);
+	return f(so, {
 		parameter: "session",
-		id: n,
+		id: r,
 		title: ee,
-		at: s,
+		at: c,
 		children: [
-			e.snippets?.length ? f(so, { snippets: e.snippets }) : f("span", {
+			e.snippets?.length ? f(Y, { snippets: e.snippets }) : f("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: d.value?.text
@@ -711,28 +711,28 @@ function uo({ head: e, contribution: t }) {
 			f("span", {
 				class: "cut",
 				children: [
-					f(nn, { channel: e.channel }),
+					f(rn, { channel: e.channel }),
 					" ",
-					[p, a.map(_).join(", ")].filter(Boolean).join(", ")
+					[p, o.map(g).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
 			f("span", {
 				class: "end",
 				dir: "auto",
-				children: t ? f("b", { children: t }) : g || R("finds.messages", { count: c })
+				children: n ? f("b", { children: n }) : h || L("finds.messages", { count: l })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
 function es({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return f(oo, {
+	return f(so, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? f(so, { snippets: r }) : f("span", {
+			r.length > 0 ? f(Y, { snippets: r }) : f("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
@@ -744,23 +744,23 @@ function es({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
 			}),
 			f("span", {
 				class: "end",
-				children: dn(e.kind)
+				children: er(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var ts = 500, ns = 1e6, X = S(null);
+var ts = 500, ns = 1e6, X = l(null);
 async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${st.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ot), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${E.peek()?.token ?? ""}` }, r = await fetch(new URL(e, it), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new T(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new T(r?.status ?? 0);
+		if (r && r.status < 500 && r.status !== 429) throw new O(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new O(r?.status ?? 0);
 		await nt(250 * 2 ** t);
 	}
 }
-var rs = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof T && !t.retryable ? Z(e) : Promise.reject(t));
+var rs = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof O && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -771,7 +771,7 @@ function Q(e, t, n) {
 var is = (e) => e.slice(e.indexOf("\n") + 1), as = (e) => e.split("\n").length - 1;
 async function os(e, t) {
 	X.value = { rows: 0 };
-	let n = ci(e);
+	let n = li(e);
 	n.set("limit", String(ts)), n.set("format", t);
 	let r = [];
 	try {
@@ -803,33 +803,33 @@ async function ss(e, t) {
 }
 // src/history/finder/SaveList.tsx
 function cs() {
-	let e = b(!1), n = (t) => {
-		e.value = !1, os(O.value, t).catch(() => e.value = !0);
+	let e = P(!1), t = (t) => {
+		e.value = !1, os(T.value, t).catch(() => e.value = !0);
 	};
 	return X.value ? f("span", {
 		class: "row",
 		role: "status",
-		children: [R("save.goes", { count: X.value.rows }), f(F, {
+		children: [L("save.goes", { count: X.value.rows }), f(N, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
-			children: R("save.stop")
+			children: L("save.stop")
 		})]
-	}) : f(t, { children: [e.value && f("span", {
+	}) : f(C, { children: [e.value && f("span", {
 		role: "alert",
-		children: R("save.failed")
-	}), f(D, {
-		label: R("save.title"),
-		icon: A,
+		children: L("save.failed")
+	}), f(w, {
+		label: L("save.title"),
+		icon: at,
 		worded: !0,
-		children: [f(F, {
+		children: [f(N, {
 			bare: !0,
-			onClick: () => n("csv"),
-			children: R("save.csv")
-		}), f(F, {
+			onClick: () => t("csv"),
+			children: L("save.csv")
+		}), f(N, {
 			bare: !0,
-			onClick: () => n("json"),
-			children: R("save.json")
+			onClick: () => t("json"),
+			children: L("save.json")
 		})]
 	})] });
 }
@@ -839,30 +839,30 @@ function ls() {
 		class: "switch views",
 		children: [f("legend", {
 			class: "unseen",
-			children: R("view.title")
+			children: L("view.title")
 		}), ["conversations", "items"].map((e) => f("label", { children: [f("input", {
 			type: "radio",
 			name: "view",
-			checked: B(O.value) === e,
-			onChange: () => j({
+			checked: z(T.value) === e,
+			onChange: () => A({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
 			}, { step: !0 })
-		}), R(`view.${e}`)] }, e))]
+		}), L(`view.${e}`)] }, e))]
 	});
 }
 // src/history/finder/Finder.tsx
 function us({ finds: e }) {
-	let t = !K(O.value), n = t ? e.results.value : [], r = B(O.value), a = function(e) {
-		let t = i(async () => e ? E("GET /v1/statistics/metrics", {}) : null, e).data.value;
+	let t = !G(T.value), n = t ? e.results.value : [], r = z(T.value), o = function(e) {
+		let t = i(async () => e ? M("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
-	}(O.value.metric ?? "");
+	}(T.value.metric ?? "");
 	return f("section", {
 		class: "finder",
-		"aria-label": R("finds.title"),
+		"aria-label": L("finds.title"),
 		children: [
-			f(r === "figure" ? aa : ds, {}),
+			f(r === "figure" ? oa : ds, {}),
 			f("div", {
 				class: "count-line",
 				children: [
@@ -870,9 +870,9 @@ function us({ finds: e }) {
 						role: "status",
 						children: t && ec(e)
 					}),
-					lr.value && f("span", {
+					ur.value && f("span", {
 						class: "chip sample",
-						children: R("sample")
+						children: L("sample")
 					}),
 					n.length > 0 && r === "conversations" && f(cs, {})
 				]
@@ -881,10 +881,10 @@ function us({ finds: e }) {
 				role: "status",
 				children: [e.completeFrom.value && f("p", {
 					class: "notice",
-					children: R("finds.incomplete", { time: re(e.completeFrom.value) })
+					children: L("finds.incomplete", { time: a(e.completeFrom.value) })
 				}), e.unlisted.value > 0 && f("p", {
 					class: "notice",
-					children: R("figure.unlisted", { count: e.unlisted.value })
+					children: L("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
 			f("div", {
@@ -893,7 +893,7 @@ function us({ finds: e }) {
 					f(tc, { finds: e }),
 					f("ul", { children: n.map((e) => "head" in e ? f(uo, {
 						head: e.head,
-						contribution: e.share && or(e.share, a)
+						contribution: e.share && sr(e.share, o)
 					}, e.id) : f(es, { found: e.found }, e.id)) }),
 					t && e.state.value === "more" && f(nc, { finds: e })
 				]
@@ -902,59 +902,59 @@ function us({ finds: e }) {
 	});
 }
 function ds() {
-	let { q: e, contact: n } = O.value, r = B(O.value) === "items";
-	return f(t, { children: [
-		f(ui, {}),
-		(r || u() && k.value) && f(ls, {}),
-		u() && !r && f(ia, { text: n ?? e ?? "" }),
+	let { q: e, contact: t } = T.value, n = z(T.value) === "items";
+	return f(C, { children: [
+		f(di, {}),
+		(n || b() && j.value) && f(ls, {}),
+		b() && !n && f(aa, { text: t ?? e ?? "" }),
 		f("div", {
 			class: "chips",
-			children: [f(ra, {}), f(ca, {})]
+			children: [f(ia, {}), f(la, {})]
 		})
 	] });
 }
 function ec({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
-	if (e.value === "asks") return R(r.value ? "finds.slow" : "finds.asks");
+	if (e.value === "asks") return L(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? R("finds.some", { count: i }) : R(B(O.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? L("finds.some", { count: i }) : L(z(T.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
 function tc({ finds: e }) {
-	let t = B(O.value), n = H(O.value).length > 0, r = n && t !== "figure" && f(F, {
-		onClick: () => j(Object.fromEntries(z[t].map((e) => [e, ""])), { step: !0 }),
-		children: R("filter.allAway")
+	let t = z(T.value), n = V(T.value).length > 0, r = n && t !== "figure" && f(N, {
+		onClick: () => A(Object.fromEntries(R[t].map((e) => [e, ""])), { step: !0 }),
+		children: L("filter.allAway")
 	});
-	if (K(O.value)) return f($, {
-		title: R("finds.backwards"),
-		how: R("finds.backwardsHow"),
+	if (G(T.value)) return f($, {
+		title: L("finds.backwards"),
+		how: L("finds.backwardsHow"),
 		more: r
 	});
 	if (e.state.value === "refused") {
 		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
 		if (i === "search_unavailable") {
-			let t = f(F, {
+			let t = f(N, {
 				onClick: () => void e.reload(),
-				children: R("sheet.again")
+				children: L("sheet.again")
 			});
 			return f($, {
-				title: R("finds.unavailable"),
-				how: R("finds.unavailableHow"),
+				title: L("finds.unavailable"),
+				how: L("finds.unavailableHow"),
 				more: t
 			});
 		}
-		let o = R("finds.refusedHow", { detail: s((t || n).replace(/\.$/, "")) }), c = i === "malformed_query" && a === "q" ? R("finds.badText") : o;
+		let o = L("finds.refusedHow", { detail: d((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? L("finds.badText") : o;
 		return f($, {
-			title: R("finds.refused"),
-			how: c,
+			title: L("finds.refused"),
+			how: s,
 			more: r
 		});
 	}
 	if (e.state.value !== "all" || e.results.value.length > 0) return null;
-	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : O.value.q ? "text.noneHow" : `${a}.${i}How`;
+	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : T.value.q ? "text.noneHow" : `${a}.${i}How`;
 	return f($, {
-		title: R(`${a}.${i}`),
-		how: R(o),
+		title: L(`${a}.${i}`),
+		how: L(o),
 		more: r
 	});
 }
@@ -970,20 +970,20 @@ function $({ title: e, how: t, more: n }) {
 	});
 }
 function nc({ finds: e }) {
-	let t = p(null);
-	return y(() => {
-		if (!t.current) return;
-		let n = new IntersectionObserver(([t]) => {
+	let n = oe(null);
+	return t(() => {
+		if (!n.current) return;
+		let t = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
-		return n.observe(t.current), () => n.disconnect();
+		return t.observe(n.current), () => t.disconnect();
 	}, []), f("div", {
-		ref: t,
+		ref: n,
 		class: "more",
-		children: f(F, {
+		children: f(N, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: R("finds.more")
+			children: L("finds.more")
 		})
 	});
 }
@@ -999,7 +999,7 @@ async function ac(e, t, n) {
 	};
 	switch (e) {
 		case "conversations": {
-			let { records: e, erased: t, ...n } = await E("GET /v1/records", { query: i });
+			let { records: e, erased: t, ...n } = await M("GET /v1/records", { query: i });
 			return {
 				...n,
 				results: e.map((e) => ({
@@ -1009,7 +1009,7 @@ async function ac(e, t, n) {
 			};
 		}
 		case "items": {
-			let { items: e, ...t } = await E("GET /v1/contacts/items", { query: i });
+			let { items: e, ...t } = await M("GET /v1/contacts/items", { query: i });
 			return {
 				...t,
 				results: e.map((e) => ({
@@ -1024,7 +1024,7 @@ async function ac(e, t, n) {
 				from: "",
 				to: "",
 				...i
-			}, { conversations: t, ...n } = await E("GET /v1/statistics/conversations", { query: e });
+			}, { conversations: t, ...n } = await M("GET /v1/statistics/conversations", { query: e });
 			return {
 				...n,
 				results: t.map(({ record: e, ...t }) => ({
@@ -1042,17 +1042,17 @@ function oc(e, t, n) {
 		let t = r.get(e.id);
 		t ? "head" in t && t.share && "head" in e && e.share && r.set(e.id, {
 			...t,
-			share: ar(n, t.share, e.share)
+			share: or(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
 	return n ? [...r.values()].sort((e, t) => sc(t) - sc(e)) : [...r.values()];
 }
 var sc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), cc = class {
 	constructor() {
-		this.results = S([]), this.state = S("asks"), this.refusal = S(null), this.total = S(null), this.completeFrom = S(""), this.unlisted = S(0), this.isSlow = S(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
+		this.results = l([]), this.state = l("asks"), this.refusal = l(null), this.total = l(null), this.completeFrom = l(""), this.unlisted = l(0), this.isSlow = l(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
 	}
 	async search(e) {
-		let [t, n] = [B(e), ci(e).toString()];
+		let [t, n] = [z(e), li(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1066,15 +1066,15 @@ var sc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), cc = clas
 		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await M(() => ac(n, r, t), (t) => {
+			let i = await et(() => ac(n, r, t), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
 			this.results.value = oc(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
-			if (!(t instanceof T) || e !== this.turn) return;
-			t.status === 401 && at(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			if (!(t instanceof O) || e !== this.turn) return;
+			t.status === 401 && st(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
@@ -1104,67 +1104,67 @@ function il(e, t) {
 	}
 	return n;
 }
-function al(e, t) {
-	y(() => {
-		let n = document.querySelector("main > .sheet");
-		if (!n || !("highlights" in CSS)) return;
+function al(e, n) {
+	t(() => {
+		let t = document.querySelector("main > .sheet");
+		if (!t || !("highlights" in CSS)) return;
 		let r = () => {
 			let r = new Highlight();
-			for (let i of n.querySelectorAll(e)) for (let e of il(i, t)) r.add(e);
+			for (let i of t.querySelectorAll(e)) for (let e of il(i, n)) r.add(e);
 			CSS.highlights.set(lc, r);
 		};
 		r();
 		let i = new MutationObserver(r);
-		return i.observe(n, {
+		return i.observe(t, {
 			childList: !0,
 			subtree: !0
 		}), () => {
 			i.disconnect(), CSS.highlights.delete(lc);
 		};
-	}, [e, t.join("\n")]);
+	}, [e, n.join("\n")]);
 }
 // src/history/sheet/ItemSheet.tsx
 function ol({ found: e }) {
 	return f("section", {
 		class: "sheet",
-		"aria-label": R("items.sheet"),
+		"aria-label": L("items.sheet"),
 		children: e ? f(sl, { found: e }, e.item.item_id) : f("div", {
 			class: "empty",
 			role: "status",
-			children: f("p", { children: R("items.choose") })
+			children: f("p", { children: L("items.choose") })
 		})
 	});
 }
-function sl({ found: { item: e, at: n, contact_id: r, contact_name: i, snippets: a } }) {
-	let o = b(!1), s = () => o.value = !1;
-	return al(".item-text", a.flatMap(tl)), f(t, { children: [
+function sl({ found: { item: e, at: t, contact_id: n, contact_name: r, snippets: i } }) {
+	let a = P(!1), o = () => a.value = !1;
+	return al(".item-text", i.flatMap(tl)), f(C, { children: [
 		f("header", { children: [
-			f(F, {
+			f(N, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: R("sheet.back"),
-				onClick: () => j({ item: "" }),
-				children: f(ie, { class: "back-arrow" })
+				iconLabel: L("sheet.back"),
+				onClick: () => A({ item: "" }),
+				children: f(re, { class: "back-arrow" })
 			}),
 			f("h2", {
 				class: "cut",
 				dir: "auto",
-				children: i || R("finds.customer")
+				children: r || L("finds.customer")
 			}),
 			f("span", {
 				class: "soft cut grow",
 				children: [
-					dn(e.kind),
-					P(n),
-					v(n)
+					er(e.kind),
+					v(t),
+					D(t)
 				].join(", ")
 			}),
-			f(F, {
+			f(N, {
 				bare: !0,
-				icon: w,
-				onClick: () => o.value = !0,
-				children: R("contacts.open")
+				icon: S,
+				onClick: () => a.value = !0,
+				children: L("contacts.open")
 			})
 		] }),
 		f("article", {
@@ -1175,49 +1175,49 @@ function sl({ found: { item: e, at: n, contact_id: r, contact_name: i, snippets:
 				children: e.title
 			}), f("p", {
 				dir: "auto",
-				children: f(nr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: f(rr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		o.value && f(L, {
+		a.value && f(I, {
 			summary: {
-				contact_id: r,
-				names: i ? [i] : [],
+				contact_id: n,
+				names: r ? [r] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				s(), j({
+				o(), A({
 					tab: "",
 					item: "",
 					session: e
 				}, { step: !0 });
 			},
-			onClose: s
+			onClose: o
 		})
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function cl({ head: e, name: n }) {
-	let r = b(!1), i = () => r.value = !1;
-	return f(t, { children: [f(F, {
+function cl({ head: e, name: t }) {
+	let n = P(!1), r = () => n.value = !1;
+	return f(C, { children: [f(N, {
 		bare: !0,
-		icon: w,
-		onClick: () => r.value = !0,
-		children: R("contacts.open")
-	}), r.value && f(L, {
+		icon: S,
+		onClick: () => n.value = !0,
+		children: L("contacts.open")
+	}), n.value && f(I, {
 		summary: {
 			contact_id: e.contact_id,
-			names: [n],
+			names: [t],
 			identifiers: []
 		},
-		actions: f(on, {
+		actions: f(sn, {
 			session: e.session,
-			name: n,
+			name: t,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			i(), j({ session: e }, { step: !0 });
+			r(), A({ session: e }, { step: !0 });
 		},
-		onClose: i
+		onClose: r
 	})] });
 }
 // src/history/sheet/Matches.tsx
@@ -1226,27 +1226,27 @@ var ll = [
 	"note",
 	"notice"
 ];
-function ul(e, t) {
-	let { session: n } = e, { seqs: r = [], words: a = [] } = i(async () => t ? E("GET /v1/records/{session}/matches", {
-		path: { session: n },
-		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, o = new Set(e.events.value.filter(({ type: e }) => ll.includes(e)).map(({ seq: e }) => e)), s = r.filter((e) => o.has(e)), c = b(0), l = s[c.value];
+function ul(e, n) {
+	let { session: r } = e, { seqs: a = [], words: o = [] } = i(async () => n ? M("GET /v1/records/{session}/matches", {
+		path: { session: r },
+		query: { q: n }
+	}) : null, `${r} ${n}`).data.value ?? {}, s = new Set(e.events.value.filter(({ type: e }) => ll.includes(e)).map(({ seq: e }) => e)), c = a.filter((e) => s.has(e)), l = P(0), u = c[l.value];
 	al([
 		"header h2",
 		".figures dd",
-		...s.map((e) => `[data-seq="${e}"]`)
-	].join(), a), y(() => {
-		c.value = 0;
-	}, [t]), y(() => {
-		let e = document.querySelector(`.sheet [data-seq="${l}"]`);
+		...c.map((e) => `[data-seq="${e}"]`)
+	].join(), o), t(() => {
+		l.value = 0;
+	}, [n]), t(() => {
+		let e = document.querySelector(`.sheet [data-seq="${u}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
-	}, [l]);
-	let u = (e) => c.value = (c.value + e + s.length) % s.length, [d = 1e400] = s, f = 2 * e.events.value.filter((e) => e.seq >= d).length;
+	}, [u]);
+	let d = (e) => l.value = (l.value + e + c.length) % c.length, [f = 1e400] = c, p = 2 * e.events.value.filter((e) => e.seq >= f).length;
 	return {
-		count: s.length,
-		index: c.value,
-		rows: f,
-		move: u
+		count: c.length,
+		index: l.value,
+		rows: p,
+		move: d
 	};
 }
 function dl({ steps: { count: e, index: t, move: n } }) {
@@ -1255,25 +1255,25 @@ function dl({ steps: { count: e, index: t, move: n } }) {
 		children: [
 			f("span", {
 				role: "status",
-				children: R("match.position", {
+				children: L("match.position", {
 					index: t + 1,
 					count: e
 				})
 			}),
-			f(F, {
+			f(N, {
 				bare: !0,
 				small: !0,
 				class: "previous",
 				icon: lt,
-				iconLabel: R("match.previous"),
+				iconLabel: L("match.previous"),
 				disabled: e < 2,
 				onClick: () => n(-1)
 			}),
-			f(F, {
+			f(N, {
 				bare: !0,
 				small: !0,
 				icon: lt,
-				iconLabel: R("match.next"),
+				iconLabel: L("match.next"),
 				disabled: e < 2,
 				onClick: () => n(1)
 			})
@@ -1306,185 +1306,185 @@ function tu(e) {
 }
 // src/history/sheet/Sheet.tsx
 function nu({ session: e }) {
-	let t = b(null), n = b(null), r = b(0);
-	y(() => {
-		let i = e !== "";
-		return n.value = null, t.peek()?.head.session !== e && (t.value = null), i && Promise.all([E("GET /v1/records/{session}", { path: { session: e } }), ir(e)]).then(([n, a]) => {
-			i && (t.value = {
-				head: n,
+	let n = P(null), r = P(null), i = P(0);
+	t(() => {
+		let t = e !== "";
+		return r.value = null, n.peek()?.head.session !== e && (n.value = null), t && Promise.all([M("GET /v1/records/{session}", { path: { session: e } }), ar(e)]).then(([r, a]) => {
+			t && (n.value = {
+				head: r,
 				model: a,
 				at: Date.now(),
-				key: `${e} ${r.peek()}`
+				key: `${e} ${i.peek()}`
 			});
 		}, (e) => {
-			let r = !(e instanceof T) || e.retryable;
-			i && (n.value = r ? "silent" : e.code === "session_erased" ? "erased" : "gone", r || (t.value = null));
+			let i = !(e instanceof O) || e.retryable;
+			t && (r.value = i ? "silent" : e.code === "session_erased" ? "erased" : "gone", i || (n.value = null));
 		}), () => {
-			i = !1;
+			t = !1;
 		};
 	}, [
 		e,
-		r.value,
-		I.value
+		i.value,
+		F.value
 	]);
-	let i = () => r.value += 1, { value: a } = t;
+	let a = () => i.value += 1, { value: o } = n;
 	return f("section", {
 		class: "sheet",
-		"aria-label": R("sheet.title"),
-		children: a ? f(ru, {
-			read: a,
-			onAgain: i
-		}, a.key) : f("div", {
+		"aria-label": L("sheet.title"),
+		children: o ? f(ru, {
+			read: o,
+			onAgain: a
+		}, o.key) : f("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && f(F, {
+				e && f(N, {
 					bare: !0,
 					class: "back",
-					onClick: () => j({ session: "" }),
-					children: R("sheet.back")
+					onClick: () => A({ session: "" }),
+					children: L("sheet.back")
 				}),
-				f("p", { children: R(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && f(F, {
-					onClick: i,
-					children: R("sheet.again")
+				f("p", { children: L(r.value ? `sheet.${r.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				r.value === "silent" && f(N, {
+					onClick: a,
+					children: L("sheet.again")
 				})
 			]
 		})
 	});
 }
-function ru({ read: { head: e, model: n, at: r }, onAgain: i }) {
-	let { session: a, started: o, queue: s, service: c, state: d } = e, p = tu(n.events.value), h = co(e, p.nick), g = ul(n, O.value.q ?? ""), _ = s ? l(s) : m(c);
-	return f(t, { children: [
+function ru({ read: { head: e, model: t, at: n }, onAgain: r }) {
+	let { session: i, started: a, queue: o, service: s, state: c } = e, l = tu(t.events.value), u = co(e, l.nick), d = ul(t, T.value.q ?? ""), p = o ? m(o) : x(s);
+	return f(C, { children: [
 		f("header", { children: [
-			f(F, {
+			f(N, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: R("sheet.back"),
-				onClick: () => j({ session: "" }),
-				children: f(ie, { class: "back-arrow" })
+				iconLabel: L("sheet.back"),
+				onClick: () => A({ session: "" }),
+				children: f(re, { class: "back-arrow" })
 			}),
 			f("h2", {
 				class: "cut",
 				dir: "auto",
-				children: h
+				children: u
 			}),
-			f(nn, { channel: e.channel }),
+			f(rn, { channel: e.channel }),
 			f("span", {
 				class: "soft cut grow",
 				children: [
-					_,
-					P(o),
-					v(o)
+					p,
+					v(a),
+					D(a)
 				].join(", ")
 			}),
-			ur(n.events.value) && f("span", {
+			dr(t.events.value) && f("span", {
 				class: "chip sample",
-				children: R("sample")
+				children: L("sample")
 			}),
-			u() && k.value && f(cl, {
+			b() && j.value && f(cl, {
 				head: e,
-				name: h
+				name: u
 			}),
-			f(rn, { model: n }),
-			f(cn, { of: { session: a } }),
-			f(D, {
-				label: R("save.title"),
-				icon: A,
+			f(an, { model: t }),
+			f(ln, { of: { session: i } }),
+			f(w, {
+				label: L("save.title"),
+				icon: at,
 				worded: !0,
-				children: ["json", "xml"].map((e) => f(F, {
+				children: ["json", "xml"].map((e) => f(N, {
 					bare: !0,
-					onClick: () => void ss(a, e).catch(i),
-					children: R("save.one", { kind: e.toUpperCase() })
+					onClick: () => void ss(i, e).catch(r),
+					children: L("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
 		f(iu, {
 			head: e,
-			all: p
+			all: l
 		}),
-		d !== "closed" && f("p", {
+		c !== "closed" && f("p", {
 			class: "notice",
 			children: [f("span", {
 				class: "grow",
-				children: R("sheet.open", { time: ce(r) })
-			}), f(F, {
+				children: L("sheet.open", { time: en(n) })
+			}), f(N, {
 				small: !0,
-				onClick: i,
-				children: R("sheet.reread")
+				onClick: r,
+				children: L("sheet.reread")
 			})]
 		}),
-		f(dl, { steps: g }),
-		f(sn, {
-			model: n,
-			pinned: g.rows
+		f(dl, { steps: d }),
+		f(cn, {
+			model: t,
+			pinned: d.rows
 		})
 	] });
 }
 function iu({ head: e, all: t }) {
-	let n = (e) => e.map((e) => s(_(e))).join(", "), r = t.coaches.length ? R("sum.coached", {
+	let n = (e) => e.map((e) => d(g(e))).join(", "), r = t.coaches.length ? L("sum.coached", {
 		agents: n(t.agents),
 		coaches: n(t.coaches)
 	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
-		["sum.waited", t.waited === null ? "" : N(t.waited)],
-		["sum.talked", t.talked === null ? "" : N(t.talked)],
-		["sum.result", h(e.disposition ?? t.result)],
+		["sum.waited", t.waited === null ? "" : y(t.waited)],
+		["sum.talked", t.talked === null ? "" : y(t.talked)],
+		["sum.result", k(e.disposition ?? t.result)],
 		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(C).join(", ")],
-		["sum.person", i.map(([, e]) => s(e)).join(", ")]
+		["sum.tags", (e.tags ?? []).map(_).join(", ")],
+		["sum.person", i.map(([, e]) => d(e)).join(", ")]
 	];
 	return a.every(([, e]) => !e) ? null : f("dl", {
 		class: "figures",
-		children: a.filter(([, e]) => e).map(([e, t]) => f("div", { children: [f("dt", { children: R(e) }), f("dd", {
+		children: a.filter(([, e]) => e).map(([e, t]) => f("div", { children: [f("dt", { children: L(e) }), f("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
 function au({ who: e }) {
-	let t = c(() => new se(e, {
-		store: new ct("sessionStorage", "holdfast.history."),
+	let n = p(() => new ce(e, {
+		store: new de("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void oe()
-	}), []), n = c(() => new cc(), []);
-	y(() => (t.start(), () => t.stop()), []), tn(() => {
-		K(O.value) || n.search(O.value);
-	}), y(() => {
-		I.peek() && O.peek().q && n.reload();
-	}, [I.value]);
-	let r = B(O.value) === "items", i = r ? "" : O.value.session ?? "", a = n.results.value.find(({ id: e }) => e === O.value.item), o = a && "found" in a ? a.found : void 0;
+		onConnect: () => void ae()
+	}), []), i = p(() => new cc(), []);
+	t(() => (n.start(), () => n.stop()), []), r(() => {
+		G(T.value) || i.search(T.value);
+	}), t(() => {
+		F.peek() && T.peek().q && i.reload();
+	}, [F.value]);
+	let a = z(T.value) === "items", o = a ? "" : T.value.session ?? "", s = i.results.value.find(({ id: e }) => e === T.value.item), c = s && "found" in s ? s.found : void 0;
 	return f(ue, {
 		page: "history",
-		socket: t,
+		socket: n,
 		status: f("span", { children: ou() }),
 		children: f("main", {
-			class: `past ${i || o ? "reads" : ""}`,
+			class: `past ${o || c ? "reads" : ""}`,
 			children: [
 				f("h1", {
 					class: "unseen",
-					children: R("title")
+					children: L("title")
 				}),
-				f(us, { finds: n }),
-				r ? f(ol, { found: o }) : f(nu, { session: i })
+				f(us, { finds: i }),
+				a ? f(ol, { found: c }) : f(nu, { session: o })
 			]
 		})
 	});
 }
 function ou() {
-	let e = new Intl.DateTimeFormat(d.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ti(O.value);
-	return i && i !== n ? R("status.zones", {
+	let e = new Intl.DateTimeFormat(h.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ni(T.value);
+	return i && i !== n ? L("status.zones", {
 		list: i,
 		zone: r
-	}) : R("status.zone", { zone: r });
+	}) : L("status.zone", { zone: r });
 }
 // src/history/main.tsx
 var su = document.getElementById("page");
-await g(navigator.languages, dt), su && et(f(
+await te(navigator.languages, nn), su && ct(f(
 	// src/history/History.tsx
 	function() {
-		let e = st.value;
-		return e ? f(au, { who: e }, e.agent) : f(it, {});
+		let e = E.value;
+		return e ? f(au, { who: e }, e.agent) : f(ot, {});
 	},
 	{}
 ), su);

@@ -1,9 +1,9 @@
-import { $n as e, B as t, Fn as n, Hn as r, In as i, It as a, Jn as o, Nn as s, Pn as c, Qn as l, Rn as u, Un as d, Wn as f, cn as p, en as m, ln as h, mn as g, nt as _, rn as v, un as y, x as b, z as x } from "./shared.js";
+import { $n as e, B as t, Fn as n, Gn as r, In as i, It as a, Ln as o, Pn as s, Un as c, Wn as l, Yn as u, dn as d, er as f, hn as p, in as m, ln as h, nt as g, tn as _, un as v, x as y, z as b, zn as x } from "./shared.js";
 import { n as S, r as C, t as w } from "./Sheet.js";
 import { t as T } from "./saveFile.js";
 // src/admin/parts/csv.ts
 function E(e, t) {
-	let n = new Intl.NumberFormat(i.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
+	let n = new Intl.NumberFormat(o.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
 		let t = e.replace(/^[=+@-]/, "'$&");
 		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
 	};
@@ -136,7 +136,7 @@ var D = (e) => E("passwords.csv", [["name", "password"], ...e.map(({ name: e, pa
 	"cause.several_contacts": "{message}",
 	"cause.unknown_name": "{message}",
 	"cause.invalid": "{message}"
-}, k = c(O, { de: () => s(() => import("./import-de.js"), [], import.meta.url) }), A = (e) => e in O;
+}, k = n(O, { de: () => s(() => import("./import-de.js"), [], import.meta.url) }), A = (e) => e in O;
 function j(e) {
 	let t = e.indexOf(".") + 1, n = `field.${t ? e.slice(0, t) : e}`;
 	return A(n) ? k(n, { name: e.slice(t) }) : e;
@@ -167,8 +167,8 @@ var M = [
 	"single_sign_on",
 	"reset"
 ];
-function P({ job: e, preview: r }) {
-	let i = e.choices.value, o = N.filter((e) => e !== "single_sign_on" || r.single_sign_on), s = r.sheet === void 0, c = r.separator === "	" ? k("format.tab") : `"${r.separator}"`;
+function P({ job: e, preview: n }) {
+	let r = e.choices.value, o = N.filter((e) => e !== "single_sign_on" || n.single_sign_on), s = n.sheet === void 0, c = n.separator === "	" ? k("format.tab") : `"${n.separator}"`;
 	return a("section", {
 		"aria-labelledby": "import-format",
 		children: [
@@ -179,7 +179,7 @@ function P({ job: e, preview: r }) {
 			a("p", {
 				class: "soft",
 				children: k(s ? "format.found" : "format.header", {
-					row: r.header_row,
+					row: n.header_row,
 					separator: c
 				})
 			}),
@@ -192,16 +192,16 @@ function P({ job: e, preview: r }) {
 							value: e,
 							label: t
 						})),
-						value: e.isReading.value ? i.encoding ?? r.encoding : r.encoding,
+						value: e.isReading.value ? r.encoding ?? n.encoding : n.encoding,
 						onChange: (t) => e.choose({ encoding: t.currentTarget.value })
 					}),
-					e.kind !== "responses" && r.units.length > 1 && a(t, {
+					e.kind !== "responses" && n.units.length > 1 && a(t, {
 						label: k("unit"),
-						choices: r.units.map((e) => ({
+						choices: n.units.map((e) => ({
 							value: e,
 							label: e
 						})),
-						value: i.unit ?? r.unit,
+						value: r.unit ?? n.unit,
 						onChange: (t) => e.choose({ unit: t.currentTarget.value })
 					}),
 					e.kind === "agents" && a(t, {
@@ -210,17 +210,17 @@ function P({ job: e, preview: r }) {
 							value: e,
 							label: k(`passwords.${e}`)
 						})),
-						value: i.passwords,
+						value: r.passwords,
 						onChange: (t) => e.choose({ passwords: t.currentTarget.value })
 					})
 				]
 			}),
-			s && r.samples.length > 0 && a(S, {
-				kind: r.encoding_guessed ? "warning" : "info",
-				children: [r.encoding_guessed && a("p", { children: k("encoding.guessed") }), a("p", { children: [
+			s && n.samples.length > 0 && a(S, {
+				kind: n.encoding_guessed ? "warning" : "info",
+				children: [n.encoding_guessed && a("p", { children: k("encoding.guessed") }), a("p", { children: [
 					k("encoding.samples"),
 					" ",
-					a("b", { children: r.samples.map(n).join(" · ") })
+					a("b", { children: n.samples.map(i).join(" · ") })
 				] })]
 			})
 		]
@@ -239,7 +239,7 @@ function F({ header: e, field: t }, { fields: n, columns: r }) {
 	return [...new Set([...o, t ?? ""])].filter(Boolean);
 }
 function I({ job: e, preview: t }) {
-	let { columns: r } = e.choices.value, i = t.columns.some(({ sample: e }) => e), o = t.columns.filter(({ sample: e }) => e || !i || t.errors.length > 0), s = o.filter(({ field: e }) => !e).length;
+	let { columns: n } = e.choices.value, r = t.columns.some(({ sample: e }) => e), o = t.columns.filter(({ sample: e }) => e || !r || t.errors.length > 0), s = o.filter(({ field: e }) => !e).length;
 	return a("section", {
 		"aria-labelledby": "import-columns",
 		children: [
@@ -270,33 +270,33 @@ function I({ job: e, preview: t }) {
 						scope: "col",
 						children: k("column.field")
 					})
-				] }) }), a("tbody", { children: o.map((i) => a("tr", { children: [
+				] }) }), a("tbody", { children: o.map((r) => a("tr", { children: [
 					a("th", {
 						scope: "row",
-						children: i.letter
+						children: r.letter
 					}),
-					a("td", { children: n(i.header) }),
+					a("td", { children: i(r.header) }),
 					a("td", {
 						class: "soft",
-						children: n(i.sample)
+						children: i(r.sample)
 					}),
 					a("td", { children: a("select", {
 						class: "field",
-						"aria-label": k("column.fieldOf", { letter: i.letter }),
-						value: r[i.letter] ?? i.field ?? "",
+						"aria-label": k("column.fieldOf", { letter: r.letter }),
+						value: n[r.letter] ?? r.field ?? "",
 						onChange: (t) => e.choose({ columns: {
-							...r,
-							[i.letter]: t.currentTarget.value
+							...n,
+							[r.letter]: t.currentTarget.value
 						} }),
 						children: [a("option", {
 							value: "",
 							children: k("column.ignore")
-						}), F(i, t).map((e) => a("option", {
+						}), F(r, t).map((e) => a("option", {
 							value: e,
 							children: j(e)
 						}, e))]
 					}) })
-				] }, i.letter)) })]
+				] }, r.letter)) })]
 			})
 		]
 	});
@@ -308,10 +308,10 @@ var L = [
 	"responses"
 ], R = 10 << 20, z = 500, B = 3e5, V = class {
 	constructor(e) {
-		this.choices = f({
+		this.choices = r({
 			passwords: "temporary",
 			columns: {}
-		}), this.preview = f(null), this.sheets = f([]), this.isReading = f(!1), this.skipsInvalid = f(!1), this.error = f(""), this.progress = f(null), this.isRetrying = f(!1), this.result = f(null), this.hasSavedPasswords = f(!1), this.rows = r(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = r(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = r(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = g(), this.kind = e;
+		}), this.preview = r(null), this.sheets = r([]), this.isReading = r(!1), this.skipsInvalid = r(!1), this.error = r(""), this.progress = r(null), this.isRetrying = r(!1), this.result = r(null), this.hasSavedPasswords = r(!1), this.rows = c(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = c(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = c(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = p(), this.kind = e;
 	}
 	async open(e) {
 		this.generation += 1, this.preview.value = null, this.sheets.value = [], this.isReading.value = !1, this.choices.value = {
@@ -338,13 +338,13 @@ var L = [
 		};
 		this.isReading.value = !0, this.error.value = "";
 		let s = {
-			token: v.peek()?.token ?? "",
+			token: m.peek()?.token ?? "",
 			path: { kind: t },
 			query: o,
 			file: n,
 			timeoutMs: B
-		}, c = await h("POST /v1/admin/import/{kind}/preview", s).catch((t) => (e === this.generation && (this.error.value = H(t)), null));
-		e === this.generation && (this.preview.value = c, c && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = g());
+		}, c = await v("POST /v1/admin/import/{kind}/preview", s).catch((t) => (e === this.generation && (this.error.value = H(t)), null));
+		e === this.generation && (this.preview.value = c, c && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = p());
 	}
 	async apply() {
 		let e = this.preview.peek();
@@ -353,7 +353,7 @@ var L = [
 			try {
 				this.result.value = await this.send(e.version);
 			} catch (e) {
-				let t = e instanceof p && e.code === "version_conflict";
+				let t = e instanceof h && e.code === "version_conflict";
 				t && await this.read(), this.error.value = t ? k("outdated") : H(e);
 			} finally {
 				this.progress.value = null, this.isRetrying.value = !1;
@@ -382,7 +382,7 @@ var L = [
 					passwords: this.choices.peek().passwords
 				},
 				timeoutMs: B
-			}, o = await y(() => m("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
+			}, o = await d(() => _("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
 			this.isRetrying.value = !1, r = {
 				...o,
 				imported: r.imported + o.imported,
@@ -391,7 +391,7 @@ var L = [
 		}
 		return r;
 	}
-}, H = (e) => e instanceof p && !e.retryable && e.status !== 401 ? e.message : b(e), U = 50;
+}, H = (e) => e instanceof h && !e.retryable && e.status !== 401 ? e.message : y(e), U = 50;
 function W({ column: e, field: t, cause: n, value: r, message: i }) {
 	let a = t ? j(t) : "";
 	return `${e ? k(a ? "problem.column" : "problem.letter", {
@@ -402,15 +402,15 @@ function W({ column: e, field: t, cause: n, value: r, message: i }) {
 		message: i
 	})}`.trim();
 }
-function G({ rows: t, order: n, label: r }) {
-	let i = u(0), o = Math.min(i.value, Math.max(0, Math.ceil(t.length / U) - 1)) * U, s = t.slice(o, o + U), c = [...new Set([...n, ...s.flatMap(({ values: e }) => Object.keys(e))])], l = (e) => i.value = Math.max(0, o / U + e);
-	return t.length === 0 ? a("p", {
+function G({ rows: e, order: t, label: n }) {
+	let r = x(0), i = Math.min(r.value, Math.max(0, Math.ceil(e.length / U) - 1)) * U, o = e.slice(i, i + U), s = [...new Set([...t, ...o.flatMap(({ values: e }) => Object.keys(e))])], c = (e) => r.value = Math.max(0, i / U + e);
+	return e.length === 0 ? a("p", {
 		class: "soft",
 		children: k("preview.empty")
-	}) : a(e, { children: [a("section", {
+	}) : a(f, { children: [a("section", {
 		class: "import-rows",
 		tabIndex: 0,
-		"aria-label": r,
+		"aria-label": n,
 		children: a("table", {
 			class: "admin-table",
 			children: [a("thead", { children: a("tr", { children: [
@@ -422,11 +422,11 @@ function G({ rows: t, order: n, label: r }) {
 					scope: "col",
 					children: k("status")
 				}),
-				c.map((e) => a("th", {
+				s.map((e) => a("th", {
 					scope: "col",
 					children: j(e)
 				}, e))
-			] }) }), a("tbody", { children: s.map(({ row: e, status: t, values: n, changed: r, problems: i }) => a("tr", {
+			] }) }), a("tbody", { children: o.map(({ row: e, status: t, values: n, changed: r, problems: i }) => a("tr", {
 				class: t,
 				children: [
 					a("th", {
@@ -444,31 +444,31 @@ function G({ rows: t, order: n, label: r }) {
 							i.map((e) => a("p", { children: W(e) }, W(e)))
 						]
 					}),
-					c.map((e) => a("td", { children: a("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
+					s.map((e) => a("td", { children: a("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
 				]
 			}, e)) })]
 		})
-	}), t.length > U && a("div", {
+	}), e.length > U && a("div", {
 		class: "import-pages",
 		children: [
-			a(x, {
+			a(b, {
 				small: !0,
-				"aria-disabled": o === 0,
-				onClick: () => l(-1),
+				"aria-disabled": i === 0,
+				onClick: () => c(-1),
 				children: k("pages.previous")
 			}),
 			a("span", {
 				role: "status",
 				children: k("pages.position", {
-					from: o + 1,
-					to: o + s.length,
-					count: t.length
+					from: i + 1,
+					to: i + o.length,
+					count: e.length
 				})
 			}),
-			a(x, {
+			a(b, {
 				small: !0,
-				"aria-disabled": o + U >= t.length,
-				onClick: () => l(1),
+				"aria-disabled": i + U >= e.length,
+				onClick: () => c(1),
 				children: k("pages.next")
 			})
 		]
@@ -504,45 +504,45 @@ var K = {
 	"changed",
 	"unchanged",
 	"invalid"
-], J = f(new V("agents")), Y = v.peek()?.agent;
-d(() => {
-	let e = v.value?.agent ?? Y;
+], J = r(new V("agents")), Y = m.peek()?.agent;
+l(() => {
+	let e = m.value?.agent ?? Y;
 	e !== Y && (J.value = new V("agents")), Y = e;
 }), addEventListener("beforeunload", (e) => J.peek().isUnfinished.peek() && e.preventDefault());
 function X() {
-	let t = J.value, [n, r] = [t.preview.value, t.result.value];
+	let e = J.value, [t, n] = [e.preview.value, e.result.value];
 	return a(w, {
 		title: C("page.import"),
 		class: "import",
-		children: r ? a(ee, {
-			job: t,
-			result: r
-		}) : a(e, { children: [
+		children: n ? a(ee, {
+			job: e,
+			result: n
+		}) : a(f, { children: [
 			a("fieldset", {
-				disabled: t.progress.value !== null,
+				disabled: e.progress.value !== null,
 				children: [
-					a(Z, { job: t }),
-					n && a(P, {
-						job: t,
-						preview: n
+					a(Z, { job: e }),
+					t && a(P, {
+						job: e,
+						preview: t
 					}),
-					n && a(I, {
-						job: t,
-						preview: n
+					t && a(I, {
+						job: e,
+						preview: t
 					})
 				]
 			}),
-			n && a(Q, {
-				job: t,
-				preview: n
+			t && a(Q, {
+				job: e,
+				preview: t
 			}),
-			t.error.value && a(S, {
+			e.error.value && a(S, {
 				kind: "error",
-				children: t.error.value
+				children: e.error.value
 			}),
-			n && n.errors.length === 0 && a($, {
-				job: t,
-				invalid: n.counts.invalid
+			t && t.errors.length === 0 && a($, {
+				job: e,
+				invalid: t.counts.invalid
 			})
 		] })
 	});
@@ -582,8 +582,8 @@ function Z({ job: e }) {
 						columns: {}
 					})
 				}),
-				a(x, {
-					icon: _,
+				a(b, {
+					icon: g,
 					onClick: () => E(`${e.kind}.csv`, [Object.keys(n).map(j), Object.values(n)]),
 					children: k("template")
 				})
@@ -597,7 +597,7 @@ function Z({ job: e }) {
 	] });
 }
 function Q({ job: e, preview: n }) {
-	let r = u(null), i = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
+	let r = x(null), i = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
 	return a("section", {
 		"aria-labelledby": "import-preview",
 		"aria-busy": e.isReading.value,
@@ -646,7 +646,7 @@ function $({ job: e, invalid: t }) {
 		}), k("skip", { count: t })]
 	}), a("div", {
 		class: "import-pages",
-		children: [a(x, {
+		children: [a(b, {
 			primary: !0,
 			disabled: r === 0 || e.isBlocked.value || e.isReading.value,
 			onClick: () => e.apply(),
@@ -668,18 +668,18 @@ function $({ job: e, invalid: t }) {
 		})
 	})] });
 }
-function ee({ job: e, result: t }) {
-	let { imported: n, version: r, passwords: i, rejected: s } = t, c = o(null);
-	return l(() => c.current?.focus(), []), a("section", { children: [
+function ee({ job: t, result: n }) {
+	let { imported: r, version: i, passwords: o, rejected: s } = n, c = u(null);
+	return e(() => c.current?.focus(), []), a("section", { children: [
 		a("h2", {
 			ref: c,
 			tabIndex: -1,
-			children: k("done", { count: n })
+			children: k("done", { count: r })
 		}),
-		r !== void 0 && a("p", { children: k("done.version", { version: String(r) }) }),
-		i.length > 0 && a(S, {
+		i !== void 0 && a("p", { children: k("done.version", { version: String(i) }) }),
+		o.length > 0 && a(S, {
 			kind: "warning",
-			children: k("done.passwords", { count: i.length })
+			children: k("done.passwords", { count: o.length })
 		}),
 		s.length > 0 && a("h3", { children: k("done.rejected") }),
 		s.length > 0 && a(G, {
@@ -689,16 +689,16 @@ function ee({ job: e, result: t }) {
 		}),
 		a("div", {
 			class: "admin-toolbar",
-			children: [i.length > 0 && a(x, {
+			children: [o.length > 0 && a(b, {
 				primary: !0,
-				icon: _,
+				icon: g,
 				onClick: () => {
-					D(i), e.hasSavedPasswords.value = !0;
+					D(o), t.hasSavedPasswords.value = !0;
 				},
 				children: k("done.download")
-			}), a(x, {
-				disabled: e.isUnfinished.value,
-				onClick: () => J.value = new V(e.kind),
+			}), a(b, {
+				disabled: t.isUnfinished.value,
+				onClick: () => J.value = new V(t.kind),
 				children: k("again")
 			})]
 		})

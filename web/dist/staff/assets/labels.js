@@ -1,6 +1,6 @@
-import { Fn as e, Nn as t, Pn as n } from "./shared.js";
+import { Fn as e, In as t, Pn as n } from "./shared.js";
 // src/contacts/i18n.ts
-var r = n({
+var r = e({
 	unnamed: "Unnamed contact",
 	verified: "Verified",
 	unverified: "Unverified",
@@ -64,7 +64,7 @@ var r = n({
 	"merge.current": "This contact",
 	"merge.value": "{name}: value to keep",
 	"merge.go": "Merge"
-}, { de: () => t(() => import("./contacts-de.js"), [], import.meta.url) }), i = [
+}, { de: () => n(() => import("./contacts-de.js"), [], import.meta.url) }), i = [
 	"identity",
 	"channel",
 	"customer",
@@ -80,5 +80,5 @@ function a(e) {
 	let a = t.replace(/[._-]+/g, " ").trim();
 	return a.charAt(0).toLocaleUpperCase() + a.slice(1);
 }
-var o = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? r("unnamed"), s = ({ names: t, identifiers: n }) => n.slice(+!t.length, 3).map(({ value: t }) => e(t)).join(", ");
+var o = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? r("unnamed"), s = ({ names: e, identifiers: n }) => n.slice(+!e.length, 3).map(({ value: e }) => t(e)).join(", ");
 export { r as i, o as n, a as r, s as t };

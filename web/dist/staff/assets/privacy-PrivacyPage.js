@@ -1,9 +1,9 @@
-import { $n as e, B as t, C as n, E as r, Fn as i, Gn as a, In as o, It as s, Jn as c, Nn as l, Pn as u, Qn as d, Rn as f, S as p, T as m, cn as h, en as g, i as _, l as v, mn as y, nt as b, pn as ee, r as x, rn as te, w as ne, z as S } from "./shared.js";
-import { n as C, r as w, t as re } from "./Sheet.js";
+import { $n as e, B as t, C as n, E as r, Fn as i, In as a, It as o, Kn as s, Ln as c, Pn as l, S as u, T as d, Yn as f, er as p, hn as m, i as h, in as g, l as ee, ln as _, mn as v, nt as y, r as b, tn as x, w as te, z as S, zn as C } from "./shared.js";
+import { n as w, r as ne, t as re } from "./Sheet.js";
 import { n as T, t as E } from "./labels.js";
 import { t as D } from "./saveFile.js";
 // src/admin/privacy/i18n.ts
-var O = u({
+var O = i({
 	loading: "Loading…",
 	status: "Status",
 	subject: "Applies to",
@@ -126,58 +126,58 @@ var O = u({
 };
 function A(e) {
 	let t = e.code && k[e.code];
-	return t ? O(t) : ne(e);
+	return t ? O(t) : te(e);
 }
-var j = (...e) => ({ "Idempotency-Key": a(y, e) });
-function M(e, t) {
-	d(() => {
-		let n = t ? setTimeout(() => void e.load(), ie) : void 0;
-		return () => clearTimeout(n);
+var j = (...e) => ({ "Idempotency-Key": s(m, e) });
+function M(t, n) {
+	e(() => {
+		let e = n ? setTimeout(() => void t.load(), ie) : void 0;
+		return () => clearTimeout(e);
 	}, [
-		e,
 		t,
-		e.data.value
+		n,
+		t.data.value
 	]);
 }
 // src/admin/privacy/parts.tsx
-var N = (e) => new Intl.DateTimeFormat(o.value, {
+var N = (e) => new Intl.DateTimeFormat(c.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), P = ({ problem: e }) => e && s(C, {
+}).format(new Date(e)), P = ({ problem: e }) => e && o(w, {
 	kind: "error",
 	children: A(e.details)
 });
 function F({ label: e, columns: t, children: n }) {
-	return s("section", {
+	return o("section", {
 		class: "privacy-table",
 		tabIndex: 0,
 		role: "group",
 		"aria-label": e,
-		children: s("table", {
+		children: o("table", {
 			class: "admin-table",
-			children: [s("thead", { children: s("tr", { children: t.map((e) => s("th", {
+			children: [o("thead", { children: o("tr", { children: t.map((e) => o("th", {
 				scope: "col",
 				children: e
-			}, e)) }) }), s("tbody", { children: n })]
+			}, e)) }) }), o("tbody", { children: n })]
 		})
 	});
 }
-var I = ({ session: e, children: t }) => s("a", {
-	href: `${v("history")}?session=${e}`,
+var I = ({ session: e, children: t }) => o("a", {
+	href: `${ee("history")}?session=${e}`,
 	children: t
 });
-function L({ of: { session: t, contact_id: n, service: r } }) {
-	let i = s("code", { children: t ?? n ?? r });
-	return s(e, { children: [
-		O(t ? "kind.session" : n ? "kind.contact" : "kind.service"),
+function L({ of: { session: e, contact_id: t, service: n } }) {
+	let r = o("code", { children: e ?? t ?? n });
+	return o(p, { children: [
+		O(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
 		" ",
-		t ? s(I, {
-			session: t,
-			children: i
-		}) : i
+		e ? o(I, {
+			session: e,
+			children: r
+		}) : r
 	] });
 }
-var R = ({ value: e, onInput: n }) => s(t, {
+var R = ({ value: e, onInput: n }) => o(t, {
 	label: O("reference"),
 	hint: O("reference.hint"),
 	required: !0,
@@ -187,39 +187,39 @@ var R = ({ value: e, onInput: n }) => s(t, {
 	onInput: ({ currentTarget: e }) => n(e.value)
 }), z = ["contact", "session"], ae = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 function B(e) {
-	let { contact: t, session: n, service: r } = _.value;
+	let { contact: t, session: n, service: r } = h.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var V = (e = {}) => x({
+var V = (e = {}) => b({
 	contact: "",
 	session: "",
 	service: "",
 	...e
-}, { step: !0 }), H = async (e) => e ? (await g("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function U({ kinds: e }) {
-	let t = B(e), n = c(null), r = c(!0);
-	return d(() => {
-		r.current || n.current?.querySelector("input.field, button")?.focus(), r.current = !1;
-	}, [t === null]), s("div", {
-		ref: n,
-		children: t ? s(W, { subject: t }) : s(K, { kinds: e })
+}, { step: !0 }), H = async (e) => e ? (await x("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function U({ kinds: t }) {
+	let n = B(t), r = f(null), i = f(!0);
+	return e(() => {
+		i.current || r.current?.querySelector("input.field, button")?.focus(), i.current = !1;
+	}, [n === null]), o("div", {
+		ref: r,
+		children: n ? o(W, { subject: n }) : o(K, { kinds: t })
 	});
 }
 function W({ subject: e }) {
 	let t = "contact_id" in e ? e.contact_id : "", r = n(() => H(t), t).data.value?.[0];
-	return s("div", {
+	return o("div", {
 		class: "privacy-subject",
-		children: [s("div", {
+		children: [o("div", {
 			class: "grow",
-			children: [r && s("p", { children: [
-				s("b", {
+			children: [r && o("p", { children: [
+				o("b", {
 					dir: "auto",
 					children: T(r)
 				}),
 				" ",
 				E(r)
-			] }), s("p", { children: s(L, { of: e }) })]
-		}), s(S, {
+			] }), o("p", { children: o(L, { of: e }) })]
+		}), o(S, {
 			small: !0,
 			onClick: () => V(),
 			children: O("find.change")
@@ -228,13 +228,13 @@ function W({ subject: e }) {
 }
 function G({ id: e }) {
 	let t = n(() => H(e), e).data.value?.[0];
-	return s(S, {
+	return o(S, {
 		small: !0,
 		onClick: () => V({ contact: e }),
 		children: [
-			s("bdi", { children: t ? T(t) : e }),
+			o("bdi", { children: t ? T(t) : e }),
 			" ",
-			t && s("span", {
+			t && o("span", {
 				class: "soft",
 				children: E(t)
 			})
@@ -242,20 +242,20 @@ function G({ id: e }) {
 	});
 }
 function K({ kinds: e }) {
-	let r = f("contact"), i = f(""), a = f(""), { data: o, problem: c } = n(() => H(i.value), i.value), l = (e) => {
+	let r = C("contact"), i = C(""), a = C(""), { data: s, problem: c } = n(() => H(i.value), i.value), l = (e) => {
 		let t = String(new FormData(e).get("subject")).trim();
 		a.value = r.value === "session" && !ae.test(t) ? O("find.notAnId") : "", r.value === "contact" ? i.value = t : a.value || V({ [r.value]: t });
-	}, u = r.value === "contact" ? o.value : null;
-	return s("form", {
+	}, u = r.value === "contact" ? s.value : null;
+	return o("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
 			e.preventDefault(), l(e.currentTarget);
 		},
 		children: [
-			s("div", {
+			o("div", {
 				class: "admin-toolbar",
 				children: [
-					s(t, {
+					o(t, {
 						label: O("find.kind"),
 						choices: e.map((e) => ({
 							value: e,
@@ -264,9 +264,9 @@ function K({ kinds: e }) {
 						value: r.value,
 						onChange: ({ currentTarget: e }) => r.value = e.value
 					}),
-					s("div", {
+					o("div", {
 						class: "grow",
-						children: s(t, {
+						children: o(t, {
 							label: O(`find.${r.value}`),
 							name: "subject",
 							required: !0,
@@ -274,28 +274,28 @@ function K({ kinds: e }) {
 							error: a.value
 						})
 					}),
-					s(S, {
+					o(S, {
 						type: "submit",
 						children: O(r.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			s(P, { problem: c.value }),
-			s("p", {
+			o(P, { problem: c.value }),
+			o("p", {
 				class: "soft",
 				role: "status",
 				children: u && O("find.count", { count: u.length })
 			}),
-			u?.map((e) => s(S, {
+			u?.map((e) => o(S, {
 				class: "privacy-hit",
 				onClick: () => V({ contact: e.contact_id }),
 				children: [
-					s("b", {
+					o("b", {
 						dir: "auto",
 						children: T(e)
 					}),
 					" ",
-					s("span", {
+					o("span", {
 						class: "soft cut",
 						children: E(e)
 					})
@@ -311,7 +311,7 @@ function J(e) {
 		query: { dry_run: !0 },
 		body: e,
 		timeoutMs: q
-	}, r = n(() => g("POST /v1/admin/erasures", t), ""), i = f(new Set()), a = r.data.value?.conversations.map(({ session: e }) => e) ?? [], o = a.filter((e) => i.value.has(e));
+	}, r = n(() => x("POST /v1/admin/erasures", t), ""), i = C(new Set()), a = r.data.value?.conversations.map(({ session: e }) => e) ?? [], o = a.filter((e) => i.value.has(e));
 	return {
 		resource: r,
 		excluded: i,
@@ -328,14 +328,14 @@ var oe = ({ verified: e, open: t, held: n }) => [
 	t && O("preview.open"),
 	n && O("preview.held")
 ].filter(Boolean).join(", ");
-function Y({ preview: { resource: t, excluded: n, toggle: r } }) {
-	let { value: i } = t.data;
-	if (t.problem.value) return s(P, { problem: t.problem.value });
-	if (!i) return s("p", {
+function Y({ preview: { resource: e, excluded: t, toggle: n } }) {
+	let { value: r } = e.data;
+	if (e.problem.value) return o(P, { problem: e.problem.value });
+	if (!r) return o("p", {
 		class: "soft",
 		children: O("loading")
 	});
-	let a = [
+	let i = [
 		"preview.include",
 		"preview.started",
 		"preview.supplied",
@@ -343,44 +343,44 @@ function Y({ preview: { resource: t, excluded: n, toggle: r } }) {
 		"preview.unit",
 		"status"
 	].map((e) => O(e));
-	return s(e, { children: [
-		i.contacts.length > 1 && s("p", { children: O("preview.merged", { count: i.contacts.length }) }),
-		i.duplicates?.length > 0 && s(C, {
+	return o(p, { children: [
+		r.contacts.length > 1 && o("p", { children: O("preview.merged", { count: r.contacts.length }) }),
+		r.duplicates?.length > 0 && o(w, {
 			kind: "warning",
 			children: O("preview.duplicates")
 		}),
-		i.duplicates?.map((e) => s("div", { children: s(G, { id: e }) }, e)),
-		s("p", {
+		r.duplicates?.map((e) => o("div", { children: o(G, { id: e }) }, e)),
+		o("p", {
 			class: "soft",
-			children: O(i.conversations.length ? "preview.hint" : "preview.none")
+			children: O(r.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		i.conversations.length > 0 && s(F, {
+		r.conversations.length > 0 && o(F, {
 			label: O("preview.title"),
-			columns: a,
-			children: i.conversations.map((e) => {
-				let { session: t, started: i, service: a, unit: o } = e;
-				return s("tr", {
-					"data-session": t,
+			columns: i,
+			children: r.conversations.map((e) => {
+				let { session: r, started: i, service: a, unit: s } = e;
+				return o("tr", {
+					"data-session": r,
 					children: [
-						s("td", { children: s("input", {
+						o("td", { children: o("input", {
 							type: "checkbox",
 							"aria-label": O("preview.includeOne", { time: N(i) }),
-							checked: !n.value.has(t),
-							onChange: () => r(t)
+							checked: !t.value.has(r),
+							onChange: () => n(r)
 						}) }),
-						s("td", { children: s(I, {
-							session: t,
+						o("td", { children: o(I, {
+							session: r,
 							children: N(i)
 						}) }),
-						s("td", {
+						o("td", {
 							dir: "auto",
 							children: e.supplied?.join(", ")
 						}),
-						s("td", { children: a }),
-						s("td", { children: o }),
-						s("td", { children: oe(e) })
+						o("td", { children: a }),
+						o("td", { children: s }),
+						o("td", { children: oe(e) })
 					]
-				}, t);
+				}, r);
 			})
 		})
 	] });
@@ -388,201 +388,201 @@ function Y({ preview: { resource: t, excluded: n, toggle: r } }) {
 // src/admin/privacy/AccessExport.tsx
 async function se(e) {
 	let t = {
-		Authorization: `Bearer ${te.peek()?.token ?? ""}`,
+		Authorization: `Bearer ${g.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
 	}, n = () => Promise.reject(O("export.interrupted")), r = {
 		method: "POST",
 		headers: t,
 		body: JSON.stringify(e)
-	}, i = await fetch(new URL("v1/admin/access-exports", ee), r).catch(n);
-	if (!i.ok) throw new h(i.status, await i.json().catch(() => null));
+	}, i = await fetch(new URL("v1/admin/access-exports", v), r).catch(n);
+	if (!i.ok) throw new _(i.status, await i.json().catch(() => null));
 	D(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
 }
-function ce({ subject: t }) {
-	let n = J(t), r = f(!1), { busy: i, error: a, run: o } = p(A);
-	return s(e, { children: [s(Y, { preview: n }), n.resource.data.value && s(e, { children: [
-		s("label", {
+function ce({ subject: e }) {
+	let t = J(e), n = C(!1), { busy: r, error: i, run: a } = u(A);
+	return o(p, { children: [o(Y, { preview: t }), t.resource.data.value && o(p, { children: [
+		o("label", {
 			class: "row",
-			children: [s("input", {
+			children: [o("input", {
 				type: "checkbox",
-				checked: r.value,
-				onChange: () => r.value = !r.value
+				checked: n.value,
+				onChange: () => n.value = !n.value
 			}), O("export.internal")]
 		}),
-		s("div", {
+		o("div", {
 			class: "row",
-			children: [s(S, {
+			children: [o(S, {
 				primary: !0,
-				icon: b,
-				"aria-disabled": i.value,
-				onClick: () => void o(() => se({
-					...t,
-					exclude: n.exclude,
-					internal: r.value
+				icon: y,
+				"aria-disabled": r.value,
+				onClick: () => void a(() => se({
+					...e,
+					exclude: t.exclude,
+					internal: n.value
 				})),
 				children: O("export.go")
-			}), s("span", {
+			}), o("span", {
 				class: "soft",
 				role: "status",
-				children: i.value && O("export.running")
+				children: r.value && O("export.running")
 			})]
 		}),
-		s(m, { text: a.value })
+		o(d, { text: i.value })
 	] })] });
 }
 // src/admin/privacy/ErasureList.tsx
-var le = async () => D((await g("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+var le = async () => D((await x("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
 async function ue(e) {
-	let t = await g("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
+	let t = await x("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
 	D(JSON.stringify(t, null, 2), `erasure-${e}.json`);
 }
 function de() {
-	let t = f([]), r = t.value.at(-1) ?? "", i = n(() => g("GET /v1/admin/erasures", { query: { cursor: r } }), r), { erasures: a, cursor: o } = i.data.value ?? {};
-	M(i, a?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: c, run: l } = p(A), u = [
+	let e = C([]), t = e.value.at(-1) ?? "", r = n(() => x("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: i, cursor: a } = r.data.value ?? {};
+	M(r, i?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: s, run: c } = u(A), l = [
 		O("reference"),
 		O("subject"),
 		O("erasure.requested"),
 		O("status"),
 		O("erasure.certificate")
 	];
-	return s(e, { children: [
-		s("div", {
+	return o(p, { children: [
+		o("div", {
 			class: "row privacy-heading",
-			children: [s("h2", {
+			children: [o("h2", {
 				class: "grow",
 				children: O("erasure.requests")
-			}), s(S, {
+			}), o(S, {
 				small: !0,
-				icon: b,
-				onClick: () => void l(le),
+				icon: y,
+				onClick: () => void c(le),
 				children: O("erasure.key")
 			})]
 		}),
-		s(P, { problem: i.problem.value }),
-		s(m, { text: c.value }),
-		a?.length === 0 && s("p", {
+		o(P, { problem: r.problem.value }),
+		o(d, { text: s.value }),
+		i?.length === 0 && o("p", {
 			class: "soft",
 			children: O("erasure.none")
 		}),
-		!!a?.length && s(F, {
+		!!i?.length && o(F, {
 			label: O("erasure.requests"),
-			columns: u,
-			children: a.map((e) => s("tr", { children: [
-				s("td", {
+			columns: l,
+			children: i.map((e) => o("tr", { children: [
+				o("td", {
 					dir: "auto",
 					children: e.reference
 				}),
-				s("td", { children: s(L, { of: e }) }),
-				s("td", { children: [N(e.requested_at), s("p", {
+				o("td", { children: o(L, { of: e }) }),
+				o("td", { children: [N(e.requested_at), o("p", {
 					class: "soft small-text",
 					children: e.requested_by
 				})] }),
-				s("td", { children: s(et, { erasure: e }) }),
-				s("td", { children: e.certificates > 0 && s(S, {
+				o("td", { children: o(et, { erasure: e }) }),
+				o("td", { children: e.certificates > 0 && o(S, {
 					small: !0,
-					icon: b,
-					onClick: () => void l(() => ue(e.id)),
+					icon: y,
+					onClick: () => void c(() => ue(e.id)),
 					children: O("erasure.certificate")
 				}) })
 			] }, e.id))
 		}),
-		(r || o) && s("div", {
+		(t || a) && o("div", {
 			class: "row",
-			children: [s(S, {
+			children: [o(S, {
 				small: !0,
-				disabled: !r,
-				onClick: () => t.value = t.value.slice(0, -1),
+				disabled: !t,
+				onClick: () => e.value = e.value.slice(0, -1),
 				children: O("erasure.newer")
-			}), s(S, {
+			}), o(S, {
 				small: !0,
-				disabled: !o,
-				onClick: () => t.value = [...t.value, o ?? ""],
+				disabled: !a,
+				onClick: () => e.value = [...e.value, a ?? ""],
 				children: O("erasure.older")
 			})]
 		})
 	] });
 }
-function et({ erasure: { status: t, erased: n, conversations: r, held: i, contact_held: a, last_error: o } }) {
-	let c = [
+function et({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
+	let s = [
 		O("erasure.progress", {
-			erased: n,
-			count: r
+			erased: t,
+			count: n
 		}),
-		i > 0 && O("erasure.heldCount", { count: i }),
-		a && O("erasure.contactHeld")
+		r > 0 && O("erasure.heldCount", { count: r }),
+		i && O("erasure.contactHeld")
 	];
-	return s(e, { children: [
-		s("b", {
+	return o(p, { children: [
+		o("b", {
 			role: "status",
-			children: O(`erasure.${t}`)
+			children: O(`erasure.${e}`)
 		}),
-		s("p", {
+		o("p", {
 			class: "soft small-text",
-			children: c.filter(Boolean).join(", ")
+			children: s.filter(Boolean).join(", ")
 		}),
-		o && s("p", {
+		a && o("p", {
 			class: "error-line small-text",
-			children: O("erasure.retrying", { error: o })
+			children: O("erasure.retrying", { error: a })
 		})
 	] });
 }
-function tt({ subject: t, onAccepted: n }) {
-	let r = J(t), i = f(!1), { value: a } = r.resource.data, o = a?.contact_held || a?.conversations.some(({ held: e }) => e);
-	return s(e, { children: [
-		s(Y, { preview: r }),
-		o && s(C, {
+function tt({ subject: e, onAccepted: t }) {
+	let n = J(e), r = C(!1), { value: i } = n.resource.data, a = i?.contact_held || i?.conversations.some(({ held: e }) => e);
+	return o(p, { children: [
+		o(Y, { preview: n }),
+		a && o(w, {
 			kind: "warning",
 			children: O("erasure.held")
 		}),
-		a && s("div", { children: s(S, {
+		i && o("div", { children: o(S, {
 			primary: !0,
-			disabled: r.count === 0 && "session" in t,
-			onClick: () => i.value = !0,
+			disabled: n.count === 0 && "session" in e,
+			onClick: () => r.value = !0,
 			children: O("erasure.start")
 		}) }),
-		i.value && s(X, {
-			subject: t,
-			preview: r,
-			onAccepted: n,
-			onClose: () => i.value = !1
+		r.value && o(X, {
+			subject: e,
+			preview: n,
+			onAccepted: t,
+			onClose: () => r.value = !1
 		})
 	] });
 }
-function X({ subject: e, preview: { resource: n, exclude: i, count: a }, onAccepted: o, onClose: c }) {
-	let [l, u] = [f(""), f("")], { busy: d, error: m, run: _ } = p(A), v = j(l.value, a), y = async () => {
+function X({ subject: e, preview: { resource: n, exclude: i, count: a }, onAccepted: s, onClose: c }) {
+	let [l, d] = [C(""), C("")], { busy: f, error: p, run: m } = u(A), h = j(l.value, a), g = async () => {
 		let t = {
 			...e,
 			exclude: i,
 			reference: l.value.trim(),
 			confirmed_count: a
 		};
-		await g("POST /v1/admin/erasures", {
-			header: v,
+		await x("POST /v1/admin/erasures", {
+			header: h,
 			body: t,
 			timeoutMs: 6e4
 		}).catch((e) => {
-			throw e instanceof h && e.code === "erasure_changed" && n.load(), e;
-		}), o();
+			throw e instanceof _ && e.code === "erasure_changed" && n.load(), e;
+		}), s();
 	};
-	return s(r, {
+	return o(r, {
 		title: O("erasure.confirm"),
 		action: O("erasure.go"),
-		disabled: d.value || u.value.trim() !== String(a),
-		error: m.value,
-		onSubmit: () => void _(y),
+		disabled: f.value || d.value.trim() !== String(a),
+		error: p.value,
+		onSubmit: () => void m(g),
 		onClose: c,
 		children: [
-			s("p", { children: O("session" in e ? "erasure.conversations" : "erasure.contact", { count: a }) }),
-			s(R, {
+			o("p", { children: O("session" in e ? "erasure.conversations" : "erasure.contact", { count: a }) }),
+			o(R, {
 				value: l.value,
 				onInput: (e) => l.value = e
 			}),
-			s(t, {
+			o(t, {
 				label: O("erasure.type", { count: String(a) }),
 				inputMode: "numeric",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => u.value = e.value
+				onInput: ({ currentTarget: e }) => d.value = e.value
 			})
 		]
 	});
@@ -590,52 +590,52 @@ function X({ subject: e, preview: { resource: n, exclude: i, count: a }, onAccep
 // src/admin/privacy/Holds.tsx
 var Z = [...z, "service"];
 function nt({ subject: e, onPlaced: t }) {
-	let n = f(""), { busy: r, error: i, run: a } = p(A), o = j(n.value), c = async () => {
+	let n = C(""), { busy: r, error: i, run: a } = u(A), s = j(n.value), c = async () => {
 		let r = {
 			...e,
 			reference: n.value.trim()
 		};
-		t((await g("POST /v1/admin/holds", {
-			header: o,
+		t((await x("POST /v1/admin/holds", {
+			header: s,
 			body: r
 		})).already_erasing);
 	};
-	return s("form", {
+	return o("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
 			e.preventDefault(), a(c);
 		},
-		children: [s("div", {
+		children: [o("div", {
 			class: "admin-toolbar",
-			children: [s("div", {
+			children: [o("div", {
 				class: "grow",
-				children: s(R, {
+				children: o(R, {
 					value: n.value,
 					onInput: (e) => n.value = e
 				})
-			}), s(S, {
+			}), o(S, {
 				type: "submit",
 				primary: !0,
 				disabled: r.value,
 				children: O("holds.place")
 			})]
-		}), s(m, { text: i.value })]
+		}), o(d, { text: i.value })]
 	});
 }
 function rt({ hold: { id: e, reference: t }, onClose: n }) {
-	let { busy: a, error: o, run: c } = p(A), l = async () => {
-		await g("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
-			if (!(e instanceof h && e.status === 404)) throw e;
+	let { busy: i, error: s, run: c } = u(A), l = async () => {
+		await x("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
+			if (!(e instanceof _ && e.status === 404)) throw e;
 		}), n();
 	};
-	return s(r, {
-		title: O("holds.releaseTitle", { reference: i(t) }),
+	return o(r, {
+		title: O("holds.releaseTitle", { reference: a(t) }),
 		action: O("holds.releaseGo"),
-		disabled: a.value,
-		error: o.value,
+		disabled: i.value,
+		error: s.value,
 		onSubmit: () => void c(l),
 		onClose: n,
-		children: s("p", { children: O("holds.releaseHint") })
+		children: o("p", { children: O("holds.releaseHint") })
 	});
 }
 function it({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
@@ -647,17 +647,17 @@ function it({ started_at: e, finished_at: t, conversations: n, contacts: r, agen
 	})}`;
 }
 function at({ rules: e }) {
-	return e.length === 0 ? s("p", { children: O("retention.none") }) : s(F, {
+	return e.length === 0 ? o("p", { children: O("retention.none") }) : o(F, {
 		label: O("retention.title"),
 		columns: [
 			O("retention.data"),
 			O("retention.keep"),
 			O("retention.pending")
 		],
-		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => s("tr", { children: [
-			s("td", { children: O(`retention.${e}`, { service: t }) }),
-			s("td", { children: n ?? O("retention.forever") }),
-			s("td", { children: r && s("b", { children: O("retention.from", {
+		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => o("tr", { children: [
+			o("td", { children: O(`retention.${e}`, { service: t }) }),
+			o("td", { children: n ?? O("retention.forever") }),
+			o("td", { children: r && o("b", { children: O("retention.from", {
 				keep: r.keep,
 				time: N(r.effective_at)
 			}) }) })
@@ -665,22 +665,22 @@ function at({ rules: e }) {
 	});
 }
 function ot({ now: e, onConfirm: n }) {
-	return s("form", {
+	return o("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
 			e.preventDefault(), n(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [s(C, {
+		children: [o(w, {
 			kind: "warning",
 			children: O("retention.paused", { time: N(e) })
-		}), s("div", {
+		}), o("div", {
 			class: "admin-toolbar",
-			children: [s(t, {
+			children: [o(t, {
 				label: O("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
-			}), s(S, {
+			}), o(S, {
 				type: "submit",
 				primary: !0,
 				children: O("retention.confirm")
@@ -693,64 +693,64 @@ var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let t = B(z), n = f(0);
-		return s(e, { children: [
-			s("h2", { children: O("erasure.title") }),
-			s("p", {
+		let e = B(z), t = C(0);
+		return o(p, { children: [
+			o("h2", { children: O("erasure.title") }),
+			o("p", {
 				class: "soft",
 				children: O("erasure.intro")
 			}),
-			s(U, { kinds: z }),
-			t && s(tt, {
-				subject: t,
+			o(U, { kinds: z }),
+			e && o(tt, {
+				subject: e,
 				onAccepted: () => {
-					n.value += 1, V();
+					t.value += 1, V();
 				}
-			}, JSON.stringify(t)),
-			s(de, {}, n.value)
+			}, JSON.stringify(e)),
+			o(de, {}, t.value)
 		] });
 	},
 	export: function() {
-		let t = B(z);
-		return s(e, { children: [
-			s("h2", { children: O("export.title") }),
-			s("p", {
+		let e = B(z);
+		return o(p, { children: [
+			o("h2", { children: O("export.title") }),
+			o("p", {
 				class: "soft",
 				children: O("export.intro")
 			}),
-			s(U, { kinds: z }),
-			t && s(ce, { subject: t }, JSON.stringify(t))
+			o(U, { kinds: z }),
+			e && o(ce, { subject: e }, JSON.stringify(e))
 		] });
 	},
 	holds: function() {
-		let t = B(Z), r = n(() => g("GET /v1/admin/holds", {}), ""), i = f([]), a = f(null), o = (e) => {
-			i.value = e, V(), r.load();
-		}, c = r.data.value?.holds;
-		return s(e, { children: [
-			s("h2", { children: O("holds.title") }),
-			s("p", {
+		let e = B(Z), t = n(() => x("GET /v1/admin/holds", {}), ""), r = C([]), i = C(null), a = (e) => {
+			r.value = e, V(), t.load();
+		}, s = t.data.value?.holds;
+		return o(p, { children: [
+			o("h2", { children: O("holds.title") }),
+			o("p", {
 				class: "soft",
 				children: O("holds.intro")
 			}),
-			s(U, { kinds: Z }),
-			t && s(nt, {
-				subject: t,
-				onPlaced: o
-			}, JSON.stringify(t)),
-			i.value.length > 0 && s(C, {
+			o(U, { kinds: Z }),
+			e && o(nt, {
+				subject: e,
+				onPlaced: a
+			}, JSON.stringify(e)),
+			r.value.length > 0 && o(w, {
 				kind: "error",
-				children: O("holds.tooLate", { ids: i.value.join(", ") })
+				children: O("holds.tooLate", { ids: r.value.join(", ") })
 			}),
-			s("h2", {
+			o("h2", {
 				class: "privacy-heading",
 				children: O("holds.active")
 			}),
-			s(P, { problem: r.problem.value }),
-			c?.length === 0 && s("p", {
+			o(P, { problem: t.problem.value }),
+			s?.length === 0 && o("p", {
 				class: "soft",
 				children: O("holds.none")
 			}),
-			!!c?.length && s(F, {
+			!!s?.length && o(F, {
 				label: O("holds.active"),
 				columns: [
 					O("reference"),
@@ -758,27 +758,27 @@ var Q = {
 					O("holds.placed"),
 					O("holds.action")
 				],
-				children: c.map((e) => s("tr", { children: [
-					s("td", {
+				children: s.map((e) => o("tr", { children: [
+					o("td", {
 						dir: "auto",
 						children: e.reference
 					}),
-					s("td", { children: s(L, { of: e }) }),
-					s("td", { children: [N(e.placed_at), s("p", {
+					o("td", { children: o(L, { of: e }) }),
+					o("td", { children: [N(e.placed_at), o("p", {
 						class: "soft small-text",
 						children: e.placed_by
 					})] }),
-					s("td", { children: s(S, {
+					o("td", { children: o(S, {
 						small: !0,
-						onClick: () => a.value = e,
+						onClick: () => i.value = e,
 						children: O("holds.release")
 					}) })
 				] }, e.id))
 			}),
-			a.value && s(rt, {
-				hold: a.value,
+			i.value && o(rt, {
+				hold: i.value,
 				onClose: () => {
-					a.value = null, r.load();
+					i.value = null, t.load();
 				}
 			})
 		] });
@@ -786,57 +786,57 @@ var Q = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let t = n(() => g("GET /v1/admin/retention", {}), ""), { value: r } = t.data, i = !!r && !r.paused && (r.pass_requested || !!r.pass && !r.pass.finished_at);
-		M(t, i);
-		let { error: a, run: o } = p(A), c = (e) => void o(() => e().then(() => t.load()));
-		return s(e, { children: [
-			s("h2", { children: O("retention.title") }),
-			s("p", {
+		let e = n(() => x("GET /v1/admin/retention", {}), ""), { value: t } = e.data, r = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
+		M(e, r);
+		let { error: i, run: a } = u(A), s = (t) => void a(() => t().then(() => e.load()));
+		return o(p, { children: [
+			o("h2", { children: O("retention.title") }),
+			o("p", {
 				class: "soft",
 				children: O("retention.intro")
 			}),
-			s(P, { problem: t.problem.value }),
-			r?.paused && s(ot, {
-				now: r.now,
-				onConfirm: (e) => c(() => g("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+			o(P, { problem: e.problem.value }),
+			t?.paused && o(ot, {
+				now: t.now,
+				onConfirm: (e) => s(() => x("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			r && s(at, { rules: r.rules }),
-			r && s(e, { children: [s("div", {
+			t && o(at, { rules: t.rules }),
+			t && o(p, { children: [o("div", {
 				class: "row privacy-heading",
-				children: [s("h2", {
+				children: [o("h2", {
 					class: "grow",
 					children: O("retention.pass")
-				}), s(S, {
+				}), o(S, {
 					small: !0,
-					disabled: i || r.paused || !r.rules.some(({ keep: e }) => e),
-					onClick: () => c(() => g("POST /v1/admin/retention/passes", {})),
+					disabled: r || t.paused || !t.rules.some(({ keep: e }) => e),
+					onClick: () => s(() => x("POST /v1/admin/retention/passes", {})),
 					children: O("retention.run")
 				})]
-			}), s("p", {
+			}), o("p", {
 				role: "status",
-				children: r.pass ? it(r.pass) : O("retention.noPass")
+				children: t.pass ? it(t.pass) : O("retention.noPass")
 			})] }),
-			s(m, { text: a.value })
+			o(d, { text: i.value })
 		] });
 	}
 }, $ = Object.keys(Q);
 function st() {
-	let e = $.find((e) => e === _.value.tab) ?? "erasure", t = Q[e];
-	return s(re, {
-		title: w("page.privacy"),
+	let e = $.find((e) => e === h.value.tab) ?? "erasure", t = Q[e];
+	return o(re, {
+		title: ne("page.privacy"),
 		class: "privacy",
-		children: [s("fieldset", {
+		children: [o("fieldset", {
 			class: "switch",
-			children: [s("legend", {
+			children: [o("legend", {
 				class: "unseen",
 				children: O("tab.label")
-			}), $.map((t) => s("label", { children: [s("input", {
+			}), $.map((t) => o("label", { children: [o("input", {
 				type: "radio",
 				name: "privacy-tab",
 				checked: t === e,
-				onChange: () => x({ tab: t }, { step: !0 })
+				onChange: () => b({ tab: t }, { step: !0 })
 			}), O(`tab.${t}`)] }, t))]
-		}), s(t, {})]
+		}), o(t, {})]
 	});
 }
 export { st as default };

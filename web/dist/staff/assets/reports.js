@@ -1,6 +1,6 @@
-import { $n as e, Bt as t, C as n, Gn as r, Gt as i, In as a, It as o, Jn as s, Jt as c, Ln as l, Lt as u, Nn as d, Nt as f, Pn as p, Qn as m, Rn as h, S as g, Ut as _, Vt as v, Xn as y, Yn as ee, Zn as b, Zt as x, _n as S, a as C, c as w, cn as T, dn as E, en as te, er as ne, g as re, gn as D, i as O, l as ie, n as ae, nn as k, nt as oe, o as se, pn as ce, pt as le, r as A, rn as ue, sn as de, t as et, tt, vn as nt, w as rt, wn as it, z as at, zt as ot } from "./shared.js";
+import { $n as e, Bt as t, C as n, Fn as r, Ht as i, It as a, Kn as o, Kt as s, Ln as c, Lt as l, Nt as u, Pn as d, Qn as f, Qt as p, Rn as m, S as h, Tn as g, Vt as _, Wt as v, Xn as y, Yn as b, Yt as x, Zn as S, _n as C, a as w, c as ee, cn as T, er as E, fn as te, g as ne, i as D, in as re, l as ie, ln as ae, mn as oe, n as se, nt as ce, o as le, pt as ue, r as O, rn as k, t as de, tn as et, tr as tt, tt as nt, vn as rt, w as it, yn as at, z as ot, zn as st } from "./shared.js";
 // src/reports/i18n/en.ts
-var st = {
+var ct = {
 	title: "Reports",
 	sample: "Sample data",
 	"tab.overview": "Overview",
@@ -197,157 +197,157 @@ var st = {
 	"metric.survey_scores": "Scores",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Not-ready reasons"
-}, j = p(st, { de: () => d(() => import("./reports-de.js"), [], import.meta.url) }), ct = (e) => e in st, lt = Object.keys(st).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), ut = p(Object.fromEntries(lt.map((e) => [e, ""])), { de: () => d(() => import("./reports-definitions-de.js"), [], import.meta.url) }), dt = 36e5, en = new Map();
-function tn(e, t) {
-	let n = `${a.value} ${JSON.stringify(t)}`;
-	return en.has(n) || en.set(n, new e(a.value, t)), en.get(n);
+}, A = r(ct, { de: () => d(() => import("./reports-de.js"), [], import.meta.url) }), lt = (e) => e in ct, ut = Object.keys(ct).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), dt = r(Object.fromEntries(ut.map((e) => [e, ""])), { de: () => d(() => import("./reports-definitions-de.js"), [], import.meta.url) }), en = 36e5, tn = new Map();
+function nn(e, t) {
+	let n = `${c.value} ${JSON.stringify(t)}`;
+	return tn.has(n) || tn.set(n, new e(c.value, t)), tn.get(n);
 }
-var M = (e, t, n = {}) => tn(Intl.NumberFormat, {
+var j = (e, t, n = {}) => nn(Intl.NumberFormat, {
 	minimumFractionDigits: t,
 	maximumFractionDigits: t,
 	...n
 }).format(e);
+function M(e, t) {
+	return e === null ? "–" : t === "duration" ? g(Math.round(e / 1e3)) : t === "ratio" ? j(e, 1, { style: "percent" }) : j(e, t === "count" ? 0 : 2);
+}
+var rn = (e) => M(e, "duration").padStart(7, "0:00:00");
 function N(e, t) {
-	return e === null ? "–" : t === "duration" ? it(Math.round(e / 1e3)) : t === "ratio" ? M(e, 1, { style: "percent" }) : M(e, t === "count" ? 0 : 2);
+	return t === "ratio" ? j(e, 0, { style: "percent" }) : t === "duration" && e >= en ? `${j(e / en, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? M(e, t) : j(e, 0, e < 1e4 ? {} : { notation: "compact" });
 }
-var nn = (e) => N(e, "duration").padStart(7, "0:00:00");
-function P(e, t) {
-	return t === "ratio" ? M(e, 0, { style: "percent" }) : t === "duration" && e >= dt ? `${M(e / dt, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? N(e, t) : M(e, 0, e < 1e4 ? {} : { notation: "compact" });
-}
-function rn(e, t, n) {
+function an(e, t, n) {
 	if (e === null || t === null) return null;
 	let r = n === "count" || n === "duration", i = e - t;
 	if (r && t === 0 && i !== 0) return null;
-	let a = (e) => r ? N(e && e / t, "ratio") : n === "ratio" ? M(e * 100, 1) : M(e, 2), o = a(Math.abs(i));
+	let a = (e) => r ? M(e && e / t, "ratio") : n === "ratio" ? j(e * 100, 1) : j(e, 2), o = a(Math.abs(i));
 	return {
-		direction: o === a(0) || N(e, n) === N(t, n) ? "same" : i > 0 ? "up" : "down",
+		direction: o === a(0) || M(e, n) === M(t, n) ? "same" : i > 0 ? "up" : "down",
 		amount: o,
 		isPoints: n === "ratio"
 	};
 }
-var F = (e, t) => tn(Intl.DateTimeFormat, {
+var P = (e, t) => nn(Intl.DateTimeFormat, {
 	timeZone: e,
 	...t
-}), I = {
+}), F = {
 	day: "numeric",
 	month: "short"
-}, L = {
+}, I = {
 	hour: "2-digit",
 	minute: "2-digit",
 	hourCycle: "h23"
 };
-function an({ from: e, to: t }, n) {
-	return (e.includes("T") ? F(n, {
-		...I,
-		...L
-	}) : F("UTC", {
-		...I,
+function on({ from: e, to: t }, n) {
+	return (e.includes("T") ? P(n, {
+		...F,
+		...I
+	}) : P("UTC", {
+		...F,
 		year: "numeric"
 	})).formatRange(new Date(e), new Date(t));
 }
-var on = (e, t) => F(t, {
-	...I,
-	...L
+var sn = (e, t) => P(t, {
+	...F,
+	...I
 }).format(e);
-function sn(e, t, n, r) {
-	if (n === "month") return F(r, {
+function cn(e, t, n, r) {
+	if (n === "month") return P(r, {
 		month: "long",
 		year: "numeric"
 	}).format(e);
-	if (n === "week") return F(r, I).formatRange(e, t - 1);
+	if (n === "week") return P(r, F).formatRange(e, t - 1);
 	let i = n === "day" ? {} : {
-		...L,
+		...I,
 		timeZoneName: "shortOffset"
 	};
-	return F(r, {
+	return P(r, {
 		weekday: "short",
-		...I,
+		...F,
 		...i
 	}).format(e);
 }
-function cn(e, t, n, r) {
-	if (t === "month") return F(n, {
+function ln(e, t, n, r) {
+	if (t === "month") return P(n, {
 		month: "short",
 		year: "numeric"
 	}).format(e);
-	let i = t === "hour" || t === "15m" ? F(n, L).format(e) : "";
-	return i && (r || i !== "00:00") ? i : F(n, I).format(e);
+	let i = t === "hour" || t === "15m" ? P(n, I).format(e) : "";
+	return i && (r || i !== "00:00") ? i : P(n, F).format(e);
 }
-var ln = (e) => F("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e)), un = "name";
-function dn(e, t, n) {
+var un = (e) => P("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e)), dn = "name";
+function er(e, t, n) {
 	let r = n.startsWith("-") ? -1 : 1, i = n.replace(/^-/, ""), a = t.findIndex((e) => e.key === i);
 	return i === "name" ? [...e].sort((e, t) => r * e.name.localeCompare(t.name, void 0, { numeric: !0 })) : [...e].sort((e, t) => {
 		let [n, i] = [e.cells[a]?.value ?? null, t.cells[a]?.value ?? null];
 		return n === null || i === null ? Number(n === null) - Number(i === null) : r * (n - i);
 	});
 }
-var er = (e) => e.filter((e) => e !== "none").join() === "other";
+var tr = (e) => e.filter((e) => e !== "none").join() === "other";
 // src/reports/names.ts
-function tr(e) {
+function nr(e) {
 	let t = `name.${e}`;
-	return ct(t) ? j(t) : D(e);
+	return lt(t) ? A(t) : C(e);
 }
-var nr = [
+var rr = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], rr = (e) => nr.includes(e) ? tr(e) : D(e), ir = {
-	unit: (e) => D(e, v.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: c,
-	queue: i,
-	channel: (e) => e === "web" && !ot(e) ? tr(e) : t(e),
-	agent: u,
-	bot: (e) => D(e, u(e)),
-	tag: x,
-	missed_deadline: tr
-}, ar = (e, t) => ir[e](t);
-function or(e, t) {
-	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = v.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
+], ir = (e) => rr.includes(e) ? nr(e) : C(e), ar = {
+	unit: (e) => C(e, i.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: x,
+	queue: s,
+	channel: (e) => e === "web" && !t(e) ? nr(e) : _(e),
+	agent: l,
+	bot: (e) => C(e, l(e)),
+	tag: p,
+	missed_deadline: nr
+}, or = (e, t) => ar[e](t);
+function sr(e, t) {
+	let { units: n = [], services: r = [], queues: a = [], channels: o = [], agents: s = [], tags: c = [] } = i.value ?? {}, l = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
 	return {
 		unit: () => n.map((e) => e.unit),
-		service: () => r.filter(c).map((e) => e.service),
-		queue: () => i.filter(c).map((e) => e.queue),
-		channel: () => ["web", ...a.map((e) => e.channel)],
-		agent: () => o.filter(c).map((e) => e.agent),
+		service: () => r.filter(l).map((e) => e.service),
+		queue: () => a.filter(l).map((e) => e.queue),
+		channel: () => ["web", ...o.map((e) => e.channel)],
+		agent: () => s.filter(l).map((e) => e.agent),
 		bot: () => [],
-		tag: () => s.filter(c).map((e) => e.tag),
+		tag: () => c.filter(l).map((e) => e.tag),
 		missed_deadline: () => []
 	}[e]();
 }
 // src/reports/parts/Defined.tsx
-var sr = 8;
-function cr({ definition: t, onClick: n, children: r }) {
-	let i = y(), a = s(null), c = s(null), [l, u] = b(!1), d = () => u(!0), f = () => u(!1);
-	return m(() => {
-		let e = c.current;
-		if (!l || !e) return;
+var cr = 8;
+function L({ definition: t, onClick: n, children: r }) {
+	let i = S(), o = b(null), s = b(null), [c, l] = f(!1), u = () => l(!0), d = () => l(!1);
+	return e(() => {
+		let e = s.current;
+		if (!c || !e) return;
 		let t = () => {
-			let { left: t = 0, top: n = 0, bottom: r = 0 } = a.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > sr;
-			e.style.left = `${Math.max(sr, Math.min(t, innerWidth - e.offsetWidth - sr))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
+			let { left: t = 0, top: n = 0, bottom: r = 0 } = o.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > cr;
+			e.style.left = `${Math.max(cr, Math.min(t, innerWidth - e.offsetWidth - cr))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
 		};
 		e.showPopover(), t();
 		let n = new AbortController();
-		return addEventListener("keydown", ({ key: e }) => e === "Escape" && f(), { signal: n.signal }), addEventListener("scroll", t, {
+		return addEventListener("keydown", ({ key: e }) => e === "Escape" && d(), { signal: n.signal }), addEventListener("scroll", t, {
 			signal: n.signal,
 			capture: !0
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [l, t]), !t && !n ? o(e, { children: r }) : o("span", {
-		onPointerEnter: d,
-		onPointerLeave: f,
-		children: [o("button", {
-			ref: a,
+	}, [c, t]), !t && !n ? a(E, { children: r }) : a("span", {
+		onPointerEnter: u,
+		onPointerLeave: d,
+		children: [a("button", {
+			ref: o,
 			type: "button",
 			class: `term ${n ? "sorts" : ""}`,
 			"aria-describedby": t && i,
-			onFocus: d,
-			onBlur: f,
-			onClick: n ?? d,
+			onFocus: u,
+			onBlur: d,
+			onClick: n ?? u,
 			children: r
-		}), t && o("span", {
-			ref: c,
+		}), t && a("span", {
+			ref: s,
 			id: i,
 			role: "tooltip",
 			popover: "manual",
@@ -356,109 +356,109 @@ function cr({ definition: t, onClick: n, children: r }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function lr({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
-	let s = y();
-	return o("section", {
+function lr({ title: e, definition: t, note: n, controls: r, half: i, children: o }) {
+	let s = S();
+	return a("section", {
 		class: `report-card ${i ? "half" : ""}`,
 		"aria-labelledby": s,
-		children: [o("header", { children: [
-			o("h2", {
+		children: [a("header", { children: [
+			a("h2", {
 				id: s,
-				children: o(cr, {
+				children: a(L, {
 					definition: t,
 					children: e
 				})
 			}),
-			o("p", {
+			a("p", {
 				class: "grow soft small-text",
 				children: n
 			}),
 			r
-		] }), a]
+		] }), o]
 	});
 }
 // src/reports/parts/Table.tsx
 var ur = 100;
 function dr({ cell: { text: e, href: t, heat: n } }) {
-	return o(t ? "a" : "span", {
+	return a(t ? "a" : "span", {
 		class: `value ${n ?? ""}`,
 		href: t,
 		children: [
-			n && o(f, { size: "small" }),
+			n && a(u, { size: "small" }),
 			e,
-			n && o("span", {
+			n && a("span", {
 				class: "unseen",
-				children: [", ", j("target.missed")]
+				children: [", ", A("target.missed")]
 			})
 		]
 	});
 }
-function ei({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: s }) {
-	let [c, l] = b(ur), u = a ? dn(r, n, a.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => o("td", {
+function ei({ label: e, name: t, columns: n, rows: r, total: i, sort: o, bars: s }) {
+	let [c, l] = f(ur), u = o ? er(r, n, o.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), p = (e) => e.map((e, t) => a("td", {
 		"data-metric": n[t]?.key,
-		children: o(dr, { cell: e })
-	}, t)), p = ({ key: e, title: t, definition: n }) => {
-		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
-		return o("th", {
+		children: a(dr, { cell: e })
+	}, t)), m = ({ key: e, title: t, definition: n }) => {
+		let r = o?.order === e ? "ascending" : o?.order === `-${e}` ? "descending" : void 0;
+		return a("th", {
 			scope: "col",
 			"aria-sort": r,
-			children: o(cr, {
+			children: a(L, {
 				definition: n,
-				onClick: a && (() => a.onOrder(function(e, t) {
+				onClick: o && (() => o.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
-				}(a.order, e))),
-				children: [t, r && o(tt, { size: "small" })]
+				}(o.order, e))),
+				children: [t, r && a(nt, { size: "small" })]
 			})
 		}, e);
 	};
-	return o("div", {
+	return a("div", {
 		class: "scroller",
 		role: "group",
 		"aria-label": e,
 		tabIndex: 0,
-		children: [o("table", {
+		children: [a("table", {
 			class: s ? "with-bars" : "",
 			children: [
-				o("thead", { children: o("tr", { children: [
-					p({
-						key: un,
+				a("thead", { children: a("tr", { children: [
+					m({
+						key: dn,
 						title: t
 					}),
-					s && o("td", {}),
-					n.map(p)
+					s && a("td", {}),
+					n.map(m)
 				] }) }),
-				o("tbody", { children: u.slice(0, c).map((e) => o("tr", {
+				a("tbody", { children: u.slice(0, c).map((e) => a("tr", {
 					"data-id": e.key,
 					children: [
-						o("th", {
+						a("th", {
 							scope: "row",
-							children: o("bdi", { children: e.href ? o("a", {
+							children: a("bdi", { children: e.href ? a("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						s && o("td", {
+						s && a("td", {
 							class: "bar",
-							children: o("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
+							children: a("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
 						}),
-						f(e.cells)
+						p(e.cells)
 					]
 				}, e.key)) }),
-				i && o("tfoot", { children: o("tr", { children: [
-					o("th", {
+				i && a("tfoot", { children: a("tr", { children: [
+					a("th", {
 						scope: "row",
-						children: j("table.total")
+						children: A("table.total")
 					}),
-					s && o("td", {}),
-					f(i)
+					s && a("td", {}),
+					p(i)
 				] }) })
 			]
-		}), r.length > c && o(at, {
+		}), r.length > c && a(ot, {
 			small: !0,
 			class: "more",
 			onClick: () => l(c + ur),
-			children: j("table.more", { count: r.length - c })
+			children: A("table.more", { count: r.length - c })
 		})]
 	});
 }
@@ -838,52 +838,52 @@ function si(e, t) {
 var ci = (e, t) => e > 0 && t > 0 ? Math.ceil(e / t * 5) : 0, li = (e) => e.map((t, n) => t ? `${e[n - 1] ? "L" : "M"}${t[0].toFixed(1)} ${t[1].toFixed(1)}` : "").join("");
 // src/reports/charts/Chart.tsx
 function ui({ axis: e, controls: t, ...n }) {
-	let { slots: r, series: i, title: a, target: s, kind: c } = n, [l, u] = b(!1), [d, f] = b(-1), p = ({ name: e, isProvisional: t }) => t ? `${e} (${j("chart.provisional")})` : e, m = r[d], h = o(at, {
+	let { slots: r, series: i, title: o, target: s, kind: c } = n, [l, u] = f(!1), [d, p] = f(-1), m = ({ name: e, isProvisional: t }) => t ? `${e} (${A("chart.provisional")})` : e, h = r[d], g = a(ot, {
 		small: !0,
 		bare: !0,
-		icon: le,
+		icon: ue,
 		"aria-pressed": l,
 		onClick: () => u(!l),
-		children: j("chart.table")
-	}), g = () => r.map((e, t) => ({
+		children: A("chart.table")
+	}), _ = () => r.map((e, t) => ({
 		key: String(t),
-		name: p(e),
+		name: m(e),
 		cells: i.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return o(lr, {
+	return a(lr, {
 		...n,
-		note: m ? p(m) : n.note,
-		controls: [t, h],
-		children: l ? o("div", {
+		note: h ? m(h) : n.note,
+		controls: [t, g],
+		children: l ? a("div", {
 			class: "chart",
-			children: o(ei, {
-				label: a,
+			children: a(ei, {
+				label: o,
 				name: e,
 				columns: i,
-				rows: g()
+				rows: _()
 			})
-		}) : o("div", {
+		}) : a("div", {
 			class: "chart",
-			children: [o("ul", {
+			children: [a("ul", {
 				class: "legend",
-				children: [i.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: a }) => o("li", {
+				children: [i.map(({ key: e, title: t, definition: n, mark: r, color: i, cells: o }) => a("li", {
 					class: `key-${r} ${i}`,
 					children: [
-						o(cr, {
+						a(L, {
 							definition: n,
 							children: t
 						}),
 						" ",
-						o("b", { children: a[d]?.text })
+						a("b", { children: o[d]?.text })
 					]
-				}, e)), s != null && o("li", {
+				}, e)), s != null && a("li", {
 					class: "key-line target",
-					children: j("target.is", { target: P(s, c) })
+					children: A("target.is", { target: N(s, c) })
 				})]
-			}), o(na, {
+			}), a(na, {
 				...n,
-				label: j("chart.image", { title: a }),
-				onHover: f
+				label: A("chart.image", { title: o }),
+				onHover: p
 			})]
 		})
 	});
@@ -895,35 +895,35 @@ var di = 184, V = {
 	left: 44
 }, ea = 44, ta = 12;
 function na(e) {
-	let { slots: t, series: n, kind: r, target: i, strides: a, labelWidth: c = 64, label: l, onHover: u } = e, d = s(null), [f, p] = b(600);
-	ee(() => {
+	let { slots: t, series: n, kind: r, target: i, strides: o, labelWidth: s = 64, label: c, onHover: l } = e, u = b(null), [d, p] = f(600);
+	y(() => {
 		let e = new ResizeObserver(([e]) => e && p(e.contentRect.width));
-		return d.current && e.observe(d.current), () => e.disconnect();
+		return u.current && e.observe(u.current), () => e.disconnect();
 	}, []);
-	let m = n.filter(({ mark: e }) => e === "bar"), h = n.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = t.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), v = si(Math.max(i ?? 0, ..._), r === "decimal" ? "count" : r), [y, x, S] = [
+	let m = n.filter(({ mark: e }) => e === "bar"), h = n.filter(({ mark: e }) => e === "line"), g = (e, t) => m.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), _ = t.map((e, t) => Math.max(g(t, m.length), ...h.map(({ cells: e }) => e[t]?.value ?? 0))), v = si(Math.max(i ?? 0, ..._), r === "decimal" ? "count" : r), [x, S, C] = [
 		V.left,
-		f - V.right,
+		d - V.right,
 		di - V.bottom
-	], C = Math.max(0, x - y) / t.length, w = Math.min(ea, C * .72), T = (e) => y + (e + .5) * C, E = (e) => S - e / (v.at(-1) ?? 1) * (S - V.top), te = function(e, t, n) {
+	], w = Math.max(0, S - x) / t.length, ee = Math.min(ea, w * .72), T = (e) => x + (e + .5) * w, E = (e) => C - e / (v.at(-1) ?? 1) * (C - V.top), te = function(e, t, n) {
 		let r = Math.ceil(e / Math.max(1, t)), i = n.at(-1) ?? 1;
 		return n.find((e) => e >= r) ?? Math.ceil(r / i) * i;
-	}(t.length, Math.floor((x - y) / c), a), ne = ({ key: e, color: t, cells: n }, r, i) => {
-		let a = E(g(i, r + 1)), s = E(g(i, r)) - a;
-		return o(ra, {
+	}(t.length, Math.floor((S - x) / s), o), ne = ({ key: e, color: t, cells: n }, r, i) => {
+		let o = E(g(i, r + 1)), s = E(g(i, r)) - o;
+		return a(ra, {
 			href: n[i]?.href,
-			children: o("rect", {
+			children: a("rect", {
 				class: t,
-				x: T(i) - w / 2,
-				y: a,
-				width: w,
+				x: T(i) - ee / 2,
+				y: o,
+				width: ee,
 				height: s
 			})
 		}, e);
-	}, re = ({ key: e, color: n, cells: r }) => {
-		let i = r.map(({ value: e }, t) => e === null ? null : [T(t), E(e)]), a = (e) => C >= ta && n !== "previous" || !(i[e - 1] || i[e + 1]);
-		return o("g", {
+	}, D = ({ key: e, color: n, cells: r }) => {
+		let i = r.map(({ value: e }, t) => e === null ? null : [T(t), E(e)]), o = (e) => w >= ta && n !== "previous" || !(i[e - 1] || i[e + 1]);
+		return a("g", {
 			class: `trace ${n}`,
-			children: [o("path", { d: li(i) }), i.map((e, n) => e && a(n) && o("circle", {
+			children: [a("path", { d: li(i) }), i.map((e, n) => e && o(n) && a("circle", {
 				class: `${r[n]?.heat} ${t[n]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
@@ -931,42 +931,42 @@ function na(e) {
 			}, n))]
 		}, e);
 	};
-	return o("div", {
-		ref: d,
+	return a("div", {
+		ref: u,
 		class: "plot",
 		role: "img",
-		"aria-label": l,
-		onPointerLeave: () => u(-1),
-		children: o("svg", {
-			width: f,
+		"aria-label": c,
+		onPointerLeave: () => l(-1),
+		children: a("svg", {
+			width: d,
 			height: di,
 			"aria-hidden": "true",
 			children: [
-				v.map((e) => o("g", {
+				v.map((e) => a("g", {
 					class: "grid",
-					children: [o("path", { d: `M${y} ${Math.round(E(e)) + .5}H${x}` }), o("text", {
-						x: y - 6,
+					children: [a("path", { d: `M${x} ${Math.round(E(e)) + .5}H${S}` }), a("text", {
+						x: x - 6,
 						y: E(e) + 4,
 						"text-anchor": "end",
-						children: P(e, r)
+						children: N(e, r)
 					})]
 				}, e)),
-				t.map(({ tick: e, isProvisional: t }, r) => o("g", {
+				t.map(({ tick: e, isProvisional: t }, r) => a("g", {
 					class: `slot ${t ? "provisional" : ""}`,
-					onPointerEnter: () => u(r),
+					onPointerEnter: () => l(r),
 					children: [
-						o(ra, {
+						a(ra, {
 							href: n[0]?.cells[r]?.href,
-							children: o("rect", {
+							children: a("rect", {
 								class: "band",
-								x: T(r) - C / 2,
+								x: T(r) - w / 2,
 								y: V.top,
-								width: C,
-								height: S - V.top
+								width: w,
+								height: C - V.top
 							})
 						}),
 						m.map((e, t) => ne(e, t, r)),
-						r % te === 0 && o("text", {
+						r % te === 0 && a("text", {
 							x: T(r),
 							y: 179,
 							"text-anchor": "middle",
@@ -974,17 +974,17 @@ function na(e) {
 						})
 					]
 				}, r)),
-				i != null && o("g", {
+				i != null && a("g", {
 					class: "trace target",
-					children: o("path", { d: `M${y} ${E(i)}H${x}` })
+					children: a("path", { d: `M${x} ${E(i)}H${S}` })
 				}),
-				[...h].reverse().map(re)
+				[...h].reverse().map(D)
 			]
 		})
 	});
 }
 function ra({ href: e, children: t }) {
-	return o("g", {
+	return a("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
 		children: t
@@ -996,15 +996,15 @@ function aa(e, t) {
 	let n = t ? e / t : null;
 	return {
 		value: n,
-		text: N(n, "ratio")
+		text: M(n, "ratio")
 	};
 }
 function oa({ view: e, metric: t, half: n }) {
-	if (t === "wait_histogram") return o(sa, { view: e });
-	let { title: r, definition: i } = e.column(t), a = Object.entries(e.data.total.breakdowns[t] ?? {}), s = ia(a.map(([, e]) => e));
-	a.sort(([e, n], [r, i]) => t === "survey_scores" && Number(r) - Number(e) || i - n);
-	let c = a.map(([n, r]) => {
-		let i = rr(n);
+	if (t === "wait_histogram") return a(sa, { view: e });
+	let { title: r, definition: i } = e.column(t), o = Object.entries(e.data.total.breakdowns[t] ?? {}), s = ia(o.map(([, e]) => e));
+	o.sort(([e, n], [r, i]) => t === "survey_scores" && Number(r) - Number(e) || i - n);
+	let c = o.map(([n, r]) => {
+		let i = ir(n);
 		return {
 			key: n,
 			name: i,
@@ -1012,54 +1012,54 @@ function oa({ view: e, metric: t, half: n }) {
 		};
 	}), l = [{
 		key: t,
-		title: j(e.kind(t) === "duration" ? "table.duration" : "table.count")
+		title: A(e.kind(t) === "duration" ? "table.duration" : "table.count")
 	}, {
 		key: "share",
-		title: j("table.share")
-	}], u = t === "dispositions" && er(a.map(([e]) => e));
-	return o(lr, {
+		title: A("table.share")
+	}], u = t === "dispositions" && tr(o.map(([e]) => e));
+	return a(lr, {
 		title: r,
 		definition: i,
 		half: n,
-		children: [c.length ? o(ei, {
+		children: [c.length ? a(ei, {
 			label: r,
-			name: j(`part.${t}`),
+			name: A(`part.${t}`),
 			columns: l,
 			rows: c,
 			bars: !0
-		}) : o("p", { children: j("table.empty") }), u && o("p", {
+		}) : a("p", { children: A("table.empty") }), u && a("p", {
 			class: "soft small-text",
-			children: j("table.noDispositions")
+			children: A("table.noDispositions")
 		})]
 	});
 }
 function sa({ view: e }) {
-	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => N(Number(e) * 1e3, "duration"), a = [...B, "longer"].map((t, n) => {
+	let { key: t, title: n, definition: r } = e.column("wait_histogram"), i = (e) => M(Number(e) * 1e3, "duration"), o = [...B, "longer"].map((t, n) => {
 		let [r, a] = [B[n - 1], B[n]], o = a ? "≤" : ">", s = Number(a ?? r), c = `${o}${s < 120 ? `${s}s` : `${s / 60}m`}`, l = r && a ? `${i(r)} – ${i(a)}` : `${o} ${i(a ?? r)}`;
 		return {
 			name: l,
 			tick: c,
 			cell: e.part("wait_histogram", t, l)
 		};
-	}), s = a.map(({ cell: e }) => e.value ?? 0), c = s.map((e, t) => aa(ia(s.slice(0, t + 1)), ia(s)));
-	return o(ui, {
+	}), s = o.map(({ cell: e }) => e.value ?? 0), c = s.map((e, t) => aa(ia(s.slice(0, t + 1)), ia(s)));
+	return a(ui, {
 		half: !0,
 		title: n,
 		definition: r,
-		axis: j("part.wait_histogram"),
-		slots: a,
+		axis: A("part.wait_histogram"),
+		slots: o,
 		kind: "count",
 		strides: [1],
 		labelWidth: 37,
 		series: [{
 			key: t,
-			title: j("metric.answered"),
+			title: A("metric.answered"),
 			mark: "bar",
 			color: "first",
-			cells: a.map(({ cell: e }) => e)
+			cells: o.map(({ cell: e }) => e)
 		}, {
 			key: "cumulative",
-			title: j("chart.cumulative"),
+			title: A("chart.cumulative"),
 			mark: "none",
 			color: "",
 			cells: c
@@ -1232,24 +1232,24 @@ var ec = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
 }), tc = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&");
 // src/reports/parts/controls.tsx
 function X({ label: e, value: t, options: n, onChange: r, isActive: i }) {
-	return o("select", {
+	return a("select", {
 		class: `field ${i ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
 		value: t,
 		onChange: ({ currentTarget: e }) => r(e.value),
-		children: n.map(([e, t]) => o("option", {
+		children: n.map(([e, t]) => a("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
 function nc({ label: e, value: t, options: n, onChange: r }) {
-	let i = y();
-	return o("fieldset", {
+	let i = S();
+	return a("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: n.map(([e, n]) => o("label", { children: [o("input", {
+		children: n.map(([e, n]) => a("label", { children: [a("input", {
 			type: "radio",
 			name: i,
 			checked: e === t,
@@ -1268,58 +1268,58 @@ var rc = [
 	7
 ], ic = Array.from({ length: 24 }, (e, t) => t);
 function ac({ view: e, metrics: t }) {
-	let n = Y(t, O.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
+	let n = Y(t, D.value.heat), r = e.kind(n), i = (e.data.weekdays?.rows ?? []).flatMap(({ weekday: e = 0, hour: t = 0, metrics: i }) => {
 		let a = i[n] ?? null;
 		return a === null || a === 0 && r === "count" ? [] : {
 			weekday: e,
 			hour: t,
 			value: a
 		};
-	}), a = n === "service_level", s = (e) => a ? 1 - e : e, [c] = [...i].sort((e, t) => s(t.value) - s(e.value)), l = a ? e.target : null, u = (e, t) => {
+	}), o = n === "service_level", s = (e) => o ? 1 - e : e, [c] = [...i].sort((e, t) => s(t.value) - s(e.value)), l = o ? e.target : null, u = (e, t) => {
 		let n = i.find((n) => n.weekday === e && n.hour === t)?.value;
-		if (n === void 0 || !c) return o("td", { class: "shade-0" }, t);
-		let a = ae(n, l);
-		return o("td", {
-			class: a || `shade-${l === null ? ci(s(n), s(c.value)) : 0}`,
-			children: [P(n, r), a && o("span", {
+		if (n === void 0 || !c) return a("td", { class: "shade-0" }, t);
+		let o = se(n, l);
+		return a("td", {
+			class: o || `shade-${l === null ? ci(s(n), s(c.value)) : 0}`,
+			children: [N(n, r), o && a("span", {
 				class: "unseen",
-				children: [", ", j("target.missed")]
+				children: [", ", A("target.missed")]
 			})]
 		}, t);
 	}, d = c && {
-		value: P(c.value, r),
-		day: ln(c.weekday),
+		value: N(c.value, r),
+		day: un(c.weekday),
 		hour: c.hour
-	}, f = [d && j(a ? "heat.low" : "heat.peak", d), l && j("target.is", { target: P(l, r) })], p = t.map((e) => [e, j(`metric.${e}`)]);
-	return o(lr, {
-		title: j("heat.title"),
+	}, f = [d && A(o ? "heat.low" : "heat.peak", d), l && A("target.is", { target: N(l, r) })], p = t.map((e) => [e, A(`metric.${e}`)]);
+	return a(lr, {
+		title: A("heat.title"),
 		definition: e.column(n).definition,
 		note: f.filter(Boolean).join(" · "),
-		controls: o(X, {
-			label: j("heat.metric"),
+		controls: a(X, {
+			label: A("heat.metric"),
 			value: n,
 			options: p,
-			onChange: (e) => A({ heat: e })
+			onChange: (e) => O({ heat: e })
 		}),
-		children: o("div", {
+		children: a("div", {
 			class: "scroller",
 			role: "group",
-			"aria-label": j("heat.title"),
+			"aria-label": A("heat.title"),
 			tabIndex: 0,
-			children: o("table", {
+			children: a("table", {
 				class: "heat-map",
-				children: [o("thead", { children: o("tr", { children: [o("th", {
+				children: [a("thead", { children: a("tr", { children: [a("th", {
 					scope: "col",
-					children: o("span", {
+					children: a("span", {
 						class: "unseen",
-						children: j("heat.day")
+						children: A("heat.day")
 					})
-				}), ic.map((e) => o("th", {
+				}), ic.map((e) => a("th", {
 					scope: "col",
 					children: String(e).padStart(2, "0")
-				}, e))] }) }), o("tbody", { children: rc.map((e) => o("tr", { children: [o("th", {
+				}, e))] }) }), a("tbody", { children: rc.map((e) => a("tr", { children: [a("th", {
 					scope: "row",
-					children: ln(e)
+					children: un(e)
 				}), ic.map((t) => u(e, t))] }, e)) })]
 			})
 		})
@@ -1380,26 +1380,26 @@ function uc(e, t, n) {
 	});
 }
 function dc({ view: e, ...t }) {
-	let { selection: n, series: r, now: i } = e.data, { step: a, zone: s, range: c } = n, l = lc(r).map(({ start: e, end: t }) => ({
-		name: sn(e, t, a, s),
-		tick: cn(e, a, s, c.from === c.to),
+	let { selection: n, series: r, now: i } = e.data, { step: o, zone: s, range: c } = n, l = lc(r).map(({ start: e, end: t }) => ({
+		name: cn(e, t, o, s),
+		tick: ln(e, o, s, c.from === c.to),
 		isProvisional: cs(e, t, i)
 	}));
-	return o(ui, {
+	return a(ui, {
 		half: !0,
 		slots: l,
-		strides: oc[a],
-		axis: j("step"),
+		strides: oc[o],
+		axis: A("step"),
 		...t
 	});
 }
 function el({ view: e }) {
-	let { range: t, step: n } = e.data.selection, r = as(t), i = r.map((e) => [e, j(`step.${e}`)]), a = Y([n, ...r], O.value.step);
-	return o(X, {
-		label: j("step"),
-		value: a,
+	let { range: t, step: n } = e.data.selection, r = as(t), i = r.map((e) => [e, A(`step.${e}`)]), o = Y([n, ...r], D.value.step);
+	return a(X, {
+		label: A("step"),
+		value: o,
 		options: i,
-		onChange: (e) => A({ step: e })
+		onChange: (e) => O({ step: e })
 	});
 }
 function tl({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
@@ -1409,93 +1409,93 @@ function tl({ view: e, volume: { title: t, bars: n, more: r = [] } }) {
 		color: sc[r] ?? "",
 		cells: uc(e, t, e.data.series)
 	}));
-	return o(dc, {
+	return a(dc, {
 		view: e,
-		title: j(t),
+		title: A(t),
 		series: i,
 		kind: e.kind(Y(n, "")),
-		controls: o(el, { view: e })
+		controls: a(el, { view: e })
 	});
 }
-function nl({ view: t }) {
-	let { trends: n, volume: r } = t.tab, i = Y(n, O.value.trend), a = [{
-		...t.column(i),
+function nl({ view: e }) {
+	let { trends: t, volume: n } = e.tab, r = Y(t, D.value.trend), i = [{
+		...e.column(r),
 		mark: "line",
 		color: "current",
-		cells: uc(t, i, t.data.series)
-	}], s = uc(t, i, t.data.previousSeries).map((e) => ({
+		cells: uc(e, r, e.data.series)
+	}], o = uc(e, r, e.data.previousSeries).map((e) => ({
 		...e,
 		heat: ""
 	}));
-	s.some(({ value: e }) => e) && a.push({
+	o.some(({ value: e }) => e) && i.push({
 		key: "previous",
-		title: j("chart.previous"),
+		title: A("chart.previous"),
 		mark: "line",
 		color: "previous",
-		cells: s
+		cells: o
 	});
-	let c = n.map((e) => [e, j(`metric.${e}`)]);
-	return o(dc, {
-		view: t,
-		title: j("chart.trend"),
-		series: a,
-		kind: t.kind(i),
-		target: i === "service_level" ? t.target : null,
-		controls: o(e, { children: [o(X, {
-			label: j("chart.metric"),
-			value: i,
-			options: c,
-			onChange: (e) => A({ trend: e })
-		}), !r && o(el, { view: t })] })
+	let s = t.map((e) => [e, A(`metric.${e}`)]);
+	return a(dc, {
+		view: e,
+		title: A("chart.trend"),
+		series: i,
+		kind: e.kind(r),
+		target: r === "service_level" ? e.target : null,
+		controls: a(E, { children: [a(X, {
+			label: A("chart.metric"),
+			value: r,
+			options: s,
+			onChange: (e) => O({ trend: e })
+		}), !n && a(el, { view: e })] })
 	});
 }
 // src/reports/parts/GroupTable.tsx
 var Z = "target";
 function rl({ view: e, layout: t, half: n }) {
-	let { selection: r, table: i } = e.data, { group: a } = r, { groups: s, filters: c } = e.tab, l = j(a === "tag" ? "table.tagged" : t.title), u = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), d = i.rows.some((t) => e.targetOf(t) !== null), f = u.flatMap((e) => e === "service_level" && d ? [e, Z] : [e]), p = i.rows.filter((e) => u.some((t) => e.metrics[t])).map((t) => {
-		let { id: n = "" } = t, r = c.includes(a) && i.rows.length > 1;
+	let { selection: r, table: i } = e.data, { group: o } = r, { groups: s, filters: c } = e.tab, l = A(o === "tag" ? "table.tagged" : t.title), u = t.columns.filter((e) => e !== "turned_away" || o !== "queue"), d = i.rows.some((t) => e.targetOf(t) !== null), f = u.flatMap((e) => e === "service_level" && d ? [e, Z] : [e]), p = i.rows.filter((e) => u.some((t) => e.metrics[t])).map((t) => {
+		let { id: n = "" } = t, r = c.includes(o) && i.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? D(n, t.name) : ar(a, n),
+			name: t.name ? C(n, t.name) : or(o, n),
 			href: r ? `?${tc({
-				...O.value,
-				[a]: n
+				...D.value,
+				[o]: n
 			})}` : void 0,
 			cells: f.map((r) => r === Z ? al(e, t) : e.cell(r, t, il(e, n), e.targetOf(t)))
 		};
 	}), m = f.map((t) => t === Z ? {
 		value: null,
 		text: ""
-	} : e.cell(t, i.total, { of: a })), h = [...f, un].flatMap((e) => [`-${e}`, e]), g = t === e.tab.tables[0] ? "sort" : "sort2", _ = t.title === "table.time" && [
+	} : e.cell(t, i.total, { of: o })), h = [...f, dn].flatMap((e) => [`-${e}`, e]), g = t === e.tab.tables[0] ? "sort" : "sort2", _ = t.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in r.filters), v = !e.tab.tilesFromTable && !r.filters[a], y = [(a === "tag" || a === "missed_deadline") && j("table.overlap"), v && (a === "queue" || a === "agent" || a === "tag") && j(`table.without.${a}`)];
-	return o(lr, {
+	].some((e) => e in r.filters), v = !e.tab.tilesFromTable && !r.filters[o], y = [(o === "tag" || o === "missed_deadline") && A("table.overlap"), v && (o === "queue" || o === "agent" || o === "tag") && A(`table.without.${o}`)];
+	return a(lr, {
 		title: l,
 		half: n,
 		note: y.filter(Boolean).join(" "),
-		controls: s.length > 1 && o(nc, {
-			label: j("by"),
-			value: Y([a, ...s], O.value.by),
-			options: s.map((e) => [e, j(`one.${e}`)]),
-			onChange: (e) => A({ by: e })
+		controls: s.length > 1 && a(nc, {
+			label: A("by"),
+			value: Y([o, ...s], D.value.by),
+			options: s.map((e) => [e, A(`one.${e}`)]),
+			onChange: (e) => O({ by: e })
 		}),
-		children: p.length ? o(ei, {
+		children: p.length ? a(ei, {
 			label: l,
-			name: j(`one.${a}`),
+			name: A(`one.${o}`),
 			columns: f.map((t) => t === Z ? {
 				key: t,
-				title: j(Z)
+				title: A(Z)
 			} : e.column(t)),
 			rows: p,
 			total: p.length > 1 ? m : void 0,
 			sort: {
-				order: Y(h, O.value[g]),
-				onOrder: (e) => A({ [g]: e })
+				order: Y(h, D.value[g]),
+				onOrder: (e) => O({ [g]: e })
 			},
 			bars: t.bars
-		}) : o("p", { children: j(_ ? "table.noTime" : "table.empty") })
+		}) : a("p", { children: A(_ ? "table.noTime" : "table.empty") })
 	});
 }
 function il({ data: { selection: e } }, t) {
@@ -1508,142 +1508,142 @@ function al(e, t) {
 		value: n,
 		text: ""
 	};
-	let r = N(t.service_level_ms ?? null, "duration");
+	let r = M(t.service_level_ms ?? null, "duration");
 	return {
 		value: n,
-		text: j("target.within", {
-			target: P(n, "ratio"),
+		text: A("target.within", {
+			target: N(n, "ratio"),
 			time: r
 		})
 	};
 }
 // src/reports/parts/Tiles.tsx
 function ol({ view: e }) {
-	return o("dl", {
+	return a("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((t) => o(sl, {
+		children: e.tab.tiles.map((t) => a(sl, {
 			view: e,
 			metric: t
 		}, t))
 	});
 }
 function sl({ view: e, metric: t }) {
-	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), s = t === "service_level" && e.target !== null && P(e.target, a);
-	return o("div", {
+	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), o = e.kind(t), s = t === "service_level" && e.target !== null && N(e.target, o);
+	return a("div", {
 		class: i.heat,
 		"data-metric": t,
 		children: [
-			o("dt", { children: o(cr, {
+			a("dt", { children: a(L, {
 				definition: r,
 				children: n
 			}) }),
-			o("dd", {
+			a("dd", {
 				class: "big",
-				children: [o(dr, { cell: i }), a === "duration" && i.value !== null && o("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [a(dr, { cell: i }), o === "duration" && i.value !== null && a("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			o("dd", { children: o(cl, {
+			a("dd", { children: a(cl, {
 				current: i.value,
 				previous: e.data.previousTotal?.metrics[t] ?? null,
-				kind: a
+				kind: o
 			}) }),
-			s && o("dd", { children: j(i.heat ? "target.below" : "target.is", { target: s }) })
+			s && a("dd", { children: A(i.heat ? "target.below" : "target.is", { target: s }) })
 		]
 	});
 }
-function cl({ current: t, previous: n, kind: r }) {
-	if (n === null || n === 0 && r === "count" && t !== 0) return o(e, { children: j("change.none") });
-	let { direction: i, amount: a = "", isPoints: s } = rn(t, n, r) ?? {};
-	return i === "same" ? o(e, { children: j("change.same") }) : o(e, { children: [
-		i && o("b", { children: [
-			o("span", {
+function cl({ current: e, previous: t, kind: n }) {
+	if (t === null || t === 0 && n === "count" && e !== 0) return a(E, { children: A("change.none") });
+	let { direction: r, amount: i = "", isPoints: o } = an(e, t, n) ?? {};
+	return r === "same" ? a(E, { children: A("change.same") }) : a(E, { children: [
+		r && a("b", { children: [
+			a("span", {
 				"aria-hidden": "true",
-				children: i === "up" ? "↑" : "↓"
+				children: r === "up" ? "↑" : "↓"
 			}),
-			o("span", {
+			a("span", {
 				class: "unseen",
-				children: j(`change.${i}`)
+				children: A(`change.${r}`)
 			}),
 			" ",
-			s ? j("change.points", { amount: a }) : a
+			o ? A("change.points", { amount: i }) : i
 		] }),
 		" ",
-		j("change.from", { value: N(n, r) })
+		A("change.from", { value: M(t, n) })
 	] });
 }
 // src/reports/Body.tsx
 var ll = 9e5;
 function ul({ view: e, isBusy: t }) {
 	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
-	return o("div", {
+	return a("div", {
 		class: "report-body",
 		"aria-busy": t,
-		children: [o(eu, { data: n }), i ? o(Q, {
-			title: j("empty.title"),
-			text: j(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : o(dl, { view: e }, n.selection.tab)]
+		children: [a(eu, { data: n }), i ? a(Q, {
+			title: A("empty.title"),
+			text: A(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
+		}) : a(dl, { view: e }, n.selection.tab)]
 	});
 }
-function dl({ view: t }) {
-	let { volume: n, trends: r, heatMap: i, tables: a, breakdowns: s } = t.tab, c = r.length && !n ? 1 : 0, l = s.slice(c), u = t.data.selection.tab === "satisfaction";
-	return o(e, { children: [
-		o(ol, { view: t }),
-		n && o(tl, {
-			view: t,
-			volume: n
+function dl({ view: e }) {
+	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: o } = e.tab, s = n.length && !t ? 1 : 0, c = o.slice(s), l = e.data.selection.tab === "satisfaction";
+	return a(E, { children: [
+		a(ol, { view: e }),
+		t && a(tl, {
+			view: e,
+			volume: t
 		}),
-		r.length > 0 && o(nl, { view: t }),
-		s.slice(0, c).map((e) => o(oa, {
-			view: t,
-			metric: e,
+		n.length > 0 && a(nl, { view: e }),
+		o.slice(0, s).map((t) => a(oa, {
+			view: e,
+			metric: t,
 			half: !0
-		}, e)),
-		i && o(ac, {
-			view: t,
-			metrics: i
+		}, t)),
+		r && a(ac, {
+			view: e,
+			metrics: r
 		}),
-		a.map((e) => o(rl, {
-			view: t,
-			layout: e,
-			half: u
-		}, e.title)),
-		l.map((e) => o(oa, {
-			view: t,
-			metric: e,
-			half: u || l.length > 1
-		}, e))
+		i.map((t) => a(rl, {
+			view: e,
+			layout: t,
+			half: l
+		}, t.title)),
+		c.map((t) => a(oa, {
+			view: e,
+			metric: t,
+			half: l || c.length > 1
+		}, t))
 	] });
 }
-function eu({ data: { selection: t, previous: n, series: r, now: i } }) {
-	let { range: a, zone: s } = t, c = an(a, s), l = r.as_of ? Date.parse(r.as_of) : null, u = l === null ? "" : on(l, s), d = Date.parse(r.to), f = l !== null && l < d && i - l > ll;
-	return o(e, { children: [
-		o("p", {
+function eu({ data: { selection: e, previous: t, series: n, now: r } }) {
+	let { range: i, zone: o } = e, s = on(i, o), c = n.as_of ? Date.parse(n.as_of) : null, l = c === null ? "" : sn(c, o), u = Date.parse(n.to), d = c !== null && c < u && r - c > ll;
+	return a(E, { children: [
+		a("p", {
 			class: "report-period soft small-text",
-			children: [o("span", { children: n ? j("period.compared", {
-				period: c,
-				previous: an(n, s)
-			}) : c }), o("span", { children: [
-				u && j("period.asOf", { time: u }),
+			children: [a("span", { children: t ? A("period.compared", {
+				period: s,
+				previous: on(t, o)
+			}) : s }), a("span", { children: [
+				l && A("period.asOf", { time: l }),
 				" ",
-				cs(Date.parse(r.from), d, i) && j("period.provisional")
+				cs(Date.parse(n.from), u, r) && A("period.provisional")
 			] })]
 		}),
-		r.backfilling && o("p", {
+		n.backfilling && a("p", {
 			class: "report-notice",
-			children: j("backfilling")
+			children: A("backfilling")
 		}),
-		f && o("p", {
+		d && a("p", {
 			class: "report-notice",
-			children: j("delayed", { time: u })
+			children: A("delayed", { time: l })
 		})
 	] });
 }
 function Q({ title: e, text: t, children: n }) {
-	return o("div", {
+	return a("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			o("h2", { children: e }),
-			o("p", { children: t }),
+			a("h2", { children: e }),
+			a("p", { children: t }),
 			n
 		]
 	});
@@ -1672,7 +1672,7 @@ async function ou(e, t) {
 			...n,
 			metrics: [...new Set(nu(t))].join()
 		};
-		return te("GET /v1/statistics", {
+		return et("GET /v1/statistics", {
 			query: r,
 			timeoutMs: au
 		}).then(iu);
@@ -1688,7 +1688,7 @@ async function ou(e, t) {
 		of: a,
 		service: "",
 		channel: ""
-	}, [y, ee, b, x, S] = await Promise.all([
+	}, [y, b, x, S, C] = await Promise.all([
 		h([...g, ...u.flatMap(({ columns: e }) => e)], v),
 		h([...g, ..._], { step: i }),
 		m ? h([...o, ...l], {
@@ -1700,17 +1700,17 @@ async function ou(e, t) {
 			of: a
 		}) : null,
 		f ? h(f, { step: "weekday_hour" }) : null
-	]), [C, w] = p ? [y.total, x?.total] : [ee.total, b?.total];
+	]), [w, ee] = p ? [y.total, S?.total] : [b.total, x?.total];
 	return {
 		selection: e,
 		now: t,
 		previous: m,
 		table: y,
-		series: ee,
-		previousSeries: b,
-		weekdays: S,
-		total: C,
-		previousTotal: w
+		series: b,
+		previousSeries: x,
+		weekdays: C,
+		total: w,
+		previousTotal: ee
 	};
 }
 // src/reports/parts/Downloads.tsx
@@ -1724,8 +1724,8 @@ var su = [
 	parquet: "Parquet"
 };
 async function lu(e, t) {
-	let n = () => Promise.reject(new T(0)), r = { Authorization: `Bearer ${ue.peek()?.token}` }, i = await fetch(new URL(e, ce), { headers: r }).catch(n);
-	if (!i.ok) throw new T(i.status, await i.json().catch(() => null));
+	let n = () => Promise.reject(new ae(0)), r = { Authorization: `Bearer ${re.peek()?.token}` }, i = await fetch(new URL(e, oe), { headers: r }).catch(n);
+	if (!i.ok) throw new ae(i.status, await i.json().catch(() => null));
 	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
 		href: a,
@@ -1733,18 +1733,18 @@ async function lu(e, t) {
 	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
 function uu({ selection: e, run: t }) {
-	let { range: n, zone: r, group: i, step: a, filters: s } = e, c = (e, r, i, a) => o("div", {
+	let { range: n, zone: r, group: i, step: o, filters: s } = e, c = (e, r, i, o) => a("div", {
 		class: "row",
-		children: [o("span", {
+		children: [a("span", {
 			class: "grow",
 			children: e
 		}), Object.entries(cu).map(([s, c]) => {
 			let l = `${i}?${tc({
-				...a,
+				...o,
 				format: s,
 				bom: s === "csv" ? "true" : ""
 			})}`, u = () => lu(l, `${r}_${n.from}_${n.to}.${s}`);
-			return o(at, {
+			return a(ot, {
 				small: !0,
 				"aria-label": `${e}: ${c}`,
 				onClick: () => t(u),
@@ -1760,16 +1760,16 @@ function uu({ selection: e, run: t }) {
 		zone: r,
 		unit: s.unit
 	};
-	return o(re, {
-		label: j("download"),
-		icon: oe,
+	return a(ne, {
+		label: A("download"),
+		icon: ce,
 		worded: !0,
 		children: [
-			o("p", { children: j("download.report") }),
-			l(j("download.table", { dimension: j(`one.${i}`) }), i, { of: i }),
-			l(j("download.series"), a, { step: a }),
-			k.value && o("p", { children: j("download.datasets") }),
-			k.value && su.map((e) => c(j(`download.${e}`), e, "v1/statistics/export", {
+			a("p", { children: A("download.report") }),
+			l(A("download.table", { dimension: A(`one.${i}`) }), i, { of: i }),
+			l(A("download.series"), o, { step: o }),
+			k.value && a("p", { children: A("download.datasets") }),
+			k.value && su.map((e) => c(A(`download.${e}`), e, "v1/statistics/export", {
 				...u,
 				dataset: e
 			}))
@@ -1777,92 +1777,92 @@ function uu({ selection: e, run: t }) {
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => A(e, { step: !0 }), du = [
+var $ = (e) => O(e, { step: !0 }), du = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
 function ed({ selection: e, defaultZone: t }) {
-	let { tab: n, zone: r, time: i, threshold: a, filters: s } = e, c = new Set([
+	let { tab: n, zone: r, time: i, threshold: o, filters: s } = e, c = new Set([
 		t,
 		...du,
 		r
 	]);
-	return o("div", {
+	return a("div", {
 		class: "report-filters",
 		role: "group",
-		"aria-label": j("filters"),
+		"aria-label": A("filters"),
 		children: [
-			o(td, { selection: e }),
-			z[n].filters.map((e) => o(nd, {
+			a(td, { selection: e }),
+			z[n].filters.map((e) => a(nd, {
 				dimension: e,
 				filters: s
 			}, e)),
-			Object.keys(s).length > 0 && o(at, {
+			Object.keys(s).length > 0 && a(ot, {
 				small: !0,
 				bare: !0,
 				onClick: () => $(Object.fromEntries(ti.map((e) => [e, ""]))),
-				children: j("filters.clear")
+				children: A("filters.clear")
 			}),
-			o("span", { class: "grow" }),
-			ls(n) && (n === "queues" || a) && o(X, {
-				label: j("threshold"),
-				value: a,
-				isActive: a !== "",
-				options: [["", j("threshold.configured")], ...B.map((e) => [e, j("threshold.within", { time: N(e * 1e3, "duration") })])],
+			a("span", { class: "grow" }),
+			ls(n) && (n === "queues" || o) && a(X, {
+				label: A("threshold"),
+				value: o,
+				isActive: o !== "",
+				options: [["", A("threshold.configured")], ...B.map((e) => [e, A("threshold.within", { time: M(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			o(X, {
-				label: j("zone"),
+			a(X, {
+				label: A("zone"),
 				value: r,
 				options: [...c].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			o(nc, {
-				label: j("time"),
+			a(nc, {
+				label: A("time"),
 				value: i,
-				options: [["clock", j("time.clock")], ["business", j("time.business")]],
+				options: [["clock", A("time.clock")], ["business", A("time.business")]],
 				onChange: (e) => $({ time: e })
 			})
 		]
 	});
 }
-function td({ selection: { preset: t, range: n } }) {
-	let r = {
+function td({ selection: { preset: e, range: t } }) {
+	let n = {
 		range: "",
-		from: n.from,
-		to: n.to
-	}, i = (e) => o("input", {
+		from: t.from,
+		to: t.to
+	}, r = (e) => a("input", {
 		type: "date",
 		class: "field",
-		"aria-label": j(`range.${e}`),
-		value: n[e],
-		onChange: ({ currentTarget: { value: t } }) => la(t) && A({
-			...r,
+		"aria-label": A(`range.${e}`),
+		value: t[e],
+		onChange: ({ currentTarget: { value: t } }) => la(t) && O({
+			...n,
 			[e]: t
 		})
 	});
-	return o(e, { children: [o(X, {
-		label: j("range"),
-		value: t,
-		options: [...lo, "custom"].map((e) => [e, j(`range.${e}`)]),
-		onChange: (e) => $(e === "custom" ? r : {
+	return a(E, { children: [a(X, {
+		label: A("range"),
+		value: e,
+		options: [...lo, "custom"].map((e) => [e, A(`range.${e}`)]),
+		onChange: (e) => $(e === "custom" ? n : {
 			range: e,
 			from: "",
 			to: "",
 			step: ""
 		})
-	}), t === "custom" && [i("from"), i("to")]] });
+	}), e === "custom" && [r("from"), r("to")]] });
 }
 function nd({ dimension: e, filters: t }) {
-	let n = t[e] ?? "", r = e === "agent" && !k.value ? [] : or(e, t.unit);
+	let n = t[e] ?? "", r = e === "agent" && !k.value ? [] : sr(e, t.unit);
 	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
-	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, ar(e, t)]] : []);
-	return i.sort(([, e], [, t]) => e.localeCompare(t)), o(X, {
-		label: j(`one.${e}`),
+	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, or(e, t)]] : []);
+	return i.sort(([, e], [, t]) => e.localeCompare(t)), a(X, {
+		label: A(`one.${e}`),
 		value: n,
 		isActive: n !== "",
-		options: [["", j(`all.${e}`)], ...i],
+		options: [["", A(`all.${e}`)], ...i],
 		onChange: (t) => $({ [e]: t })
 	});
 }
@@ -1883,7 +1883,7 @@ var rd = {
 	"not_ready_reasons"
 ], od = class {
 	constructor(e, t) {
-		this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = et(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+		this.data = e, this.tab = z[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = de(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
@@ -1892,10 +1892,10 @@ var rd = {
 		return rd[this.metrics.get(e)?.unit ?? "number"];
 	}
 	column(e) {
-		let t = ut(e) || this.metrics.get(e)?.definition;
+		let t = dt(e) || this.metrics.get(e)?.definition;
 		return {
 			key: e,
-			title: j(`metric.${e}`),
+			title: A(`metric.${e}`),
 			definition: t
 		};
 	}
@@ -1903,11 +1903,11 @@ var rd = {
 		let i = t?.metrics[e] ?? null;
 		return {
 			...this.linked(e, i, n),
-			heat: e === "service_level" ? ae(i, r) : ""
+			heat: e === "service_level" ? se(i, r) : ""
 		};
 	}
 	linked(e, t, n) {
-		let r = this.kind(e), i = id[e], a = t !== null && (t > 0 || r !== "count" && !i), o = j(`metric.${e}`), s = {
+		let r = this.kind(e), i = id[e], a = t !== null && (t > 0 || r !== "count" && !i), o = A(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
 			...ec(this.data.selection),
@@ -1915,12 +1915,12 @@ var rd = {
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
-			text: t !== null && ad.includes(e) ? nn(t) : N(t, r),
+			text: t !== null && ad.includes(e) ? rn(t) : M(t, r),
 			href: c ? `${ie("history")}?${tc(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
-		let r = `${j(`metric.${e}`)}: ${n}`;
+		let r = `${A(`metric.${e}`)}: ${n}`;
 		return this.linked(e, this.data.total.breakdowns[e]?.[t] ?? 0, {
 			...this.totalScope,
 			part: t,
@@ -1929,20 +1929,20 @@ var rd = {
 	}
 }, sd = 6e4, cd = 1e4, ld = 31;
 function ud({ who: t }) {
-	let i = r(() => new C(t, {
-		store: new de("sessionStorage", "holdfast.reports."),
+	let r = o(() => new w(t, {
+		store: new T("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void _()
+		onConnect: () => void v()
 	}), []);
-	m(() => (i.start(), () => i.stop()), []);
-	let a = h(!1), s = n(() => ef(a, te("GET /v1/statistics/metrics", {})), "");
-	return o(w, {
+	e(() => (r.start(), () => r.stop()), []);
+	let i = st(!1), s = n(() => ef(i, et("GET /v1/statistics/metrics", {})), "");
+	return a(ee, {
 		page: "reports",
-		socket: i,
-		children: o("main", {
+		socket: r,
+		children: a("main", {
 			class: "reports",
 			onClick: dd,
-			children: s.data.value ? o(nf, { catalog: s.data.value }) : o(e, { children: [o("h1", { children: j("title") }), s.problem.value ? o(of, { problem: s.problem.value }) : o(rf, { isRetrying: a.value })] })
+			children: s.data.value ? a(nf, { catalog: s.data.value }) : a(E, { children: [a("h1", { children: A("title") }), s.problem.value ? a(of, { problem: s.problem.value }) : a(rf, { isRetrying: i.value })] })
 		})
 	});
 }
@@ -1950,110 +1950,110 @@ function dd(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(O.value).map((e) => [e, ""]);
-	A(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	let n = Object.keys(D.value).map((e) => [e, ""]);
+	O(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
 async function ef(e, t) {
 	try {
 		let n = await t;
 		return e.value = !1, n;
 	} catch (t) {
-		throw e.value = t instanceof T && t.retryable, t;
+		throw e.value = t instanceof ae && t.retryable, t;
 	}
 }
-function tf(e) {
-	let t = h(!1), [r, i] = b(0), { data: a, problem: o } = n(async () => e.error ? null : ef(t, ou(e, E.now())), JSON.stringify(e), r), c = s(null);
-	return (a.value || o.value) && (c.current = a.value), m(() => {
-		let { series: n, now: r = 0 } = a.value ?? {}, o = n && Date.parse(n.to) > r - 864e5, s = K(e.range.from, e.range.to) <= ld;
-		if (!n?.backfilling && !(o && s)) return;
-		let c = setInterval(() => document.hidden || t.peek() || i((e) => e + 1), n?.backfilling && s ? cd : sd);
+function tf(t) {
+	let r = st(!1), [i, a] = f(0), { data: o, problem: s } = n(async () => t.error ? null : ef(r, ou(t, te.now())), JSON.stringify(t), i), c = b(null);
+	return (o.value || s.value) && (c.current = o.value), e(() => {
+		let { series: e, now: n = 0 } = o.value ?? {}, i = e && Date.parse(e.to) > n - 864e5, s = K(t.range.from, t.range.to) <= ld;
+		if (!e?.backfilling && !(i && s)) return;
+		let c = setInterval(() => document.hidden || r.peek() || a((e) => e + 1), e?.backfilling && s ? cd : sd);
 		return () => clearInterval(c);
-	}, [a.value]), {
+	}, [o.value]), {
 		loaded: c.current,
-		isBusy: !a.value,
-		problem: o.value,
-		isRetrying: t.value
+		isBusy: !o.value,
+		problem: s.value,
+		isRetrying: r.value
 	};
 }
-function nf({ catalog: t }) {
-	let n = ds(O.value, {
-		zone: t.zone,
-		now: E.now(),
+function nf({ catalog: e }) {
+	let t = ds(D.value, {
+		zone: e.zone,
+		now: te.now(),
 		isSupervisor: k.value
-	}), { loaded: r, isBusy: i, problem: a, isRetrying: s } = tf(n), c = g(af), l = () => n.error ? o(Q, {
-		title: j("error.title"),
-		text: j(`error.${n.error}`, { count: so })
-	}) : a ? o(of, { problem: a }) : r ? o(ul, {
-		view: new od(r, t),
-		isBusy: i
-	}) : o(rf, { isRetrying: s }), u = [r && s && j("retrying"), c.error.value && j("download.failed", { reason: c.error.value })];
-	return o(e, { children: [
-		o("header", { children: [
-			o("h1", { children: j("title") }),
-			o("nav", {
+	}), { loaded: n, isBusy: r, problem: i, isRetrying: o } = tf(t), s = h(af), c = () => t.error ? a(Q, {
+		title: A("error.title"),
+		text: A(`error.${t.error}`, { count: so })
+	}) : i ? a(of, { problem: i }) : n ? a(ul, {
+		view: new od(n, e),
+		isBusy: r
+	}) : a(rf, { isRetrying: o }), l = [n && o && A("retrying"), s.error.value && A("download.failed", { reason: s.error.value })];
+	return a(E, { children: [
+		a("header", { children: [
+			a("h1", { children: A("title") }),
+			a("nav", {
 				class: "report-tabs",
-				"aria-label": j("title"),
-				children: ri(k.value).map((e) => o("a", {
+				"aria-label": A("title"),
+				children: ri(k.value).map((e) => a("a", {
 					href: `?${tc({
-						...O.value,
+						...D.value,
 						tab: e
 					})}`,
-					"aria-current": e === n.tab ? "page" : void 0,
-					children: j(e === "agents" && !k.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === t.tab ? "page" : void 0,
+					children: A(e === "agents" && !k.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			o("span", {
+			a("span", {
 				class: "soft",
 				role: "status",
-				children: c.busy.value && j("download.busy")
+				children: s.busy.value && A("download.busy")
 			}),
-			t.sample && o("span", {
+			e.sample && a("span", {
 				class: "chip",
-				children: j("sample")
+				children: A("sample")
 			}),
-			!n.error && o(uu, {
-				selection: n,
-				run: c.run
+			!t.error && a(uu, {
+				selection: t,
+				run: s.run
 			})
 		] }),
-		o(ed, {
-			selection: n,
-			defaultZone: t.zone
+		a(ed, {
+			selection: t,
+			defaultZone: e.zone
 		}),
-		u.some(Boolean) && o("p", {
+		l.some(Boolean) && a("p", {
 			class: "report-notice",
 			role: "alert",
-			children: u.filter(Boolean).join(" ")
+			children: l.filter(Boolean).join(" ")
 		}),
-		l()
+		c()
 	] });
 }
 function rf({ isRetrying: e }) {
-	return o("p", {
+	return a("p", {
 		class: "report-state",
 		role: "status",
-		children: j(e ? "retrying" : "loading")
+		children: A(e ? "retrying" : "loading")
 	});
 }
 function af(e) {
-	return e.status === 403 ? j("error.forbidden") : e.code === "malformed_query" ? j("error.query", { detail: S(e.detail ?? "") }) : rt(e);
+	return e.status === 403 ? A("error.forbidden") : e.code === "malformed_query" ? A("error.query", { detail: rt(e.detail ?? "") }) : it(e);
 }
 function of({ problem: e }) {
-	return e.code === "level_too_low" ? o(Q, {
-		title: j("level.title"),
-		text: j("level.text")
-	}) : o(Q, {
-		title: j("error.title"),
+	return e.code === "level_too_low" ? a(Q, {
+		title: A("level.title"),
+		text: A("level.text")
+	}) : a(Q, {
+		title: A("error.title"),
 		text: af(e.details),
-		children: location.search && o("a", {
+		children: location.search && a("a", {
 			href: "?",
-			children: j("error.reset")
+			children: A("error.reset")
 		})
 	});
 }
 // src/reports/main.tsx
 var sf = document.getElementById("page");
-await l(navigator.languages, nt), sf && ne(o(function() {
-	let e = ue.value;
-	return e ? o(ud, { who: e }, e.agent) : o(se, {});
+await m(navigator.languages, at), sf && tt(a(function() {
+	let e = re.value;
+	return e ? a(ud, { who: e }, e.agent) : a(le, {});
 }, {}), sf);

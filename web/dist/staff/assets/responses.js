@@ -1,6 +1,6 @@
-import { $ as e, $n as t, B as n, En as r, Gn as i, It as a, Ln as o, Nn as s, Pn as c, Qn as l, Rn as u, Ut as d, Vt as f, Wn as p, Z as m, _n as h, a as g, bt as _, c as v, cn as y, d as b, en as x, er as S, fn as C, hn as w, o as T, pt as E, rn as D, sn as O, tn as k, vn as A, w as j, z as M } from "./shared.js";
+import { $ as e, $n as t, B as n, Dn as r, Fn as i, Gn as a, Ht as o, It as s, Kn as c, Pn as l, Rn as u, Wt as d, Z as ee, a as f, bt as p, c as m, cn as h, d as g, er as _, gn as v, in as y, ln as b, nn as x, o as S, pn as C, pt as w, tn as T, tr as E, vn as te, w as D, yn as O, z as k, zn as A } from "./shared.js";
 // src/admin/responses/i18n.ts
-var N = c({
+var j = i({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = c({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => s(() => import("./responses-de.js"), [], import.meta.url) }), ee = [
+}, { de: () => l(() => import("./responses-de.js"), [], import.meta.url) }), M = [
 	"ar",
 	"de",
 	"en",
@@ -46,74 +46,74 @@ var N = c({
 	"tr",
 	"zh"
 ];
-function P({ wording: e, onChange: i }) {
-	let o = (t, n) => i({ text: {
+function N({ wording: e, onChange: t }) {
+	let i = (n, r) => t({ text: {
 		...e.text,
-		[t]: n
+		[n]: r
 	} });
-	return a(t, { children: [
-		Object.entries(e.text).map(([e, t]) => a(n, {
+	return s(_, { children: [
+		Object.entries(e.text).map(([e, t]) => s(n, {
 			lines: 4,
-			label: e ? N("text.in", { language: r(e) }) : N("text"),
+			label: e ? j("text.in", { language: r(e) }) : j("text"),
 			value: t,
-			onInput: ({ currentTarget: t }) => o(e, t.value)
+			onInput: ({ currentTarget: t }) => i(e, t.value)
 		}, e)),
-		a("div", {
+		s("div", {
 			class: "row wraps",
-			children: [a("select", {
+			children: [s("select", {
 				class: "field",
-				"aria-label": N("language.add"),
+				"aria-label": j("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && o(e.value, ""),
-				children: [a("option", {
+				onChange: ({ currentTarget: e }) => e.value && i(e.value, ""),
+				children: [s("option", {
 					value: "",
-					children: N("language.add")
-				}), ee.filter((t) => !(t in e.text)).map((e) => a("option", {
+					children: j("language.add")
+				}), M.filter((t) => !(t in e.text)).map((e) => s("option", {
 					value: e,
 					children: r(e)
 				}, e))]
-			}), a("p", {
+			}), s("p", {
 				class: "soft small-text grow",
-				children: N("names", {
+				children: j("names", {
 					nick: "{{ nick }}",
 					agent: "{{ agent }}"
 				})
 			})]
 		}),
-		a("div", {
+		s("div", {
 			class: "pair",
-			children: [a(n, {
-				label: N("shortcut"),
-				hint: N("shortcut.hint"),
+			children: [s(n, {
+				label: j("shortcut"),
+				hint: j("shortcut.hint"),
 				value: e.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => i({ shortcut: e.value })
-			}), a(n, {
-				label: N("category"),
-				hint: N("optional"),
+				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
+			}), s(n, {
+				label: j("category"),
+				hint: j("optional"),
 				value: e.category ?? "",
-				onInput: ({ currentTarget: e }) => i({ category: e.value })
+				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		a(F, {
+		s(P, {
 			wording: e,
-			onChange: i
+			onChange: t
 		})
 	] });
 }
-function F({ wording: { units: e = [] }, onChange: t }) {
-	let n = new Map(f.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return a("fieldset", { children: [a("legend", { children: [
-		a("b", { children: N("units") }),
+function P({ wording: { units: e = [] }, onChange: t }) {
+	let n = new Map(o.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return s("fieldset", { children: [s("legend", { children: [
+		s("b", { children: j("units") }),
 		" ",
-		k.value && a("span", {
+		x.value && s("span", {
 			class: "soft",
-			children: N("units.all")
+			children: j("units.all")
 		})
-	] }), a("div", {
+	] }), s("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => a("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => s("label", {
 			class: "row",
-			children: [a("input", {
+			children: [s("input", {
 				type: "checkbox",
 				checked: e.includes(t),
 				onChange: () => r(t)
@@ -122,73 +122,73 @@ function F({ wording: { units: e = [] }, onChange: t }) {
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function I(e, t) {
+function F(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function L(e, t) {
-	I(e, t), t.add(e);
+function I(e, t) {
+	F(e, t), t.add(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function R(e, t, n) {
-	I(e, t), t.set(e, n);
+function L(e, t, n) {
+	F(e, t), t.set(e, n);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function z(e, t, n) {
+function R(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function B(e, t, n) {
-	return e.set(z(e, t), n), n;
+function z(e, t, n) {
+	return e.set(R(e, t), n), n;
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function V(e, t) {
-	return e.get(z(e, t));
+function B(e, t) {
+	return e.get(R(e, t));
 }
 // src/admin/responses/library.ts
-var H = 6, U = (e) => JSON.stringify(e && [
+var V = 6, H = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
-]), W = new WeakMap(), G = new WeakSet(), K = class {
+]), U = new WeakMap(), W = new WeakSet(), G = class {
 	constructor(e) {
-		L(this, G), R(this, W, void 0), this.entries = p(null), this.drafts = p(new Map()), B(W, this, new O("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(V(W, this).get("drafts"));
+		I(this, W), L(this, U, void 0), this.entries = a(null), this.drafts = a(new Map()), z(U, this, new h("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(B(U, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), V(W, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), B(U, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await x("GET /v1/responses/entries", {});
+		let e = await T("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(e, t, n) {
 		for (let r = 0;; r += 1) try {
 			await this.load();
-			let r = U(this.entry(e)?.wording ?? null);
-			return r === U(n) || r === U(t) && (await z(G, this, q).call(this, e, n), !0);
+			let r = H(this.entry(e)?.wording ?? null);
+			return r === H(n) || r === H(t) && (await R(W, this, K).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof y && (e.retryable || e.code === "version_conflict")) || r + 1 >= H) throw e;
-			await w(C(r));
+			if (!(e instanceof b && (e.retryable || e.code === "version_conflict")) || r + 1 >= V) throw e;
+			await v(C(r));
 		}
 	}
 };
-async function q(e, t) {
+async function K(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? x("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? T("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : x("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : T("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -202,238 +202,238 @@ async function q(e, t) {
 	};
 }
 // src/admin/responses/Editor.tsx
-function J(e) {
-	if (!(e instanceof y)) throw e;
-	return e.code === "malformed_field" ? h(e.message) : j(e.details);
+function q(e) {
+	if (!(e instanceof b)) throw e;
+	return e.code === "malformed_field" ? te(e.message) : D(e.details);
 }
-var Y = ({ shortcut: e, category: t, units: n, text: r }) => ({
+var J = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
 	category: t?.trim() || null,
 	units: n,
 	text: Object.fromEntries(Object.entries(r).filter(([, e]) => e.trim()))
-}), X = () => ({
+}), Y = () => ({
 	shortcut: null,
 	category: null,
-	units: f.value?.units.map(({ unit: e }) => e) ?? [],
+	units: o.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function Z({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return N("text.needed");
-	if (a && !a.units?.length && !k.value) return N("units.needed");
+async function X({ library: e, name: t, open: n, saved: r }, i, a) {
+	if (a && Object.keys(a.text).length === 0) return j("text.needed");
+	if (a && !a.units?.length && !x.value) return j("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return N("name.taken", { name: o });
+	if (t === "") return j("name.taken", { name: o });
 	let s = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
 		from: s
-	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
+	}), s ? j("changed", { text: Object.values(s.text).join(" · ") }) : j("deleted");
 }
-function Q(t) {
-	let { library: r, name: i, open: o, saved: s } = t, [c, l] = [r.entry(i), r.drafts.value.get(i)], d = l ?? {
+function Z(t) {
+	let { library: r, name: i, open: a, saved: o } = t, [c, l] = [r.entry(i), r.drafts.value.get(i)], u = l ?? {
 		name: i,
-		wording: c?.wording ?? X(),
+		wording: c?.wording ?? Y(),
 		from: c?.wording ?? null
-	}, [f, p, h] = [
-		u(""),
-		u(!1),
-		u(!1)
-	], g = (e) => {
-		f.value = "", s.value = null, r.keep(i, e);
-	}, _ = async (e) => {
-		p.value ||= (p.value = !0, f.value = await Z(t, d, e).catch(J), !1);
-	}, v = () => {
-		h.value && _(null), h.value = !h.value;
-	}, y = c?.editable === !1;
-	return a("form", {
-		"aria-busy": p,
+	}, [d, f, p] = [
+		A(""),
+		A(!1),
+		A(!1)
+	], m = (e) => {
+		d.value = "", o.value = null, r.keep(i, e);
+	}, h = async (e) => {
+		f.value ||= (f.value = !0, d.value = await X(t, u, e).catch(q), !1);
+	}, g = () => {
+		p.value && h(null), p.value = !p.value;
+	}, _ = c?.editable === !1;
+	return s("form", {
+		"aria-busy": f,
 		onSubmit: (e) => {
-			e.preventDefault(), _(Y(d.wording));
+			e.preventDefault(), h(J(u.wording));
 		},
 		children: [
-			a("div", {
+			s("div", {
 				class: "row",
 				children: [
-					a("h2", {
+					s("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: i || N("new")
+						children: i || j("new")
 					}),
-					c?.has_content && a("span", {
+					c?.has_content && s("span", {
 						class: "chip",
-						children: [a(E, {}), N("content")]
+						children: [s(w, {}), j("content")]
 					}),
-					c?.file && a("span", {
+					c?.file && s("span", {
 						class: "chip",
-						children: [a(m, {}), c.file]
+						children: [s(ee, {}), c.file]
 					}),
-					a(M, {
+					s(k, {
 						bare: !0,
 						icon: e,
-						iconLabel: N("back"),
+						iconLabel: j("back"),
 						onClick: () => {
-							o.value = null;
+							a.value = null;
 						}
 					})
 				]
 			}),
-			a("fieldset", {
-				disabled: y || p.value,
-				children: [i === "" && a(n, {
-					label: N("name"),
+			s("fieldset", {
+				disabled: _ || f.value,
+				children: [i === "" && s(n, {
+					label: j("name"),
 					required: !0,
-					value: d.name,
-					onInput: ({ currentTarget: e }) => g({
-						...d,
+					value: u.name,
+					onInput: ({ currentTarget: e }) => m({
+						...u,
 						name: e.value
 					})
-				}), a(P, {
-					wording: d.wording,
-					onChange: (e) => g({
-						...d,
+				}), s(N, {
+					wording: u.wording,
+					onChange: (e) => m({
+						...u,
 						wording: {
-							...d.wording,
+							...u.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			f.value && a("p", {
+			d.value && s("p", {
 				class: "refusal",
 				role: "alert",
-				children: f
+				children: d
 			}),
-			y ? a("p", {
+			_ ? s("p", {
 				class: "soft",
-				children: N("foreign")
-			}) : a("div", {
+				children: j("foreign")
+			}) : s("div", {
 				class: "row wraps",
 				children: [
-					a(M, {
+					s(k, {
 						primary: !0,
 						type: "submit",
-						children: N("save")
+						children: j("save")
 					}),
-					l && a(M, {
+					l && s(k, {
 						bare: !0,
-						onClick: () => g(null),
-						children: N("discard")
+						onClick: () => m(null),
+						children: j("discard")
 					}),
-					a("span", {
+					s("span", {
 						class: "grow soft",
 						role: "status",
-						children: s.value === i && N("saved")
+						children: o.value === i && j("saved")
 					}),
-					c && a(M, {
-						bare: !h.value,
-						onClick: v,
-						children: N(h.value ? "delete.sure" : "delete")
+					c && s(k, {
+						bare: !p.value,
+						onClick: g,
+						children: j(p.value ? "delete.sure" : "delete")
 					})
 				]
 			})
 		]
 	});
 }
-function te({ who: e }) {
-	let t = i(() => new K(e.agent), []), n = u([...t.drafts.peek().keys()].at(-1) ?? null), r = u(null), o = u(""), s = async () => {
-		await d(), o.value = await t.load().then(() => "", J);
-	}, c = i(() => new g(e, {
-		store: new O("sessionStorage", "holdfast.responses."),
+function Q({ who: e }) {
+	let n = c(() => new G(e.agent), []), r = A([...n.drafts.peek().keys()].at(-1) ?? null), i = A(null), a = A(""), o = async () => {
+		await d(), a.value = await n.load().then(() => "", q);
+	}, l = c(() => new f(e, {
+		store: new h("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void s()
+		onConnect: () => void o()
 	}), []);
-	l(() => (c.start(), () => c.stop()), []);
-	let f = t.entries.value;
-	return a(v, {
+	t(() => (l.start(), () => l.stop()), []);
+	let u = n.entries.value;
+	return s(m, {
 		page: "responses",
-		socket: c,
-		status: f && a("span", { children: N("version", { version: f.version }) }),
-		children: a("main", {
-			class: `library ${n.value === null ? "" : "edits"}`,
+		socket: l,
+		status: u && s("span", { children: j("version", { version: u.version }) }),
+		children: s("main", {
+			class: `library ${r.value === null ? "" : "edits"}`,
 			children: [
-				a("h1", {
+				s("h1", {
 					class: "unseen",
-					children: N("title")
+					children: j("title")
 				}),
-				f ? a(ie, {
-					library: t,
-					open: n
-				}) : a("p", {
+				u ? s(ie, {
+					library: n,
+					open: r
+				}) : s("p", {
 					class: "empty",
 					role: "alert",
-					children: o
+					children: a
 				}),
-				a("div", {
+				s("div", {
 					class: "leaf",
-					children: f && (n.value === null ? a("p", {
+					children: u && (r.value === null ? s("p", {
 						class: "empty",
-						children: N("choose")
-					}) : a(Q, {
-						library: t,
-						name: n.value,
-						open: n,
-						saved: r
-					}, n.value))
+						children: j("choose")
+					}) : s(Z, {
+						library: n,
+						name: r.value,
+						open: r,
+						saved: i
+					}, r.value))
 				})
 			]
 		})
 	});
 }
-var ne = ({ name: e, wording: t }) => b([
+var ne = ({ name: e, wording: t }) => g([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), re = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
 function ie({ library: e, open: t }) {
-	let n = u(""), r = b(n.value), i = (e.entries.value?.responses ?? []).filter((e) => ne(e).includes(r)).sort(re);
-	return a("div", {
+	let n = A(""), r = g(n.value), i = (e.entries.value?.responses ?? []).filter((e) => ne(e).includes(r)).sort(re);
+	return s("div", {
 		class: "entries",
 		children: [
-			a("div", {
+			s("div", {
 				class: "row",
-				children: [a("input", {
+				children: [s("input", {
 					type: "search",
 					class: "field",
-					"aria-label": N("find"),
-					placeholder: N("find"),
+					"aria-label": j("find"),
+					placeholder: j("find"),
 					onInput: ({ currentTarget: e }) => {
 						n.value = e.value;
 					}
-				}), a(M, {
-					icon: _,
+				}), s(k, {
+					icon: p,
 					onClick: () => {
 						t.value = "";
 					},
-					children: N("new")
+					children: j("new")
 				})]
 			}),
-			i.length === 0 && a("p", {
+			i.length === 0 && s("p", {
 				class: "empty",
-				children: N("none")
+				children: j("none")
 			}),
-			a("ul", { children: i.map(({ name: n, wording: r }) => a("li", { children: a("button", {
+			s("ul", { children: i.map(({ name: n, wording: r }) => s("li", { children: s("button", {
 				type: "button",
 				"aria-current": t.value === n || void 0,
 				onClick: () => {
 					t.value = n;
 				},
-				children: [a("span", {
+				children: [s("span", {
 					class: "row",
 					children: [
-						a("b", {
+						s("b", {
 							class: "cut",
 							dir: "auto",
 							children: n
 						}),
-						r.shortcut && a("kbd", { children: ["/", r.shortcut] }),
-						a("span", { class: "grow" }),
-						a("span", {
+						r.shortcut && s("kbd", { children: ["/", r.shortcut] }),
+						s("span", { class: "grow" }),
+						s("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(n) ? N("unsaved") : r.category
+							children: e.drafts.value.has(n) ? j("unsaved") : r.category
 						})
 					]
-				}), a("span", {
+				}), s("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
@@ -444,11 +444,11 @@ function ie({ library: e, open: t }) {
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await o(navigator.languages, A), $ && S(a(
+await u(navigator.languages, O), $ && E(s(
 	// src/admin/responses/Responses.tsx
 	function() {
-		let e = D.value;
-		return e ? a(te, { who: e }, e.agent) : a(T, {});
+		let e = y.value;
+		return e ? s(Q, { who: e }, e.agent) : s(S, {});
 	},
 	{}
 ), $);

@@ -1233,7 +1233,7 @@ var oo = {
 	"event.parkedToClose": "Parked; closes on {due}",
 	"event.unparked": "Resumed",
 	"event.unparked.message": "No longer parked: the customer wrote",
-	"event.unparked.due": "No longer parked: the due time was reached",
+	"event.unparked.due": "No longer parked: it is due, or a reply failed",
 	"event.tags": "Tags: {changes}",
 	"event.contactTags": "Contact tags: {changes}",
 	"event.followedUp": "Followed up in a later conversation",
@@ -1741,17 +1741,17 @@ async function hc() {
 	}
 	return X.value !== null;
 }
-var gc = (e) => H(e, X.value?.queues.find((t) => t.queue === e)?.title), _c = (e) => H(e, X.value?.services.find((t) => t.service === e)?.title), el = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, tl = (e) => H(e), nl = (e) => X.value?.services.find((t) => t.service === e), rl = () => X.value?.contacts === !0, il = (e) => X.value?.channels?.find((t) => t.channel === e), al = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
-function ol(e) {
-	let t = il(e)?.title;
-	return H(e, t && t !== e ? t : al.get(e));
+var gc = (e) => H(e, X.value?.queues.find((t) => t.queue === e)?.title), _c = (e) => H(e, X.value?.services.find((t) => t.service === e)?.title), el = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, tl = (e) => H(e), nl = (e) => X.value?.services.find((t) => t.service === e), rl = () => X.value?.contacts === !0, il = () => X.value?.redact_fields === !0, al = (e) => X.value?.channels?.find((t) => t.channel === e), ol = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
+function sl(e) {
+	let t = al(e)?.title;
+	return H(e, t && t !== e ? t : ol.get(e));
 }
-var sl = (e, t) => H(e, nl(t)?.steps?.find((t) => t.step === e)?.title), cl = (e) => H(e, X.value?.tags?.find((t) => t.tag === e)?.title), ll = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), ul = (e = {}) => Object.entries(e).map(([e, t]) => `${H(e)} ${t}`).join(", "), dl = L([]);
-function fl(e) {
+var cl = (e, t) => H(e, nl(t)?.steps?.find((t) => t.step === e)?.title), ll = (e) => H(e, X.value?.tags?.find((t) => t.tag === e)?.title), ul = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), dl = (e = {}) => Object.entries(e).map(([e, t]) => `${H(e)} ${t}`).join(", "), fl = L([]);
+function pl(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? H(e, dl.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? V("workbin.own") : V("workbin.personal", { name: el(t) });
+	return t === void 0 ? H(e, fl.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? V("workbin.own") : V("workbin.personal", { name: el(t) });
 }
-var pl = (e) => e.async || e.leave_message, ml = Symbol.for("pv"), hl = 0;
+var ml = (e) => e.async || e.leave_message, hl = Symbol.for("pv"), gl = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1766,30 +1766,30 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ml,
-		__v: --hl,
+		constructor: hl,
+		__v: --gl,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var gl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
+var _l = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), _l = Q(() => Z("path", {
-	d: gl,
+}), eu = Q(() => Z("path", {
+	d: _l,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), eu = Q(() => Z(S, { children: [Z("rect", {
+})), tu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), tu = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), nu = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), ru = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), iu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), nu = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), ru = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), iu = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), au = Q(() => Z(S, { children: [
 	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
 	Z("circle", {
 		cx: "9.8",
@@ -1801,17 +1801,17 @@ var gl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		cy: "11",
 		r: "1.8"
 	})
-] })), au = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ou = Q(() => Z(S, { children: [Z("circle", {
+] })), ou = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), su = Q(() => Z(S, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Z("path", { d: "M10.4 10.4 14 14" })] })), su = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), cu = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), lu = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), cu = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), lu = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), uu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2 6.3h12" })] })), uu = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), du = Q(() => Z(S, { children: [
+}), Z("path", { d: "M2 6.3h12" })] })), du = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), fu = Q(() => Z(S, { children: [
 	Z("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1825,17 +1825,17 @@ var gl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Z("path", { d: "M11.2 4.8h0" })
-] })), fu = Q(() => Z(S, { children: [Z("rect", {
+] })), pu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), pu = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), mu = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), mu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), hu = Q(() => Z(S, { children: [
 	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Z("rect", {
 		x: "2",
@@ -1851,61 +1851,61 @@ var gl = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), hu = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), gu = Q(() => Z("path", {
+] })), gu = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), _u = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), _u = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), ed = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), td = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), nd = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
+})), ed = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), td = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), nd = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), rd = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), rd = Q(() => Z(S, { children: [Z("rect", {
+})] })), id = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), id = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ad = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), ad = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), od = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), od = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), sd = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), cd = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), sd = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), cd = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ld = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ld = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ud = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), dd = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), fd = Q(() => Z("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ud = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), dd = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), fd = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), pd = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), pd = Q(() => Z(S, { children: [Z("circle", {
+})), md = Q(() => Z(S, { children: [Z("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), md = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), hd = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), hd = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), gd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), gd = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), _d = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), _d = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ef = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), tf = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), nf = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), rf = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ef = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), tf = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), nf = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), rf = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), af = Q(() => Z(S, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), af = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), of = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), sf = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), cf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), of = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), sf = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), cf = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), lf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), lf = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), uf = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), df = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), ff = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), pf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), uf = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), df = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), ff = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), pf = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), mf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), mf = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), hf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), hf = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), gf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
@@ -1930,7 +1930,7 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function gf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function _f({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = mt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -1980,7 +1980,7 @@ function gf({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function _f({ name: e, highlighted: t, icon: n, class: r }) {
+function ep({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1989,22 +1989,22 @@ function _f({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/staff/time.ts
-var ep = 5e3, tp = L(G.now()), np = L(!0), rp = L(G.now());
-function ip(e) {
+var tp = 5e3, np = L(G.now()), rp = L(!0), ip = L(G.now());
+function ap(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		np.value = Date.now() - (n || t) < ep, n && (rp.value = n + G.skew), np.value && (tp.value = G.now());
+		rp.value = Date.now() - (n || t) < tp, n && (ip.value = n + G.skew), rp.value && (np.value = G.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var ap = (e) => Math.max(0, Math.floor((tp.value - Date.parse(e)) / 1e3));
+var op = (e) => Math.max(0, Math.floor((np.value - Date.parse(e)) / 1e3));
 // src/conversation/events.ts
-function op(e) {
+function sp(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function sp(e) {
+function cp(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2013,13 +2013,13 @@ function sp(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var cp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), lp = {
+var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), up = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, up = ({ kind: e }) => lp[e] ?? !0, dp = 4, fp = 24e4, pp = ho, mp = class {
+}, dp = ({ kind: e }) => up[e] ?? !0, fp = 4, pp = 24e4, mp = ho, hp = class {
 	constructor(e, t, n = "") {
 		this.uploads = L([]), this.limits = L(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
@@ -2029,7 +2029,7 @@ var cp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await pp("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await mp("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2067,7 +2067,7 @@ var cp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = pp("GET /v1/sessions/{session}/files/{seq}", {
+		let r = mp("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2080,11 +2080,11 @@ var cp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + fp
+			until: Date.now() + pp
 		}), r;
 	}
 	remove(e) {
-		return pp("DELETE /v1/sessions/{session}/files/{seq}", {
+		return mp("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2101,7 +2101,7 @@ var cp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= dp && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= fp && !!n?.status;
 				n && po(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2123,7 +2123,7 @@ var cp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...hp(t),
+					...gp(t),
 					status: e
 				});
 			}, this.current = {
@@ -2133,7 +2133,7 @@ var cp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		});
 	}
 };
-function hp(e) {
+function gp(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2141,11 +2141,11 @@ function hp(e) {
 	}
 }
 // src/conversation/model.ts
-var gp = 30, _p = 8e3, em = class {
+var _p = 30, em = 8e3, tm = class {
 	constructor(e) {
 		this.events = L([]), this.parties = L(new Map()), this.outbox = L([]), this.typists = L(new Map()), this.answers = L(new Map()), this.originals = L(new Map()), this.read = L(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new mp(t, e.token, e.through) : null, this.thread = new fs({
+		this.options = e, this.session = t, this.files = e.token ? new hp(t, e.token, e.through) : null, this.thread = new fs({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2183,10 +2183,10 @@ var gp = 30, _p = 8e3, em = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), _p))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), em))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => op(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => sp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2211,12 +2211,12 @@ var gp = 30, _p = 8e3, em = class {
 			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				[c]: s[c] && cp(s[c], t)
+				[c]: s[c] && lp(s[c], t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), op(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), sp(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2237,7 +2237,7 @@ var gp = 30, _p = 8e3, em = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= gp ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), gp - e);
+		e >= _p ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), _p - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ln(() => {
@@ -2246,7 +2246,7 @@ var gp = 30, _p = 8e3, em = class {
 	}
 };
 // src/staff/parts/Dialog.tsx
-function tm({ label: e, class: t, onClose: n, children: r }) {
+function nm({ label: e, class: t, onClose: n, children: r }) {
 	let i = ut(null), a = ut(!0);
 	return lt(() => {
 		let { current: e } = i;
@@ -2265,8 +2265,8 @@ function tm({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/staff/parts/FormDialog.tsx
-function nm({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
-	return Z(tm, {
+function rm({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
+	return Z(nm, {
 		label: e,
 		class: "form-dialog",
 		onClose: a,
@@ -2277,7 +2277,7 @@ function nm({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: 
 			children: [
 				Z("h2", { children: e }),
 				o,
-				Z(rm, { text: r }),
+				Z(im, { text: r }),
 				Z("div", {
 					class: "row actions",
 					children: [Z($, {
@@ -2294,12 +2294,12 @@ function nm({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: 
 		})
 	});
 }
-var rm = ({ text: e }) => e ? Z("p", {
+var im = ({ text: e }) => e ? Z("p", {
 	class: "error-line",
 	role: "alert",
 	children: e
 }) : null;
-function im({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+function am({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	return Z("label", {
 		class: "option",
 		children: [
@@ -2327,7 +2327,7 @@ function im({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	});
 }
 // src/i18n/staff/errors.ts
-var am = {
+var om = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2365,12 +2365,12 @@ var am = {
 	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function om(e) {
-	let t = e.code && am[e.code];
+function sm(e) {
+	let t = e.code && om[e.code];
 	return t ? V(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || da(e);
 }
 // src/staff/requests.ts
-var sm = (e, t = om) => e instanceof K ? t(e.details) : String(e), cm = class {
+var cm = (e, t = sm) => e instanceof K ? t(e.details) : String(e), lm = class {
 	constructor(e) {
 		this.data = L(null), this.problem = L(null), this.generation = 0, this.read = e;
 	}
@@ -2395,11 +2395,11 @@ var sm = (e, t = om) => e instanceof K ? t(e.details) : String(e), cm = class {
 		this.generation += 1;
 	}
 };
-function lm(e, t, n = null) {
-	let r = dt(() => new cm(e), [t]);
+function um(e, t, n = null) {
+	let r = dt(() => new lm(e), [t]);
 	return N(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function um(e = om) {
+function dm(e = sm) {
 	let t = R(!1), n = R("");
 	return {
 		busy: t,
@@ -2410,7 +2410,7 @@ function um(e = om) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = sm(t, e), !1;
+				return n.value = cm(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2418,13 +2418,13 @@ function um(e = om) {
 	};
 }
 // src/staff/customerName.ts
-var dm = (e) => e && e !== "Customer" ? e : "", fm = (e, t) => dm(e) || V("customer.visitor", { code: t.slice(-4).toUpperCase() }), pm = 4, mm = 8;
-function hm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+var fm = (e) => e && e !== "Customer" ? e : "", pm = (e, t) => fm(e) || V("customer.visitor", { code: t.slice(-4).toUpperCase() }), mm = 4, hm = 8;
+function gm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
 	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + pm;
-		e.style.left = `${Math.max(mm, Math.min(i, innerWidth - n - mm))}px`, e.style.top = `${a + r > innerHeight - mm ? Math.max(mm, t.top - pm - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + mm;
+		e.style.left = `${Math.max(hm, Math.min(i, innerWidth - n - hm))}px`, e.style.top = `${a + r > innerHeight - hm ? Math.max(hm, t.top - mm - r) : a}px`;
 	};
 	return Z(S, { children: [Z("span", {
 		ref: l,
@@ -2449,7 +2449,7 @@ function hm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), gm(t));
+			t.matches(":popover-open") && (u(t), _m(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2462,15 +2462,15 @@ function hm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function gm(e) {
+function _m(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var _m = (e) => {
+var eh = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && gm(t);
-}, eh = 9e5;
-function th(e, { field: t, ranges: n }) {
-	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? cp(i, n) : i]));
+	t?.togglePopover() && _m(t);
+}, th = 9e5;
+function nh(e, { field: t, ranges: n }) {
+	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? lp(i, n) : i]));
 	if (e.type === "message" && t !== "text") {
 		let { template: t, attributes: n, ...r } = e;
 		return r;
@@ -2479,7 +2479,7 @@ function th(e, { field: t, ranges: n }) {
 		...e,
 		party: {
 			...e.party,
-			nick: cp(e.party.nick, n)
+			nick: lp(e.party.nick, n)
 		}
 	} : e.type === "data" ? {
 		...e,
@@ -2490,7 +2490,7 @@ function th(e, { field: t, ranges: n }) {
 		data: r("data", e.data)
 	} : e;
 }
-var nh = class extends em {
+var rh = class extends tm {
 	constructor(...e) {
 		super(...e), this.originalTimers = new Map();
 	}
@@ -2520,30 +2520,30 @@ var nh = class extends em {
 		super.dispose();
 	}
 	redact(e) {
-		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? th(t, e) : t);
+		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? nh(t, e) : t);
 		for (let t of e.field === "nick" ? this.eventList : []) t.type === "joined" && this.addParty(t.party), t.type === "notice" && this.applyNotice(t);
 		this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), eh);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), th);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, rh = "system.deferred", ih = [
+}, ih = "system.deferred", ah = [
 	"closed",
 	"unstaffed",
 	"full",
 	"slow"
-], ah = (e) => ih.find((t) => t === e[rh]), oh = (e) => ah(e) !== void 0;
-function sh(e) {
-	let t = ah(e);
+], oh = (e) => ah.find((t) => t === e[ih]), sh = (e) => oh(e) !== void 0;
+function ch(e) {
+	let t = oh(e);
 	return t ? V(`deferred.${t}`) : null;
 }
 // src/i18n/fold.ts
-var ch = {
+var lh = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2552,18 +2552,18 @@ var ch = {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, lh = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => ch[e] ?? e).trim(), uh = 8;
-function dh(e) {
-	return e.code === "wrong_password" ? V("password.wrong") : e.code === "no_password" ? V("password.none") : om(e);
+}, uh = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => lh[e] ?? e).trim(), dh = 8;
+function fh(e) {
+	return e.code === "wrong_password" ? V("password.wrong") : e.code === "no_password" ? V("password.none") : sm(e);
 }
-function fh() {
-	let { busy: e, error: t, run: n } = um(dh);
+function ph() {
+	let { busy: e, error: t, run: n } = dm(fh);
 	return {
 		busy: e,
 		error: t,
 		submit: async (e, r, i) => {
 			let a = String(e.get("new") ?? "");
-			if ([...a].length < uh) t.value = V("password.short", { length: uh });
+			if ([...a].length < dh) t.value = V("password.short", { length: dh });
 			else if (a !== e.get("again")) t.value = V("password.differs");
 			else if (a === r) t.value = V("password.same");
 			else return n(() => cc(i, r, a));
@@ -2571,7 +2571,7 @@ function fh() {
 		}
 	};
 }
-var ph = ({ agent: e }) => Z(S, { children: [
+var mh = ({ agent: e }) => Z(S, { children: [
 	Z("input", {
 		hidden: !0,
 		readOnly: !0,
@@ -2579,15 +2579,15 @@ var ph = ({ agent: e }) => Z(S, { children: [
 		autocomplete: "username",
 		value: e
 	}),
-	Z(gf, {
+	Z(_f, {
 		label: V("password.new"),
-		hint: V("password.hint", { length: uh }),
+		hint: V("password.hint", { length: dh }),
 		name: "new",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	}),
-	Z(gf, {
+	Z(_f, {
 		label: V("password.again"),
 		name: "again",
 		type: "password",
@@ -2595,11 +2595,11 @@ var ph = ({ agent: e }) => Z(S, { children: [
 		required: !0
 	})
 ] });
-function mh({ onClose: e }) {
-	let { busy: t, error: n, submit: r } = fh(), i = R(!1), a = async (e) => {
+function hh({ onClose: e }) {
+	let { busy: t, error: n, submit: r } = ph(), i = R(!1), a = async (e) => {
 		await r(e, String(e.get("current") ?? ""), J.peek()?.token ?? "") && (i.value = !0);
 	};
-	return Z(nm, {
+	return Z(rm, {
 		title: V("password.change"),
 		action: i.value ? void 0 : V("password.save"),
 		disabled: t.value,
@@ -2609,17 +2609,17 @@ function mh({ onClose: e }) {
 		children: i.value ? Z("p", {
 			role: "status",
 			children: V("password.done")
-		}) : Z(S, { children: [Z(gf, {
+		}) : Z(S, { children: [Z(_f, {
 			label: V("password.current"),
 			name: "current",
 			type: "password",
 			autocomplete: "current-password",
 			required: !0
-		}), Z(ph, { agent: J.value?.agent ?? "" })] })
+		}), Z(mh, { agent: J.value?.agent ?? "" })] })
 	}, i.value);
 }
-function hh({ signIn: { agent: e, token: t, password: n } }) {
-	let { busy: r, error: i, submit: a } = fh(), o = ut(null);
+function gh({ signIn: { agent: e, token: t, password: n } }) {
+	let { busy: r, error: i, submit: a } = ph(), o = ut(null);
 	return N(() => o.current?.querySelector("[name=new]")?.focus(), []), Z("form", {
 		ref: o,
 		id: "sign-in",
@@ -2628,8 +2628,8 @@ function hh({ signIn: { agent: e, token: t, password: n } }) {
 		},
 		children: [
 			Z("p", { children: V("password.temporary") }),
-			Z(ph, { agent: e }),
-			Z(rm, { text: i.value }),
+			Z(mh, { agent: e }),
+			Z(im, { text: i.value }),
 			Z($, {
 				type: "submit",
 				primary: !0,
@@ -2644,47 +2644,47 @@ function hh({ signIn: { agent: e, token: t, password: n } }) {
 	});
 }
 // src/staff/Frame.tsx
-var gh = [
+var _h = [
 	{
 		page: "",
-		icon: eu,
+		icon: tu,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: tu,
+		icon: nu,
 		word: "page.watch",
 		isShown: () => _s.value
 	},
 	{
 		page: "history",
-		icon: nu,
+		icon: ru,
 		word: "page.history"
 	},
 	{
 		page: "reports",
-		icon: ru,
+		icon: iu,
 		word: "page.reports"
 	},
 	{
 		page: "responses",
-		icon: cd,
+		icon: ld,
 		word: "page.responses",
 		isShown: () => _s.value || ec.value
 	},
 	{
 		page: "admin",
-		icon: iu,
+		icon: au,
 		word: "page.admin",
 		isShown: () => ec.value
 	}
-], _h = (e) => new URL(e || ".", U).href, eg = "holdfast-desk", tg = "holdfast-beside", ng = (e, t) => ({
-	href: `${_h(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? tg : t === "" ? eg : void 0
+], eg = (e) => new URL(e || ".", U).href, tg = "holdfast-desk", ng = "holdfast-beside", rg = (e, t) => ({
+	href: `${eg(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? ng : t === "" ? tg : void 0
 });
-function rg({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return N(() => ip(() => t.lastReceivedAt), [t]), N(() => {
-		e === "" && (window.name = eg);
+function ig({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return N(() => ap(() => t.lastReceivedAt), [t]), N(() => {
+		e === "" && (window.name = tg);
 	}, [e]), Z("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -2692,18 +2692,18 @@ function rg({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 				class: "rail",
 				"aria-label": V("page.all"),
 				children: [
-					Z(_l, { class: "mark" }),
-					gh.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...ng(e, t),
+					Z(eu, { class: "mark" }),
+					_h.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...rg(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [Z(n, { size: "large" }), Z("span", { children: V(r) })]
 					}, t)),
-					Z(ag, {})
+					Z(og, {})
 				]
 			}),
 			a,
 			Z("footer", {
-				class: `status ${np.value ? "" : "lost"}`,
+				class: `status ${rp.value ? "" : "lost"}`,
 				children: [
 					n,
 					Z("span", { class: "grow" }),
@@ -2717,26 +2717,26 @@ function rg({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(ig, { state: t.state.value })
+					Z(ag, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function ig({ state: e }) {
-	let t = ga(rp.value);
+function ag({ state: e }) {
+	let t = ga(ip.value);
 	return Z(S, { children: [Z("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Z("span", { class: `dot ${np.value ? "on" : ""}` }), V(np.value ? "status.current" : "status.lost", { time: t })]
+		children: [Z("span", { class: `dot ${rp.value ? "on" : ""}` }), V(rp.value ? "status.current" : "status.lost", { time: t })]
 	}), Z("span", {
 		class: "unseen",
 		role: "status",
-		children: np.value ? "" : V("status.away")
+		children: rp.value ? "" : V("status.away")
 	})] });
 }
-function ag() {
+function og() {
 	let e = J.value?.nick ?? J.value?.agent ?? "", t = R(!1);
 	return Z("div", {
 		class: "self",
@@ -2746,7 +2746,7 @@ function ag() {
 				popovertarget: "self",
 				"aria-label": V("self.menu", { name: e }),
 				title: e,
-				children: Z(_f, {
+				children: Z(ep, {
 					name: e,
 					highlighted: !0
 				})
@@ -2773,45 +2773,45 @@ function ag() {
 					})
 				]
 			}),
-			t.value && Z(mh, { onClose: () => t.value = !1 })
+			t.value && Z(hh, { onClose: () => t.value = !1 })
 		]
 	});
 }
 // src/staff/sso/popup.ts
-var og = "popup-", sg = 500, cg = () => window.parent !== window, lg = () => window.open("", "_blank", "popup,width=520,height=680");
-function ug(e) {
+var sg = "popup-", cg = 500, lg = () => window.parent !== window, ug = () => window.open("", "_blank", "popup,width=520,height=680");
+function dg(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), sg);
+		}, i = setInterval(() => e.closed && n(null), cg);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var dg = 45e3, fg = 1e3, pg = () => Y("GET /v1/sign-in", { timeoutMs: dg });
-async function mg(e) {
+var fg = 45e3, pg = 1e3, mg = () => Y("GET /v1/sign-in", { timeoutMs: fg });
+async function hg(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function hg(e) {
+async function gg(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (cg()) return gg(e);
-	let t = await _g(e, W());
+	if (lg()) return _g(e);
+	let t = await e_(e, W());
 	return "reason" in t ? t : (q.set("sso", t.pending), location.assign(t.url), null);
 }
-async function gg(e) {
-	let t = lg();
+async function _g(e) {
+	let t = ug();
 	if (!t) return { reason: "blocked" };
-	let n = await _g(e, og + W());
+	let n = await e_(e, sg + W());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await ug(t);
-	return r ? t_(r, n.pending, uc) : { reason: "denied" };
+	let r = await dg(t);
+	return r ? n_(r, n.pending, uc) : { reason: "denied" };
 }
-async function _g(e, t) {
-	let n = await pg().catch(() => null);
+async function e_(e, t) {
+	let n = await mg().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
@@ -2829,7 +2829,7 @@ async function _g(e, t) {
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await mg(a),
+		code_challenge: await hg(a),
 		code_challenge_method: "S256",
 		...gs.get("signedOut") ? { max_age: "0" } : {}
 	};
@@ -2839,7 +2839,7 @@ async function _g(e, t) {
 		pending: o
 	};
 }
-async function e_() {
+async function t_() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
@@ -2847,16 +2847,16 @@ async function e_() {
 	}(e)) return;
 	let t = q.get("sso");
 	q.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
-	let n = await t_(e, t, lc);
+	let n = await n_(e, t, lc);
 	n && q.set("ssoFailure", n), location.reload();
 }
-async function t_(e, t, n) {
+async function n_(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, fg)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, pg)
 	};
 	try {
 		return n(await Y("POST /v1/sign-in", {
@@ -2868,7 +2868,7 @@ async function t_(e, t, n) {
 				redirect: U.href,
 				device: ic()
 			},
-			timeoutMs: dg
+			timeoutMs: fg
 		})), gs.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
@@ -2878,7 +2878,7 @@ async function t_(e, t, n) {
 	}
 }
 // src/staff/sso/i18n.ts
-var n_ = {
+var r_ = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2892,7 +2892,7 @@ var n_ = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, r_ = {
+}, i_ = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2906,47 +2906,47 @@ var n_ = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, i_ = pi(n_, { de: async () => ({ default: r_ }) }), a_ = (e) => e && {
-	text: i_(e.reason),
+}, a_ = pi(r_, { de: async () => ({ default: i_ }) }), o_ = (e) => e && {
+	text: a_(e.reason),
 	detail: e.detail
 };
-function o_() {
+function s_() {
 	let e = ac.value;
 	return Z("main", {
 		class: "sign-in",
 		children: Z("div", {
 			class: "methods",
 			children: [
-				Z(_l, { class: "mark" }),
+				Z(eu, { class: "mark" }),
 				Z("h1", { children: V(e ? "password.choose" : "signIn.title") }),
-				e ? Z(hh, { signIn: e }) : Z(s_, {})
+				e ? Z(gh, { signIn: e }) : Z(c_, {})
 			]
 		})
 	});
 }
-function s_() {
+function c_() {
 	let { value: e } = R(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return N(() => {
-		e && e_();
+		e && t_();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: i_("finishing")
-	}) : Z(c_, {});
+		children: a_("finishing")
+	}) : Z(l_, {});
 }
-function c_() {
+function l_() {
 	let e = R(gs.get("methods")), t = R(null);
 	N(() => {
-		t.value = a_(function() {
+		t.value = o_(function() {
 			let e = q.get("ssoFailure");
 			return q.remove("ssoFailure"), e;
-		}()), go(pg).then((t) => {
+		}()), go(mg).then((t) => {
 			gs.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = tc.value, i = r && (r === "sign_out_unconfirmed" ? i_("unconfirmed") : om({ code: r })), a = Z(l_, {
+	let n = e.value?.providers ?? [], r = tc.value, i = r && (r === "sign_out_unconfirmed" ? a_("unconfirmed") : sm({ code: r })), a = Z(u_, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2961,27 +2961,27 @@ function c_() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = a_(await hg(e)),
-			children: i_("continue", { title: n })
+			onClick: async () => t.value = o_(await gg(e)),
+			children: a_("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: i_("or")
+			children: a_("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: i_("admins")
+			children: a_("admins")
 		}), a] }) : a
 	] });
 }
-function l_({ isMain: e, onTrouble: t }) {
+function u_({ isMain: e, onTrouble: t }) {
 	let n = R(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
 			await oc(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof K) || e.status === 0 ? V("signIn.silent") : om(e.details)), n.value = !1;
+			t(!(e instanceof K) || e.status === 0 ? V("signIn.silent") : sm(e.details)), n.value = !1;
 		}
 	};
 	return Z("form", {
@@ -2990,7 +2990,7 @@ function l_({ isMain: e, onTrouble: t }) {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			Z(gf, {
+			Z(_f, {
 				label: V("signIn.name"),
 				id: "agent",
 				name: "agent",
@@ -3000,7 +3000,7 @@ function l_({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			Z(gf, {
+			Z(_f, {
 				label: V("signIn.password"),
 				id: "password",
 				name: "password",
@@ -3018,10 +3018,10 @@ function l_({ isMain: e, onTrouble: t }) {
 	});
 }
 // src/staff/socket.ts
-var u_ = {
+var d_ = {
 	before: 18e5,
 	retry: 6e4
-}, d_ = 1e3, f_ = 2 ** 31 - 1, p_ = class {
+}, f_ = 1e3, p_ = 2 ** 31 - 1, m_ = class {
 	constructor(e, t) {
 		this.state = L("connecting"), this.models = L(new Map()), this.passwordChangesAtConnect = 0, this.passwordChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.socket = this.createSocket();
 	}
@@ -3038,7 +3038,7 @@ var u_ = {
 			onEnd: () => this.end("token_expired"),
 			onLost: (e) => this.isStillSignedIn(e),
 			busy: () => [...this.models.value.values()].some((e) => e.thread.busy),
-			pingAfterMs: d_
+			pingAfterMs: f_
 		});
 	}
 	start() {
@@ -3061,7 +3061,7 @@ var u_ = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new nh({
+		let a = new rh({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === J.value?.agent,
@@ -3138,7 +3138,7 @@ var u_ = {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(f_, Math.max(0, t - Math.min(u_.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(p_, Math.max(0, t - Math.min(d_.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -3151,33 +3151,33 @@ var u_ = {
 				});
 			} catch (e) {
 				if (!(e instanceof K) || !e.retryable) return;
-				await fo(u_.retry);
+				await fo(d_.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function m_() {
+function h_() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var h_ = L(m_());
-addEventListener("popstate", () => h_.value = m_());
-function g_(e, { step: t = !1 } = {}) {
+var g_ = L(h_());
+addEventListener("popstate", () => g_.value = h_());
+function __(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...h_.peek(),
+		...g_.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), h_.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), g_.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function __(e, t) {
+function e1(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function e1(e) {
+function t1(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { ef as $, S as $n, dl as $t, cp as A, la as An, fd as At, gf as B, dn as Bn, ol as Bt, lm as C, eo as Cn, ou as Ct, im as D, ro as Dn, lf as Dt, nm as E, ma as En, cu as Et, ip as F, fi as Fn, gl as Ft, rf as G, dt as Gn, gc as Gt, pu as H, ar as Hn, rl as Ht, tp as I, z as In, Z as It, du as J, ut as Jn, _c as Jt, tf as K, ft as Kn, tl as Kt, ap as L, gi as Ln, el as Lt, sp as M, sa as Mn, _u as Mt, rp as N, B as Nn, of as Nt, tm as O, ha as On, hu as Ot, np as P, pi as Pn, lu as Pt, ad as Q, N as Qn, fl as Qt, _f as R, R as Rn, ll as Rt, um as S, io as Sn, sd as St, rm as T, _a as Tn, cd as Tt, sf as U, ur as Un, hc as Ut, pd as V, ln as Vn, X as Vt, hf as W, L as Wn, pl as Wt, id as X, mt as Xn, sl as Xt, ed as Y, lt as Yn, ul as Yt, ld as Z, st as Zn, cl as Zt, _m as _, co as _n, pf as _t, p_ as a, mc as an, nd as at, cm as b, ga as bn, md as bt, rg as c, K as cn, tu as ct, lh as d, G as dn, cf as dt, Y as en, A as er, rd as et, rh as f, uo as fn, nu as ft, hm as g, H as gn, od as gt, nh as h, fo as hn, gu as ht, h_ as i, rc as in, ff as it, up as j, oa as jn, nf as jt, op as k, da as kn, df as kt, _h as l, ho as ln, gd as lt, oh as m, W as mn, fu as mt, __ as n, _s as nn, b as nr, _d as nt, o_ as o, dc as on, td as ot, sh as p, U as pn, ud as pt, hd as q, pt as qn, nl as qt, g_ as r, J as rn, uf as rt, ig as s, hs as sn, af as st, e1 as t, ec as tn, fe as tr, au as tt, ng as u, go as un, mu as ut, fm as v, so as vn, su as vt, om as w, ao as wn, dd as wt, sm as x, no as xn, mf as xt, dm as y, V as yn, uu as yt, $ as z, li as zn, il as zt };
+export { tf as $, N as $n, pl as $t, lp as A, da as An, pd as At, _f as B, li as Bn, al as Bt, um as C, io as Cn, su as Ct, am as D, ma as Dn, uf as Dt, rm as E, _a as En, lu as Et, ap as F, pi as Fn, _l as Ft, af as G, L as Gn, ml as Gt, mu as H, ln as Hn, X as Ht, np as I, fi as In, Z as It, fu as J, pt as Jn, nl as Jt, nf as K, dt as Kn, gc as Kt, op as L, z as Ln, el as Lt, cp as M, oa as Mn, ed as Mt, ip as N, sa as Nn, sf as Nt, nm as O, ro as On, gu as Ot, rp as P, B as Pn, uu as Pt, od as Q, st as Qn, ll as Qt, ep as R, gi as Rn, ul as Rt, dm as S, no as Sn, cd as St, im as T, ao as Tn, ld as Tt, cf as U, ar as Un, rl as Ut, md as V, dn as Vn, sl as Vt, gf as W, ur as Wn, hc as Wt, ad as X, lt as Xn, dl as Xt, td as Y, ut as Yn, _c as Yt, ud as Z, mt as Zn, cl as Zt, eh as _, H as _n, mf as _t, m_ as a, rc as an, rd as at, lm as b, V as bn, hd as bt, ig as c, hs as cn, nu as ct, uh as d, go as dn, lf as dt, fl as en, S as er, id as et, ih as f, G as fn, ru as ft, gm as g, fo as gn, sd as gt, rh as h, W as hn, _u as ht, g_ as i, J as in, pf as it, dp as j, la as jn, rf as jt, sp as k, ha as kn, ff as kt, eg as l, K as ln, _d as lt, sh as m, U as mn, pu as mt, e1 as n, ec as nn, fe as nr, ef as nt, s_ as o, mc as on, nd as ot, ch as p, uo as pn, dd as pt, gd as q, ft as qn, tl as qt, __ as r, _s as rn, b as rr, df as rt, ag as s, dc as sn, of as st, t1 as t, Y as tn, A as tr, ou as tt, rg as u, ho as un, hu as ut, pm as v, co as vn, cu as vt, sm as w, eo as wn, fd as wt, cm as x, ga as xn, hf as xt, fm as y, so as yn, du as yt, $ as z, R as zn, il as zt };

@@ -33,7 +33,7 @@ var e = {
 	"event.parkedToClose": "Zurückgestellt; wird am {due} geschlossen",
 	"event.unparked": "Wieder aufgenommen",
 	"event.unparked.message": "Nicht mehr zurückgestellt: Der Kunde hat geschrieben",
-	"event.unparked.due": "Nicht mehr zurückgestellt: Das Gespräch ist fällig",
+	"event.unparked.due": "Nicht mehr zurückgestellt: fällig oder Antwort nicht zugestellt",
 	"event.tags": "Tags: {changes}",
 	"event.contactTags": "Tags des Kontakts: {changes}",
 	"event.followedUp": "In einem späteren Gespräch beantwortet",

@@ -1,4 +1,4 @@
-import { $n as e, C as t, F as n, Gn as r, Gt as i, In as a, It as o, Ln as s, Nt as c, P as l, Qn as u, Rn as d, Ut as f, Vt as p, a as m, en as h, er as g, i as _, mn as v, n as y, o as b, rn as x, s as S, sn as C, t as w, vn as T, wn as E } from "./shared.js";
+import { $n as e, C as t, F as n, Ht as r, It as i, Kn as a, Kt as o, Ln as s, Nt as c, P as l, Rn as u, Tn as d, Wt as f, a as p, cn as m, er as h, hn as g, i as _, in as v, n as y, o as b, s as x, t as S, tn as C, tr as w, yn as T, zn as E } from "./shared.js";
 import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
 // src/watch/wall/nightly.ts
 var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
@@ -10,45 +10,45 @@ function F(e) {
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: w(r.map((e) => e.service_level_target / 100)),
+		target: S(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var I = (e, t) => e.toLocaleString(a.value, {
+var I = (e, t) => e.toLocaleString(s.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
 function L({ queues: e }) {
-	let n = F(e), { target: r, asaMs: i } = n, s = t(() => h("GET /v1/statistics/metrics", {}), "").data.value, c = (e) => o("div", {
+	let n = F(e), { target: r, asaMs: a } = n, o = t(() => C("GET /v1/statistics/metrics", {}), "").data.value, c = (e) => i("div", {
 		"data-metric": e,
-		children: [o("dt", { children: O(`today.${e}`) }), o("dd", { children: n[e].toLocaleString(a.value) })]
+		children: [i("dt", { children: O(`today.${e}`) }), i("dd", { children: n[e].toLocaleString(s.value) })]
 	});
-	return o("section", {
+	return i("section", {
 		class: "card today",
-		children: [o("h2", { children: [O("today.title"), s?.sample && o("small", { children: O("today.sample") })] }), o("dl", { children: [
+		children: [i("h2", { children: [O("today.title"), o?.sample && i("small", { children: O("today.sample") })] }), i("dl", { children: [
 			c("offered"),
 			c("answered"),
 			c("abandoned"),
-			o("div", {
+			i("div", {
 				"data-metric": "service_level",
-				children: [o("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), o("dd", { children: o(R, { queues: e }) })]
+				children: [i("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), i("dd", { children: i(R, { queues: e }) })]
 			}),
-			o("div", {
+			i("div", {
 				"data-metric": "asa",
-				children: [o("dt", { children: O("today.asa") }), o("dd", { children: i === null ? "–" : E(Math.round(i / 1e3)) })]
+				children: [i("dt", { children: O("today.asa") }), i("dd", { children: a === null ? "–" : d(Math.round(a / 1e3)) })]
 			})
 		] })]
 	});
 }
 function R({ queues: e }) {
 	let { serviceLevel: t, target: n } = F(e), r = y(t, n);
-	return o("span", {
+	return i("span", {
 		class: `time ${r}`,
 		children: [
-			r && o(c, {}),
+			r && i(c, {}),
 			t === null ? "–" : I(t, 1),
-			r && o("span", {
+			r && i("span", {
 				class: "unseen",
 				children: [", ", O("today.missed")]
 			})
@@ -57,30 +57,30 @@ function R({ queues: e }) {
 }
 // src/watch/wall/Wall.tsx
 var z = 8;
-function B({ who: e }) {
-	let t = d(null), i = r(() => {
-		let n = new m(e, {
-			store: new C("sessionStorage", "holdfast.wall."),
+function B({ who: t }) {
+	let o = E(null), s = a(() => {
+		let e = new p(t, {
+			store: new m("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (t.value = e.board);
+				e.board && (o.value = e.board);
 			},
 			onConnect: () => {
-				f(), n.send({
+				f(), e.send({
 					op: "follow",
-					id: v(),
+					id: g(),
 					what: "board"
 				});
 			}
 		});
-		return n;
+		return e;
 	}, []);
-	u(() => {
-		i.start();
+	e(() => {
+		s.start();
 		let e = [
-			n(() => i.lastReceivedAt),
+			n(() => s.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					P(e, new Date()) && await h("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					P(e, new Date()) && await C("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -92,116 +92,116 @@ function B({ who: e }) {
 			}()
 		];
 		return () => {
-			i.stop();
+			s.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let a = _.value.unit ?? "", s = p.value?.units.find((e) => e.unit === a)?.title || a;
-	return o("main", {
+	let c = _.value.unit ?? "", u = r.value?.units.find((e) => e.unit === c)?.title || c;
+	return i("main", {
 		class: `wall ${l.value ? "" : "lost"}`,
 		children: [
-			o("h1", {
+			i("h1", {
 				class: "unseen",
 				children: O("wall.title")
 			}),
-			t.value ? o(V, { board: j(t.value, a) }) : o("p", {
+			o.value ? i(V, { board: j(o.value, c) }) : i("p", {
 				role: "status",
 				children: O("board.waits")
 			}),
-			o("footer", { children: [
-				o(S, {}),
-				o("span", { class: "grow" }),
-				o("span", { children: s || O("wall.everything") })
+			i("footer", { children: [
+				i(x, {}),
+				i("span", { class: "grow" }),
+				i("span", { children: u || O("wall.everything") })
 			] })
 		]
 	});
 }
-function V({ board: t }) {
-	let n = t.today?.queues;
-	return o(e, { children: [
-		o(k, {
-			board: t,
+function V({ board: e }) {
+	let t = e.today?.queues;
+	return i(h, { children: [
+		i(k, {
+			board: e,
 			trend: {}
 		}),
-		n && o(L, { queues: n }),
-		o("section", {
+		t && i(L, { queues: t }),
+		i("section", {
 			class: "card",
-			children: o("table", { children: [o("thead", { children: o("tr", { children: [
-				o("th", {
+			children: i("table", { children: [i("thead", { children: i("tr", { children: [
+				i("th", {
 					scope: "col",
 					children: O("queues.name")
 				}),
-				o("th", {
+				i("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.line")
 				}),
-				o("th", {
+				i("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.longest")
 				}),
-				o("th", {
+				i("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.room")
 				}),
-				n && o(e, { children: [o("th", {
+				t && i(h, { children: [i("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueOffered")
-				}), o("th", {
+				}), i("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueLevel")
 				})] })
-			] }) }), o("tbody", { children: A(t.queues).slice(0, z).map((e) => o(H, {
+			] }) }), i("tbody", { children: A(e.queues).slice(0, z).map((e) => i(H, {
 				row: e,
-				today: n?.filter(({ queue: t }) => t === e.queue)
+				today: t?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function H({ row: { queue: t, waiting: n, longest_since: r, ready: a }, today: s }) {
-	let c = D(r);
-	return o("tr", {
-		class: c.heat,
+function H({ row: { queue: e, waiting: t, longest_since: n, ready: r }, today: a }) {
+	let s = D(n);
+	return i("tr", {
+		class: s.heat,
 		children: [
-			o("th", {
+			i("th", {
 				scope: "row",
-				children: [o("span", {
-					class: `tide ${c.heat}`,
-					style: { "--t": c.part }
-				}), o("span", {
+				children: [i("span", {
+					class: `tide ${s.heat}`,
+					style: { "--t": s.part }
+				}), i("span", {
 					dir: "auto",
-					children: i(t)
+					children: o(e)
 				})]
 			}),
-			o("td", {
+			i("td", {
 				class: "n",
-				children: n
+				children: t
 			}),
-			o("td", {
+			i("td", {
 				class: "n time",
-				children: r ? E(c.seconds) : "–"
+				children: n ? d(s.seconds) : "–"
 			}),
-			o("td", {
-				class: `n ${n > 0 && a === 0 ? "bad" : ""}`,
-				children: a
+			i("td", {
+				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
+				children: r
 			}),
-			s && o(e, { children: [o("td", {
+			a && i(h, { children: [i("td", {
 				class: "n",
-				children: s[0]?.offered ?? 0
-			}), o("td", {
+				children: a[0]?.offered ?? 0
+			}), i("td", {
 				class: "n",
-				children: o(R, { queues: s })
+				children: i(R, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var U = document.getElementById("page");
-await s(navigator.languages, T), U && g(o(function() {
-	let e = x.value;
-	return e ? o(B, { who: e }, e.agent) : o(b, {});
+await u(navigator.languages, T), U && w(i(function() {
+	let e = v.value;
+	return e ? i(B, { who: e }, e.agent) : i(b, {});
 }, {}), U);

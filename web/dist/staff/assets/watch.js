@@ -1,73 +1,73 @@
-import { $ as e, $n as t, B as n, C as r, Ct as i, E as a, Fn as o, Gn as s, Gt as c, Hn as l, Ht as u, I as d, It as f, Jn as p, Jt as m, L as ee, Ln as h, Lt as g, Mn as _, Nt as te, O as v, Qn as ne, Rn as y, Un as b, Ut as x, Vt as S, Wn as C, Yt as w, a as re, at as ie, bn as ae, c as oe, cn as se, ct as ce, en as le, er as ue, g as T, ht as E, i as D, in as O, l as de, mn as k, nn as et, o as tt, ot as nt, r as A, rn as rt, sn as it, u as j, v as M, vn as at, w as N, wn as P, wt as ot, x as st, z as F, zn as I } from "./shared.js";
+import { $ as e, $n as t, B as n, Bn as r, C as i, Ct as a, E as o, Gn as s, Ht as c, I as l, In as u, It as d, Kn as f, Kt as p, L as ee, Lt as m, Nn as h, Nt as te, O as g, Rn as ne, Tn as _, Un as v, Ut as y, Wn as b, Wt as x, Xt as S, Yn as C, Yt as w, a as re, an as T, at as ie, c as ae, cn as oe, ct as se, er as E, g as D, hn as O, ht as k, i as A, in as ce, l as le, ln as ue, o as de, ot as et, r as j, rn as tt, tn as nt, tr as rt, u as M, v as N, w as P, wt as it, x as at, xn as ot, yn as st, z as F, zn as I } from "./shared.js";
 import { E as ct, T as lt, a as ut, g as dt, m as en, r as tn } from "./talk.js";
 import { a as nn, c as L, d as rn, f as R, i as an, l as on, m as z, n as sn, o as B, p as cn, r as ln, s as un, t as dn, u as er } from "./board.js";
 import { S as V, n as tr, t as nr } from "./channels.js";
 // src/watch/board/Routing.tsx
 var rr = 3e3;
 function ir({ session: e, name: t, onClose: n }) {
-	let { data: i, problem: s } = r(() => le("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(d.value / rr)), { value: c } = i, l = s.value ? st(s.value) : "";
-	return f(a, {
-		title: z("routing.title", { name: o(t) }),
-		error: l,
+	let { data: r, problem: a } = i(() => nt("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(l.value / rr)), { value: s } = r, c = a.value ? at(a.value) : "";
+	return d(o, {
+		title: z("routing.title", { name: u(t) }),
+		error: c,
 		onClose: n,
 		children: [
-			!c && !l && f("p", {
+			!s && !c && d("p", {
 				class: "soft",
 				children: z("board.waits")
 			}),
-			c?.waiting && f(ar, { wait: c.waiting }),
-			c && c.decisions.length > 0 && f("section", {
+			s?.waiting && d(ar, { wait: s.waiting }),
+			s && s.decisions.length > 0 && d("section", {
 				class: "routing",
-				children: [f("h3", { children: z("routing.whyAgent") }), c.decisions.toReversed().map((e) => f(or, { decision: e }, e.seq))]
+				children: [d("h3", { children: z("routing.whyAgent") }), s.decisions.toReversed().map((e) => d(or, { decision: e }, e.seq))]
 			}),
-			c && !c.waiting && c.decisions.length === 0 && f("p", { children: z("routing.none") })
+			s && !s.waiting && s.decisions.length === 0 && d("p", { children: z("routing.none") })
 		]
 	});
 }
 var H = ({ queue: e, skills: t }) => {
-	let n = w(t);
-	return o(n ? `${c(e)} (${n})` : c(e));
+	let n = S(t);
+	return u(n ? `${p(e)} (${n})` : p(e));
 };
 function ar({ wait: e }) {
-	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: s } = e, l = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return f("section", {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return d("section", {
 		class: "routing",
 		children: [
-			f("h3", { children: z("routing.whyWaiting") }),
-			f("p", { children: [
+			d("h3", { children: z("routing.whyWaiting") }),
+			d("p", { children: [
 				z("routing.position", {
 					position: t,
-					queue: o(c(n))
+					queue: u(p(n))
 				}),
 				" ",
-				r !== null && z("routing.estimate", { time: P(r) })
+				r !== null && z("routing.estimate", { time: _(r) })
 			] }),
-			i?.agent && f("p", { children: z("routing.prefers", {
-				name: o(g(i.agent)),
-				time: P(i.remaining_s)
+			i?.agent && d("p", { children: z("routing.prefers", {
+				name: u(m(i.agent)),
+				time: _(i.remaining_s)
 			}) }),
-			f("p", { children: [
-				z("routing.targets", { targets: l.map(H).join(", ") }),
+			d("p", { children: [
+				z("routing.targets", { targets: s.map(H).join(", ") }),
 				" ",
 				a && z("routing.next", {
 					target: H(a.tier),
-					time: P(a.in_s)
+					time: _(a.in_s)
 				})
 			] }),
-			f("p", { children: f("b", { children: s ? z("routing.eligible", {
+			d("p", { children: d("b", { children: o ? z("routing.eligible", {
 				eligible: e.eligible,
-				signedIn: s
+				signedIn: o
 			}) : z("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => f("p", {
+			e.excluded.map(({ cause: e, agents: t }) => d("p", {
 				class: "row",
 				children: [
-					f("span", {
+					d("span", {
 						class: "grow",
 						children: z(`cause.${e}`)
 					}),
-					f("span", {
+					d("span", {
 						class: "full",
-						style: { "--t": t / s }
+						style: { "--t": t / o }
 					}),
 					t
 				]
@@ -76,42 +76,42 @@ function ar({ wait: e }) {
 	});
 }
 function or({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: s, skipped: l } = e, u = w(a?.levels), d = a?.tier ? [
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = S(a?.levels), l = a?.tier ? [
 		z("routing.chosen", {
 			count: a.eligible,
-			idle: P(a.idle_s)
+			idle: _(a.idle_s)
 		}),
-		u && z("routing.skills", { skills: u }),
+		c && z("routing.skills", { skills: c }),
 		z("routing.tier", {
 			tier: a.tier,
-			queue: o(c(r)),
+			queue: u(p(r)),
 			ahead: a.ahead
 		}),
-		s && z("routing.runnerUp", { name: o(g(s)) })
+		o && z("routing.runnerUp", { name: u(m(o)) })
 	] : [z(a ? "routing.preferred" : "routing.unknown")];
-	return f("div", {
+	return d("div", {
 		class: "decision",
 		children: [
-			f("p", {
+			d("p", {
 				class: "row",
-				children: [f("b", {
+				children: [d("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: g(n ?? "")
-				}), f("span", {
+					children: m(n ?? "")
+				}), d("span", {
 					class: "soft",
 					children: [
 						z(`outcome.${i}`),
 						", ",
-						ae(Date.parse(t))
+						ot(Date.parse(t))
 					]
 				})]
 			}),
-			f("p", { children: d.filter(Boolean).join(" ") }),
-			l.map((e) => f("p", {
+			d("p", { children: l.filter(Boolean).join(" ") }),
+			s.map((e) => d("p", {
 				class: "soft",
 				children: z("routing.skipped", {
-					name: o(g(e.agent ?? "")),
+					name: u(m(e.agent ?? "")),
 					cause: z(`cause.${e.cause}`)
 				})
 			}, e.agent))
@@ -121,73 +121,73 @@ function or({ decision: e }) {
 // src/watch/Asks.tsx
 function sr({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? f(ir, {
+	return t ? t.what === "routing" ? d(ir, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? f(lr, {
+	}) : t.what === "hand" ? d(lr, {
 		asks: t,
 		supervisor: e
-	}, t.session) : f(ur, {
+	}, t.session) : d(ur, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
 function cr() {
-	let e = S.value?.queues ?? [], t = S.value?.agents ?? [];
+	let e = c.value?.queues ?? [], t = c.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: c(e),
+		label: p(e),
 		group: z("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(c).join(", "),
+		hint: n.map(p).join(", "),
 		group: z("hand.colleague")
 	}))];
 }
 function lr({ asks: { session: e, name: t }, supervisor: r }) {
-	let i = y(""), a = y(""), s = cr(), c = () => r.dialog.value = null, l = (t) => {
-		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), l = ut(s, i);
-		if (!l) {
-			a.value = z("hand.unknown", { name: o(i) });
+	let i = I(""), a = I(""), o = cr(), s = () => r.dialog.value = null, c = (t) => {
+		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), c = ut(o, i);
+		if (!c) {
+			a.value = z("hand.unknown", { name: u(i) });
 			return;
 		}
-		let [u = "", d = ""] = l.value.split(/ (.*)/s);
-		c(), r.transfer(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(n.get("word") ?? "").trim());
-	}, u = z("hand.title", { name: o(t) });
-	return f(v, {
-		label: u,
+		let [l = "", d = ""] = c.value.split(/ (.*)/s);
+		s(), r.transfer(e, l === "agent" ? { agent: d } : { queue: d }, c.label, String(n.get("word") ?? "").trim());
+	}, l = z("hand.title", { name: u(t) });
+	return d(g, {
+		label: l,
 		class: "ask",
-		onClose: c,
-		children: f("form", {
+		onClose: s,
+		children: d("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				f("h2", { children: u }),
-				f(tn, {
+				d("h2", { children: l }),
+				d(tn, {
 					name: "target",
 					label: z("hand.to"),
-					choices: s,
+					choices: o,
 					text: i.value,
 					onText: (e) => {
 						i.value = e, a.value = "";
 					},
 					trouble: a.value
 				}),
-				f(n, {
+				d(n, {
 					label: z("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				f("div", {
+				d("div", {
 					class: "row",
-					children: [f(F, {
+					children: [d(F, {
 						type: "submit",
 						primary: !0,
 						children: z("hand.go")
-					}), f(F, {
-						onClick: c,
+					}), d(F, {
+						onClick: s,
 						children: z("dialog.cancel")
 					})]
 				})
@@ -196,25 +196,25 @@ function lr({ asks: { session: e, name: t }, supervisor: r }) {
 	});
 }
 function ur({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = () => n.dialog.value = null, i = z("close.title", { name: o(t) });
-	return f(v, {
+	let r = () => n.dialog.value = null, i = z("close.title", { name: u(t) });
+	return d(g, {
 		label: i,
 		class: "ask",
 		onClose: r,
-		children: f("form", {
+		children: d("form", {
 			onSubmit: (t) => {
 				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				f("h2", { children: i }),
-				f("p", { children: z("close.what") }),
-				f("div", {
+				d("h2", { children: i }),
+				d("p", { children: z("close.what") }),
+				d("div", {
 					class: "row",
-					children: [f(F, {
+					children: [d(F, {
 						type: "submit",
 						primary: !0,
 						children: z("act.close")
-					}), f(F, {
+					}), d(F, {
 						onClick: r,
 						children: z("dialog.cancel")
 					})]
@@ -226,31 +226,31 @@ function ur({ asks: { session: e, name: t }, supervisor: n }) {
 // src/watch/board/Agents.tsx
 function U({ agents: e, supervisor: t }) {
 	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...er(e)].filter(([, e]) => e.length > 0);
-	return f("section", {
+	return d("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			f("h2", {
+			d("h2", {
 				id: "agents",
 				children: [
 					z("agents.title"),
 					" ",
-					f("span", { children: z("agents.signedIn", { count: n }) })
+					d("span", { children: z("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && f("p", {
+			r.length === 0 && d("p", {
 				class: "none",
 				children: z("agents.none")
 			}),
-			r.map(([e, n]) => f("div", {
+			r.map(([e, n]) => d("div", {
 				class: "group",
-				children: [f("h3", { children: [
+				children: [d("h3", { children: [
 					z(`agents.${e}`),
 					" ",
-					f("span", { children: n.length })
-				] }), f("ul", {
+					d("span", { children: n.length })
+				] }), d("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => f(dr, {
+					children: n.map((n) => d(dr, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -261,54 +261,54 @@ function U({ agents: e, supervisor: t }) {
 	});
 }
 function dr({ row: e, group: t, supervisor: n }) {
-	let { agent: r, nick: i, busy: a, capacity: s, reason: c, since: l } = e, d = n.followed.value.includes(r), p = o(i), m = rn(e), h = e.state === "ready" ? "not_ready" : "ready", g = w(e.skills);
-	return f("li", { children: [
-		f("button", {
+	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), f = u(i), p = rn(e), m = e.state === "ready" ? "not_ready" : "ready", h = S(e.skills);
+	return d("li", { children: [
+		d("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": d,
-			title: z(d ? "agents.unfollow" : "agents.follow", { name: p }),
-			onClick: () => d ? n.unfollow(r) : n.follow(r),
-			children: [f("span", {
+			"aria-pressed": l,
+			title: z(l ? "agents.unfollow" : "agents.follow", { name: f }),
+			onClick: () => l ? n.unfollow(r) : n.follow(r),
+			children: [d("span", {
 				class: "cut",
 				dir: "auto",
 				children: i
-			}), f(ie, { size: "small" })]
+			}), d(ie, { size: "small" })]
 		}),
-		t === "look" && f("span", {
+		t === "look" && d("span", {
 			class: "soft cut grow",
 			children: z("agents.lost", { count: a })
 		}),
-		t === "away" && f("span", {
+		t === "away" && d("span", {
 			class: "soft cut grow",
-			children: c === "no_answer" ? z("agents.noAnswer") : c
+			children: s === "no_answer" ? z("agents.noAnswer") : s
 		}),
-		t === "away" && m === 0 ? f("span", {
+		t === "away" && p === 0 ? d("span", {
 			class: "end soft",
-			children: l ? P(ee(l)) : ""
-		}) : f("button", {
+			children: c ? _(ee(c)) : ""
+		}) : d("button", {
 			type: "button",
 			class: "load end",
-			title: z("agents.listOf", { name: p }),
-			onClick: () => A({ agent: r }),
-			children: [f("span", {
+			title: z("agents.listOf", { name: f }),
+			onClick: () => j({ agent: r }),
+			children: [d("span", {
 				class: "full",
-				style: { "--t": s ? Math.min(1, m / s) : 1 }
+				style: { "--t": o ? Math.min(1, p / o) : 1 }
 			}), z("agents.load", {
-				busy: m,
-				capacity: s
+				busy: p,
+				capacity: o
 			})]
 		}),
-		t !== "look" && u() && f(T, {
-			label: z("agents.actions", { name: p }),
-			icon: E,
-			children: [g && f("p", {
+		t !== "look" && y() && d(D, {
+			label: z("agents.actions", { name: f }),
+			icon: k,
+			children: [h && d("p", {
 				class: "soft",
-				children: z("routing.skills", { skills: g })
-			}), f(F, {
+				children: z("routing.skills", { skills: h })
+			}), d(F, {
 				bare: !0,
-				onClick: () => void n.setAgentState(r, p, h),
-				children: z(`agents.${h}`)
+				onClick: () => void n.setAgentState(r, f, m),
+				children: z(`agents.${m}`)
 			})]
 		})
 	] });
@@ -316,15 +316,15 @@ function dr({ row: e, group: t, supervisor: n }) {
 // src/watch/board/Overdue.tsx
 function ei({ board: e }) {
 	let t = R(e).filter(({ overdue: e }) => e).length;
-	return f("div", {
+	return d("div", {
 		role: "alert",
 		class: t ? "news bad" : "news",
-		children: [t > 0 && f("span", {
+		children: [t > 0 && d("span", {
 			class: "grow",
 			children: z("overdue.count", { count: t })
-		}), t > 0 && D.value.state !== "overdue" && f(F, {
+		}), t > 0 && A.value.state !== "overdue" && d(F, {
 			small: !0,
-			onClick: () => A({
+			onClick: () => j({
 				state: "overdue",
 				queue: "",
 				service: "",
@@ -350,7 +350,7 @@ function ti(e, t, n) {
 	}))];
 }
 function W(e, t, n = "") {
-	let r = y(!1), i = p(e), a = p(n), o = a.current === n;
+	let r = I(!1), i = C(e), a = C(n), o = a.current === n;
 	a.current = n;
 	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
 		row: e,
@@ -383,42 +383,42 @@ var G = 50, ni = [
 	"after"
 ];
 function ri({ supervisor: e, board: t }) {
-	let n = y(G), r = D.value, i = on(R(t), r, {
-		late: d.value - B.value * 1e3,
-		unitOf: (e) => S.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: g
+	let n = I(G), r = A.value, i = on(R(t), r, {
+		late: l.value - B.value * 1e3,
+		unitOf: (e) => c.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: m
 	}), { list: a, hands: o } = W(i, ({ session: e }) => e, JSON.stringify(r)), s = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => r[e]), c = t.more.waiting + t.more.open;
-	return f("section", {
+	].some((e) => r[e]), u = t.more.waiting + t.more.open;
+	return d("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			f("h2", {
+			d("h2", {
 				id: "people",
 				children: [
 					z("people.title"),
 					" ",
-					f("span", { children: [
+					d("span", { children: [
 						z("people.count", { count: i.length }),
 						" ",
-						c > 0 && z("people.more", { count: c })
+						u > 0 && z("people.more", { count: u })
 					] })
 				]
 			}),
-			f(ii, { board: t }),
-			a.length === 0 ? f("p", {
+			d(ii, { board: t }),
+			a.length === 0 ? d("p", {
 				class: "none",
 				children: [
 					z(s ? "people.noneFound" : "people.none"),
 					" ",
-					s && f(F, {
+					s && d(F, {
 						small: !0,
-						onClick: () => A({
+						onClick: () => j({
 							state: "",
 							queue: "",
 							service: "",
@@ -428,28 +428,28 @@ function ri({ supervisor: e, board: t }) {
 						children: z("people.clear")
 					})
 				]
-			}) : f("table", {
+			}) : d("table", {
 				class: "waits",
 				...o,
-				children: [f("thead", { children: f("tr", { children: [
+				children: [d("thead", { children: d("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => f("th", {
+				].map((e) => d("th", {
 					scope: "col",
 					class: e,
-					children: f("span", {
+					children: d("span", {
 						class: "unseen",
 						children: z(`people.${e}`)
 					})
-				}, e)) }) }), f("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => f(oi, {
+				}, e)) }) }), d("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => d(oi, {
 					row: t,
 					gone: n,
 					supervisor: e
 				}, t.session)) })]
 			}),
-			a.length > n.value && f(F, {
+			a.length > n.value && d(F, {
 				bare: !0,
 				small: !0,
 				class: "rest",
@@ -460,39 +460,39 @@ function ri({ supervisor: e, board: t }) {
 	});
 }
 function ii({ board: e }) {
-	let t = (e) => e === "late" ? z("people.late", { time: P(B.value) }) : z(e ? `people.${e}` : "people.all"), n = S.value?.services ?? [];
-	return f("div", {
+	let t = (e) => e === "late" ? z("people.late", { time: _(B.value) }) : z(e ? `people.${e}` : "people.all"), n = c.value?.services ?? [];
+	return d("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": z("people.title"),
 		children: [
-			f("label", {
+			d("label", {
 				class: "find",
-				children: [f(i, {}), f("input", {
+				children: [d(a, {}), d("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: z("people.find"),
 					"aria-label": z("people.find"),
-					value: D.value.text ?? "",
-					onInput: ({ currentTarget: e }) => A({ text: e.value })
+					value: A.value.text ?? "",
+					onInput: ({ currentTarget: e }) => j({ text: e.value })
 				})]
 			}),
-			f(K, {
+			d(K, {
 				name: "state",
 				label: z("people.state"),
 				all: ni.map((e) => [e, t(e)])
 			}),
-			f(K, {
+			d(K, {
 				name: "queue",
 				label: z("people.queue"),
-				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, c(e)])]
+				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, p(e)])]
 			}),
-			n.length > 1 && f(K, {
+			n.length > 1 && d(K, {
 				name: "service",
 				label: z("people.service"),
-				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, m(e)])]
+				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, w(e)])]
 			}),
-			f(K, {
+			d(K, {
 				name: "agent",
 				label: z("people.agent"),
 				all: [["", z("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -501,88 +501,88 @@ function ii({ board: e }) {
 	});
 }
 function K({ name: e, label: t, all: n }) {
-	let r = D.value[e] ?? "";
-	return f("select", {
+	let r = A.value[e] ?? "";
+	return d("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => A({ [e]: t.value }),
-		children: n.map(([e, t]) => f("option", {
+		onChange: ({ currentTarget: t }) => j({ [e]: t.value }),
+		children: n.map(([e, t]) => d("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
 function ai({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? z("people.inLine", { queue: o(c(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: o(g(n)) }) : z("people.alone");
+	return e === "waiting" ? z("people.inLine", { queue: u(p(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: u(m(n)) }) : z("people.alone");
 }
 function oi({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: a, state: s, since: c } = e, l = M(i, r), u = s === "waiting" ? L(c) : null, p = u?.seconds ?? (d.value - Date.parse(c)) / 1e3;
-	return f("tr", {
+	let { session: r, nick: i, service: a, state: o, since: s } = e, c = N(i, r), f = o === "waiting" ? L(s) : null, p = f?.seconds ?? (l.value - Date.parse(s)) / 1e3;
+	return d("tr", {
 		class: t ? "gone" : "",
 		children: [
-			f("th", {
+			d("th", {
 				scope: "row",
-				children: f("button", {
+				children: d("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("act.lookAt", { name: o(l) }),
+					title: z("act.lookAt", { name: u(c) }),
 					disabled: t,
 					onClick: () => n.monitor(r),
-					children: l
+					children: c
 				})
 			}),
-			f("td", {
+			d("td", {
 				class: "middle",
-				children: [f("span", {
+				children: [d("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						f(V, { channel: e.channel }),
+						d(V, { channel: e.channel }),
 						" ",
-						m(a)
+						w(a)
 					]
-				}), !t && f(si, {
+				}), !t && d(si, {
 					row: e,
-					name: l,
+					name: c,
 					supervisor: n
 				})]
 			}),
-			f("td", {
+			d("td", {
 				class: "cut",
 				title: e.overdue ? z("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && f(te, {
+					e.overdue && !t && d(te, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !t && f("span", {
+					e.overdue && !t && d("span", {
 						class: "unseen",
 						children: z("people.overdue")
 					}),
 					t ? z("people.gone") : ai(e)
 				]
 			}),
-			f("td", {
-				class: `n time ${u?.heat ?? ""}`,
-				children: t ? "–" : P(p)
+			d("td", {
+				class: `n time ${f?.heat ?? ""}`,
+				children: t ? "–" : _(p)
 			})
 		]
 	});
 }
 function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return f("span", {
+	return d("span", {
 		class: "acts",
 		children: [
-			f(F, {
+			d(F, {
 				small: !0,
 				onClick: () => i.monitor(e),
 				children: z("act.look")
 			}),
-			f(F, {
+			d(F, {
 				small: !0,
 				title: z("act.routingLong"),
 				onClick: () => i.dialog.value = {
@@ -592,7 +592,7 @@ function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 				},
 				children: z("act.routing")
 			}),
-			t !== "after" && f(F, {
+			t !== "after" && d(F, {
 				small: !0,
 				onClick: () => i.dialog.value = {
 					what: "hand",
@@ -601,7 +601,7 @@ function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 				},
 				children: z("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && f(F, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && d(F, {
 				small: !0,
 				disabled: o,
 				onClick: () => void a.go(e, n),
@@ -613,61 +613,61 @@ function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i })
 // src/watch/board/Queues.tsx
 function ci({ queues: e, trend: t }) {
 	let { list: n, hands: r } = W(cn(e), ({ queue: e }) => e);
-	return f("section", {
+	return d("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [f("h2", {
+		children: [d("h2", {
 			id: "queues",
 			children: [
 				z("queues.title"),
 				" ",
-				f("span", { children: z("queues.order") })
+				d("span", { children: z("queues.order") })
 			]
-		}), e.length === 0 ? f("p", {
+		}), e.length === 0 ? d("p", {
 			class: "none",
 			children: z("queues.none")
-		}) : f("table", {
+		}) : d("table", {
 			class: "queues",
 			...r,
-			children: [f("thead", { children: f("tr", { children: [
-				f("th", {
+			children: [d("thead", { children: d("tr", { children: [
+				d("th", {
 					scope: "col",
-					children: f("span", {
+					children: d("span", {
 						class: "unseen",
 						children: z("queues.name")
 					})
 				}),
-				f("th", {
+				d("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.line")
 				}),
-				f("th", {
+				d("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.longest")
 				}),
-				f("th", {
+				d("th", {
 					scope: "col",
 					class: "n estimate",
 					children: z("queues.estimate")
 				}),
-				f("th", {
+				d("th", {
 					scope: "col",
 					class: "hour",
 					children: z("queues.hour")
 				}),
-				f("th", {
+				d("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.room")
 				}),
-				f("th", {
+				d("th", {
 					scope: "col",
 					class: "n",
 					children: z("queues.staffed")
 				})
-			] }) }), f("tbody", { children: n.map(({ row: e }) => f(li, {
+			] }) }), d("tbody", { children: n.map(({ row: e }) => d(li, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
@@ -675,46 +675,46 @@ function ci({ queues: e, trend: t }) {
 	});
 }
 function li({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), l = c(n), u = D.value.queue === n;
-	return f("tr", {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), c = p(n), u = A.value.queue === n;
+	return d("tr", {
 		class: s.heat,
 		children: [
-			f("th", {
+			d("th", {
 				scope: "row",
-				children: [f("span", {
+				children: [d("span", {
 					class: `tide ${s.heat}`,
 					style: { "--t": s.part }
-				}), f("button", {
+				}), d("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("queues.show", { queue: l }),
+					title: z("queues.show", { queue: c }),
 					"aria-pressed": u,
-					onClick: () => A({ queue: u ? "" : n }),
-					children: l
+					onClick: () => j({ queue: u ? "" : n }),
+					children: c
 				})]
 			}),
-			f("td", {
+			d("td", {
 				class: "n",
 				children: r
 			}),
-			f("td", {
+			d("td", {
 				class: "n time",
-				children: i ? P(s.seconds) : "–"
+				children: i ? _(s.seconds) : "–"
 			}),
-			f("td", {
+			d("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? P(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? _(e.wait_s) : "–"
 			}),
-			f("td", {
+			d("td", {
 				class: "hour",
-				children: f(di, { counts: an(t, n, d.value) })
+				children: d(di, { counts: an(t, n, l.value) })
 			}),
-			f("td", {
+			d("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
 				children: a
 			}),
-			f("td", {
+			d("td", {
 				class: "n",
 				children: o
 			})
@@ -724,22 +724,22 @@ function li({ row: e, trend: t }) {
 var q = 110, ui = 20;
 function di({ counts: e }) {
 	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return f("svg", {
+	return d("svg", {
 		class: "spark",
 		viewBox: `0 0 ${q} ${ui}`,
 		role: "img",
 		"aria-label": z("queues.hourIs", { most: t }),
-		children: f("path", { d: i })
+		children: d("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
 function ea({ chat: e, socket: t, name: n }) {
-	let r = e.summary.value.mode === "open", i = y("all"), a = r ? i.value : "staff", s = o(n);
-	return f(ct, {
+	let r = e.summary.value.mode === "open", i = I("all"), a = r ? i.value : "staff", o = u(n);
+	return d(ct, {
 		class: a === "staff" ? "whispers" : "",
 		draft: e.draft(a),
-		label: a === "staff" ? z("write.coach", { name: s }) : _("write.label"),
-		hint: a === "staff" ? z("write.coach", { name: s }) : _("write.hint"),
+		label: a === "staff" ? z("write.coach", { name: o }) : h("write.label"),
+		hint: a === "staff" ? z("write.coach", { name: o }) : h("write.hint"),
 		onSend: (t) => e.model.send(t, { audience: a }),
 		onTyping: (n) => {
 			a === "all" && t.send({
@@ -748,30 +748,30 @@ function ea({ chat: e, socket: t, name: n }) {
 				on: n
 			});
 		},
-		before: r && f("fieldset", {
+		before: r && d("fieldset", {
 			class: "switch",
-			children: [f("legend", {
+			children: [d("legend", {
 				class: "unseen",
 				children: z("write.to")
-			}), ["all", "staff"].map((t) => f("label", { children: [
-				f("input", {
+			}), ["all", "staff"].map((t) => d("label", { children: [
+				d("input", {
 					type: "radio",
 					name: `to-${e.session}`,
 					checked: a === t,
 					onChange: () => i.value = t
 				}),
-				t === "staff" && f(nt, { size: "small" }),
-				f("span", {
+				t === "staff" && d(et, { size: "small" }),
+				d("span", {
 					class: "cut",
-					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: s })
+					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: o })
 				})
 			] }, t))]
 		}),
-		after: f(F, {
+		after: d(F, {
 			type: "submit",
 			primary: !0,
-			iconLabel: _("write.send"),
-			icon: ot,
+			iconLabel: h("write.send"),
+			icon: it,
 			class: "send"
 		})
 	}, a);
@@ -786,36 +786,36 @@ var ta = [
 	leave: "seat.part"
 };
 function ra({ chat: t, supervisor: n }) {
-	let { model: r } = t, i = t.summary.value, a = M(i.nick, t.session), s = L(i.waitingSince), l = r.events.value.length === 0, u = i.queue ? c(i.queue) : i.service && m(i.service), d = i.agent === n.me;
-	return f("article", {
+	let { model: r } = t, i = t.summary.value, a = N(i.nick, t.session), o = L(i.waitingSince), s = r.events.value.length === 0, c = i.queue ? p(i.queue) : i.service && w(i.service), l = i.agent === n.me;
+	return d("article", {
 		class: "seat",
-		"aria-label": z("seat.title", { name: o(a) }),
+		"aria-label": z("seat.title", { name: u(a) }),
 		children: [
-			f("header", {
-				class: `tide ${s.heat}`,
-				style: { "--t": s.part },
+			d("header", {
+				class: `tide ${o.heat}`,
+				style: { "--t": o.part },
 				children: [
-					f("h3", {
+					d("h3", {
 						class: "cut",
 						dir: "auto",
-						children: l ? z("seat.loads") : a
+						children: s ? z("seat.loads") : a
 					}),
-					f(V, { channel: i.channel }),
-					f("span", {
+					d(V, { channel: i.channel }),
+					d("span", {
 						class: "soft cut grow small-text",
-						children: [u, i.agent && z("people.with", { agent: o(g(i.agent)) })].filter(Boolean).join(" · ")
+						children: [c, i.agent && z("people.with", { agent: u(m(i.agent)) })].filter(Boolean).join(" · ")
 					}),
-					i.waitingSince && f("span", {
+					i.waitingSince && d("span", {
 						class: "time",
-						title: z("seat.waits", { time: P(s.seconds) }),
-						children: P(s.seconds)
+						title: z("seat.waits", { time: _(o.seconds) }),
+						children: _(o.seconds)
 					}),
-					!i.isClosed && !l && f(aa, {
+					!i.isClosed && !s && d(aa, {
 						chat: t,
 						name: a,
 						supervisor: n
 					}),
-					f(F, {
+					d(F, {
 						bare: !0,
 						small: !0,
 						iconLabel: z("seat.leave"),
@@ -824,12 +824,12 @@ function ra({ chat: t, supervisor: n }) {
 					})
 				]
 			}),
-			f(nr, {
+			d(nr, {
 				model: r,
 				canWrite: i.mode === "open" && !i.isClosed,
-				children: [f(en, { model: r }), f(dt, {
+				children: [d(en, { model: r }), d(dt, {
 					model: r,
-					explain: N,
+					explain: P,
 					describeWrite: (e) => tr(e) ?? z(na[e.frame.op] ?? "seat.more"),
 					onEdit: (e, { frame: n }) => {
 						let r = t.draft(n.audience === "staff" ? "staff" : "all");
@@ -838,23 +838,23 @@ ${r.value}` : e;
 					}
 				})]
 			}),
-			i.isClosed ? f("p", {
+			i.isClosed ? d("p", {
 				class: "under",
 				children: z("seat.over")
-			}) : f("footer", { children: [d ? f("p", {
+			}) : d("footer", { children: [l ? d("p", {
 				class: "under",
 				children: [
 					z("seat.yours"),
 					" ",
-					f("a", {
-						...j("watch", ""),
+					d("a", {
+						...M("watch", ""),
 						children: z("seat.desk")
 					})
 				]
-			}) : f(ia, {
+			}) : d(ia, {
 				chat: t,
 				supervisor: n
-			}), (i.mode === "coach" || i.mode === "open") && f(ea, {
+			}), (i.mode === "coach" || i.mode === "open") && d(ea, {
 				chat: t,
 				socket: n.socket,
 				name: a
@@ -864,12 +864,12 @@ ${r.value}` : e;
 }
 function ia({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
-	return f("fieldset", {
+	return d("fieldset", {
 		class: "switch",
-		children: [f("legend", {
+		children: [d("legend", {
 			class: "unseen",
 			children: z("seat.part")
-		}), ta.map((r) => f("label", { children: [f("input", {
+		}), ta.map((r) => d("label", { children: [d("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
@@ -879,11 +879,11 @@ function ia({ chat: e, supervisor: t }) {
 }
 function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	let { take: i } = r, a = i.wanted.value.has(e);
-	return f(T, {
+	return d(D, {
 		label: z("seat.more"),
-		icon: E,
+		icon: k,
 		children: [
-			f(F, {
+			d(F, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "hand",
@@ -892,13 +892,13 @@ function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 				},
 				children: z("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && f(F, {
+			t.value.agent !== r.me && (a || i.isPossible) && d(F, {
 				bare: !0,
 				disabled: a,
 				onClick: () => void i.go(e, t.value.agent || null),
 				children: z(a ? "act.taking" : "act.take")
 			}),
-			f(F, {
+			d(F, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "routing",
@@ -907,7 +907,7 @@ function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 				},
 				children: z("act.routingLong")
 			}),
-			f(F, {
+			d(F, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "close",
@@ -922,35 +922,35 @@ function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 // src/watch/monitored/ChatGrid.tsx
 function oa({ supervisor: e }) {
 	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return f("section", {
+	return d("section", {
 		class: "seats",
 		"aria-label": z("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && f("header", { children: [
-			e.followed.value.map((t) => f("span", {
+		children: [(e.followed.value.length > 0 || n > 0) && d("header", { children: [
+			e.followed.value.map((t) => d("span", {
 				class: "chip",
-				children: [z("seats.of", { name: o(g(t)) }), f("button", {
+				children: [z("seats.of", { name: u(m(t)) }), d("button", {
 					type: "button",
 					class: "link",
-					"aria-label": z("agents.unfollow", { name: g(t) }),
+					"aria-label": z("agents.unfollow", { name: m(t) }),
 					onClick: () => e.unfollow(t),
 					children: z("seats.stop")
 				})]
 			}, t)),
-			f("span", { class: "grow" }),
-			n > 0 && f(F, {
+			d("span", { class: "grow" }),
+			n > 0 && d(F, {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
 				children: z("seats.clear", { count: n })
 			})
-		] }), f("div", {
+		] }), d("div", {
 			class: "grid",
-			children: [t.map((t) => f(ra, {
+			children: [t.map((t) => d(ra, {
 				chat: t,
 				supervisor: e
-			}, t.session)), r.map((e) => f("p", {
+			}, t.session)), r.map((e) => d("p", {
 				class: "seat none",
-				children: z("seats.quiet", { name: o(g(e)) })
+				children: z("seats.quiet", { name: u(m(e)) })
 			}, e))]
 		})]
 	});
@@ -1046,7 +1046,7 @@ var Y = class {
 			onEvent: (e) => {
 				this.next = ca(this.next, e, r);
 			}
-		}), this.summary = l(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = v(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
 		return lt(this.store, `session.${this.session}.draft.${e}`);
@@ -1068,22 +1068,22 @@ var Y = class {
 	}
 }, la = 3e4, ua = class {
 	constructor(e) {
-		this.own = C(null), this.wanted = C(new Set()), this.before = null, this.supervisor = e;
+		this.own = s(null), this.wanted = s(new Set()), this.before = null, this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (u() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (y() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
 		await this.supervisor.report(z("take.done"), async () => {
 			let n = {
-				id: k(),
+				id: O(),
 				...t ? { from: t } : {}
 			};
-			await O("POST /v1/sessions/{session}/pull", {
+			await T("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
@@ -1093,10 +1093,10 @@ var Y = class {
 		await this.supervisor.report(z("take.comes"), async () => {
 			try {
 				let t = {
-					id: k(),
+					id: O(),
 					agent: this.supervisor.me
 				};
-				await O("POST /v1/sessions/{session}/transfer", {
+				await T("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
@@ -1107,7 +1107,7 @@ var Y = class {
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !u() && this.answer(t);
+		e && (this.own.value = e), t && !y() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,12 +1115,12 @@ var Y = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: k(),
+				id: O(),
 				session: t
 			}
 		};
-		if (!n) return void O("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(z("take.done"), () => O("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void T("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(z("take.done"), () => T("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
@@ -1134,29 +1134,29 @@ var Y = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await O("POST /v1/agents/me/state", { body: {
-			id: k(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await T("POST /v1/agents/me/state", { body: {
+			id: O(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await O("POST /v1/agents/me/state", { body: {
-			id: k(),
+		this.before = null, e && await T("POST /v1/agents/me/state", { body: {
+			id: O(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, X = 200, Z = new it("sessionStorage", "holdfast.watch."), da = class {
+}, X = 200, Z = new oe("sessionStorage", "holdfast.watch."), da = class {
 	constructor(e) {
-		this.board = C(null), this.chats = C([]), this.followed = C(Z.get("followed") ?? []), this.feedback = C(null), this.dialog = C(null), this.trends = new ln(Z), this.isUnsupported = C(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new re(e, {
+		this.board = s(null), this.chats = s([]), this.followed = s(Z.get("followed") ?? []), this.feedback = s(null), this.dialog = s(null), this.trends = new ln(Z), this.isUnsupported = s(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new re(e, {
 			store: Z,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
 		}), this.take = new ua(this);
 	}
 	start() {
-		let e = l(() => Math.floor(d.value / 6e4));
+		let e = v(() => Math.floor(l.value / 6e4));
 		this.stopTrends = b(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
@@ -1190,10 +1190,10 @@ var Y = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: k(),
+			id: O(),
 			then: "keep"
 		};
-		O("POST /v1/sessions/{session}/leave", {
+		T("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var Y = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = k();
+		let t = O();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Y = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: k(),
+			id: O(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1221,18 +1221,18 @@ var Y = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(z("done.handed", { name: o(n) }), async () => {
+		await this.report(z("done.handed", { name: u(n) }), async () => {
 			let n = { session: e };
-			r && await O("POST /v1/sessions/{session}/notes", {
+			r && await T("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: k(),
+					id: O(),
 					text: r
 				}
-			}), await O("POST /v1/sessions/{session}/transfer", {
+			}), await T("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: k(),
+					id: O(),
 					...t
 				}
 			});
@@ -1241,19 +1241,19 @@ var Y = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: k() }
+			body: { id: O() }
 		};
-		await this.report(z("done.closed"), () => O("POST /v1/sessions/{session}/close", t));
+		await this.report(z("done.closed"), () => T("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: k(),
+				id: O(),
 				state: n
 			}
 		};
-		await this.report(z(`done.${n}`, { name: t }), () => O("POST /v1/agents/{agent}/state", r));
+		await this.report(z(`done.${n}`, { name: t }), () => T("POST /v1/agents/{agent}/state", r));
 	}
 	async report(e, t) {
 		try {
@@ -1262,15 +1262,15 @@ var Y = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof se)) throw e;
+			if (!(e instanceof ue)) throw e;
 			this.feedback.value = {
-				text: N(e.details),
+				text: P(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		x(), this.boardRequestId = k(), this.socket.send({
+		x(), this.boardRequestId = O(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1289,13 +1289,13 @@ var Y = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: N(e),
+			text: P(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(S.value?.queues.map(({ queue: e }) => e));
-		S.value && e.some(({ queue: e }) => !t.has(e)) && x();
+		let t = new Set(c.value?.queues.map(({ queue: e }) => e));
+		c.value && e.some(({ queue: e }) => !t.has(e)) && x();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1317,96 +1317,96 @@ var Y = class {
 	}
 };
 function eo({ who: e }) {
-	let t = s(() => new da(e), []);
-	ne(() => (t.start(), () => t.stop()), []);
-	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return f(oe, {
+	let n = f(() => new da(e), []);
+	t(() => (n.start(), () => n.stop()), []);
+	let r = n.board.value, i = n.chats.value.length > 0 || n.followed.value.length > 0;
+	return d(ae, {
 		page: "watch",
-		socket: t.socket,
-		status: f(io, { supervisor: t }),
-		children: [f("main", {
-			class: `page ${r ? "watching" : ""}`,
+		socket: n.socket,
+		status: d(io, { supervisor: n }),
+		children: [d("main", {
+			class: `page ${i ? "watching" : ""}`,
 			children: [
-				f("header", { children: [
-					f("h1", { children: z("title") }),
-					f(no, {}),
-					f(Q, {}),
-					f("span", { class: "grow" }),
-					f("a", {
+				d("header", { children: [
+					d("h1", { children: z("title") }),
+					d(no, {}),
+					d(Q, {}),
+					d("span", { class: "grow" }),
+					d("a", {
 						class: "button bare low",
 						href: function() {
-							let e = D.value.unit;
-							return `${de("watch/wall")}?${new URLSearchParams({
+							let e = A.value.unit;
+							return `${le("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [f(ce, {}), z("wall.open")]
+						children: [d(se, {}), z("wall.open")]
 					})
 				] }),
-				f(ro, { supervisor: t }),
-				et.value ? n ? f(to, {
-					supervisor: t,
-					board: n
-				}) : f(ao, { isOld: t.isUnsupported.value }) : f(oo, {})
+				d(ro, { supervisor: n }),
+				tt.value ? r ? d(to, {
+					supervisor: n,
+					board: r
+				}) : d(ao, { isOld: n.isUnsupported.value }) : d(oo, {})
 			]
-		}), f(sr, { supervisor: t })]
+		}), d(sr, { supervisor: n })]
 	});
 }
-function to({ supervisor: e, board: n }) {
-	let r = e.trends.trend.value, i = dn(n, D.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return f(t, { children: [
-		n.partial && f("p", {
+function to({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = dn(t, A.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return d(E, { children: [
+		t.partial && d("p", {
 			class: "notice",
 			role: "status",
 			children: z("board.partial")
 		}),
-		f(ei, { board: n }),
-		f(sn, {
-			board: i,
-			trend: r
+		d(ei, { board: t }),
+		d(sn, {
+			board: r,
+			trend: n
 		}),
-		f("div", {
+		d("div", {
 			class: "split",
-			children: [f("div", {
+			children: [d("div", {
 				class: "stack",
 				children: [
-					f(ci, {
-						queues: i.queues,
-						trend: r
+					d(ci, {
+						queues: r.queues,
+						trend: n
 					}),
-					f(ri, {
+					d(ri, {
 						supervisor: e,
-						board: n
+						board: t
 					}),
-					a && f(U, {
-						agents: i.agents,
+					i && d(U, {
+						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), a ? f(oa, { supervisor: e }) : f(U, {
-				agents: i.agents,
+			}), i ? d(oa, { supervisor: e }) : d(U, {
+				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
 function no() {
-	let e = S.value?.units ?? [];
+	let e = c.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = z("filter.unit");
-	return f("select", {
+	return d("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: D.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => A({ unit: e.value }),
-		children: [f("option", {
+		value: A.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => j({ unit: e.value }),
+		children: [d("option", {
 			value: "",
 			children: z("filter.units")
-		}), e.map(({ unit: e, title: t }) => f("option", {
+		}), e.map(({ unit: e, title: t }) => d("option", {
 			value: e,
 			children: t || e
 		}, e))]
@@ -1414,65 +1414,65 @@ function no() {
 }
 function Q() {
 	let e = z("filter.limit"), t = [...new Set([...nn, B.value])].sort((e, t) => e - t);
-	return f("select", {
+	return d("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			un(Number(e.value)), A({ limit: "" });
+			un(Number(e.value)), j({ limit: "" });
 		},
-		children: t.map((e) => f("option", {
+		children: t.map((e) => d("option", {
 			value: e,
-			children: z("filter.limitIs", { time: P(e) })
+			children: z("filter.limitIs", { time: _(e) })
 		}, e))
 	});
 }
-function ro({ supervisor: n }) {
-	let r = n.feedback.value, i = y(0);
-	return I(() => {
-		n.feedback.value && (i.value = d.peek());
-	}), I(() => {
-		d.value - i.value > 8e3 && n.feedback.peek()?.isError === !1 && (n.feedback.value = null);
-	}), f("div", {
-		role: r?.isError ? "alert" : "status",
-		class: `news ${r?.isError ? "bad" : ""}`,
-		children: r && f(t, { children: [f("span", {
+function ro({ supervisor: t }) {
+	let n = t.feedback.value, i = I(0);
+	return r(() => {
+		t.feedback.value && (i.value = l.peek());
+	}), r(() => {
+		l.value - i.value > 8e3 && t.feedback.peek()?.isError === !1 && (t.feedback.value = null);
+	}), d("div", {
+		role: n?.isError ? "alert" : "status",
+		class: `news ${n?.isError ? "bad" : ""}`,
+		children: n && d(E, { children: [d("span", {
 			class: "grow",
-			children: r.text
-		}), f(F, {
+			children: n.text
+		}), d(F, {
 			bare: !0,
 			small: !0,
 			iconLabel: z("news.away"),
 			icon: e,
-			onClick: () => n.feedback.value = null
+			onClick: () => t.feedback.value = null
 		})] })
 	});
 }
 function io({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return f("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
+	return d("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
 }
-var ao = ({ isOld: e }) => f("p", {
+var ao = ({ isOld: e }) => d("p", {
 	class: "empty",
 	role: "status",
 	children: z(e ? "board.old" : "board.waits")
-}), oo = () => f("div", {
+}), oo = () => d("div", {
 	class: "empty",
 	children: [
-		f("h2", { children: z("need.supervisor") }),
-		f("p", { children: z("need.how") }),
-		f("a", {
-			...j("watch", ""),
+		d("h2", { children: z("need.supervisor") }),
+		d("p", { children: z("need.how") }),
+		d("a", {
+			...M("watch", ""),
 			children: z("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await h(navigator.languages, at), $ && ue(f(
+await ne(navigator.languages, st), $ && rt(d(
 	// src/watch/Watch.tsx
 	function() {
-		let e = rt.value;
-		return e ? f(eo, { who: e }, e.agent) : f(tt, {});
+		let e = ce.value;
+		return e ? d(eo, { who: e }, e.agent) : d(de, {});
 	},
 	{}
 ), $);
