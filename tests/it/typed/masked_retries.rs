@@ -56,12 +56,15 @@ async fn other_text_is_rejected_and_a_retry_succeeds_after_the_masks_change() {
     std::fs::write(node.scratch().join("other.toml"), with_masks("'email'")).expect("written");
     assert!(node.command_line(&["apply", "other.toml"]).await.status.success());
     expect_results(&customer, true).await;
+    node.kill();
+    node.start_again().await;
+    expect_results(&customer, true).await;
     customer.ask("POST", "/close").json(&json!({})).send().await.good();
     wait_for_stop(&Agent::sign_in(&node, "sue").await, &customer.session).await;
     expect_results(&customer, true).await;
     node.kill();
     node.start_again().await;
-    assert_eq!(customer.send("write-3", "ORD-123456").await.good()["repeated"], true);
+    expect_results(&customer, true).await;
 }
 
 #[tokio::test]

@@ -201,19 +201,19 @@ impl Centers {
                 former.unread_below = center.version;
             }
             (known.declared, known.masks) = (Arc::new(center), masks);
-            let services = known.masks.iter().map(|(name, masks)| (name, &masks.all));
-            Arc::make_mut(&mut known.mask_history).add(known.declared.version, services);
+            for (name, masks) in known.masks.iter() {
+                Arc::make_mut(&mut known.mask_history).add(known.declared.version, name, &masks.all);
+            }
             known.secret_files = Arc::new(secret_files);
             known.settle();
             true
         })
     }
 
-    /// All masks that may have been applied to an event of a conversation that began under `version`; `None` if
-    /// some are unknown. `is_own` says that this process decided the event.
+    /// The masks that a service has had in the versions that were read. See [`Self::unread_for`].
     #[must_use]
-    pub fn masks_since(&self, service: &str, version: u64, is_own: bool) -> Option<Vec<Masks>> {
-        self.known.load().mask_history.since(service, version, is_own)
+    pub fn known_masks(&self, service: &str) -> Vec<Masks> {
+        self.known.load().mask_history.of(service)
     }
 
     /// If an earlier version that is not read yet may have what is wanted: the bound below which to read
@@ -230,6 +230,7 @@ impl Centers {
             }
             Wanted::Agent(agent) => !known.knew(agent),
             Wanted::AllAgents => true,
+            Wanted::MasksSince(version) => *version < below,
         };
         (may_have && below > 1).then_some(below)
     }
@@ -241,6 +242,10 @@ impl Centers {
             let former = Arc::make_mut(&mut known.former);
             if let Some(center) = center {
                 former.absorb(center, &known.declared);
+                let history = Arc::make_mut(&mut known.mask_history);
+                for (name, service) in &center.services {
+                    history.add(version, name, &ServiceMasks::of(center, service).all);
+                }
             }
             if former.unread_below == below {
                 former.unread_below = version;

@@ -17,6 +17,8 @@ pub enum Wanted {
     Agent(AgentId),
     /// The agents and workbins of all versions.
     AllAgents,
+    /// The masks of this version and all later ones.
+    MasksSince(u64),
 }
 
 /// A summary of the earlier versions that were read.

@@ -21,7 +21,7 @@ use crate::types::{Audience, PartyId, ReservationId, Seq, Via};
 pub const LATER_EVENTS: usize = 32;
 
 /// The result for a request whose id `event` has. `later` are the events after it, and `masks` all that may
-/// have been applied to it. If those are unknown, masked texts are not compared, so that no retry is rejected.
+/// have been applied to it.
 ///
 /// # Errors
 /// As [`answer`].
@@ -29,13 +29,19 @@ pub fn result(
     request: &ActRequest,
     event: &Event,
     later: impl Iterator<Item = Arc<Event>>,
-    masks: Option<&[Masks]>,
+    masks: &[Masks],
 ) -> Result<Receipt, Refusal> {
     let receipt = answer(request, event)?;
-    if event.masked > 0 && masks.is_some_and(|masks| !request.could_become(&event.what, masks)) {
+    if differs_under(request, event, masks) {
         return Err(reused(request));
     }
     Ok(with_masked_of(receipt, later))
+}
+
+/// Whether the event has masked text that none of these masks makes of the request.
+#[must_use]
+pub fn differs_under(request: &ActRequest, event: &Event, masks: &[Masks]) -> bool {
+    event.masked > 0 && !request.could_become(&event.what, masks)
 }
 
 const fn reused(request: &ActRequest) -> Refusal {

@@ -3,6 +3,7 @@
 
 mod agent;
 pub(super) mod channel;
+mod id_search;
 mod level;
 pub(super) mod recorded;
 pub(super) mod senders;
@@ -10,22 +11,22 @@ pub(super) mod senders;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
+pub(super) use self::id_search::IdSearch;
+use self::id_search::Location;
 use self::senders::{authors, canonical, sender};
 use super::center::report_template_failures;
 use super::effects::shift_deadline;
-use super::journal::{AfterPublish, Journals, Machine, OpenJournal, PendingInput, Trigger};
+use super::journal::{AfterPublish, Machine, OpenJournal, PendingInput, Trigger};
 use super::publish::CallerAhead;
-use super::{BUSY, Completion, Key, Worker};
+use super::{BUSY, Worker};
 use crate::agent::event::AgentInput;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
-use crate::session::redaction::Redactions;
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 use crate::shard::api::messages::{Reply, ToAgent, ToSession};
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::shard::history::idempotency;
-use crate::shard::history::reading;
 use crate::shard::worker::effects::routing::SessionQueues;
 use crate::store::journal::ids::{IdLookup, hash};
 use crate::store::rows::Refused;
@@ -33,16 +34,6 @@ use crate::types::{AgentId, Seq, Time};
 
 /// A request with its sender and reply channel.
 type Request = (Principal, ActRequest, Reply);
-
-/// The result of searching stored events for a message id.
-pub(super) struct IdSearch {
-    key: Key,
-    who: Principal,
-    request: ActRequest,
-    reply: Reply,
-    /// The event with the id, if any, and the next ones.
-    found: Result<Vec<Arc<Event>>, String>,
-}
 
 /// Looks up a request's ids among those in memory.
 fn known(journal: &OpenJournal, session: &Session, request: &ActRequest, after: Option<Seq>) -> IdLookup {
@@ -155,12 +146,15 @@ impl Worker {
         match known(journal, session, &request, request.after) {
             IdLookup::New => self.decide_new(journal, request, reply),
             IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
+                Some(event) if self.needs_other_masks(session, &request, &event) => {
+                    self.search(journal, (who, request, reply), Location::Memory(event));
+                }
                 Some(event) => self.decide_known(journal, (who, request, reply), vec![event]),
-                None => self.search(journal, (who, request, reply), Seq(seq.0 - 1), seq),
+                None => self.search(journal, (who, request, reply), Location::Store(Seq(seq.0 - 1), seq)),
             },
             IdLookup::Before(after) => {
                 let last = Seq(journal.ids.first().0 - 1);
-                self.search(journal, (who, request, reply), after, last);
+                self.search(journal, (who, request, reply), Location::Store(after, last));
             }
         }
     }
@@ -172,50 +166,6 @@ impl Worker {
             return Err(Refusal::NoSession.into());
         }
         Ok(())
-    }
-
-    /// Rule 9: reads the rows in this range, only along the chain, before the id counts as new.
-    fn search(&mut self, journal: &mut OpenJournal, (who, request, reply): Request, after: Seq, last: Seq) {
-        let Machine::Session(session, _) = &journal.machine else { return };
-        let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
-        let (key, authors) = (journal.key(), authors(session, &who.by, &request.by));
-        let published = journal.window.published();
-        journal.searching = true;
-        self.wait(async move {
-            let wanted = reading::Wanted { ask: &request, authors: &authors };
-            let found = match reading::find_id(&*rows, &id, &chain, (after, last), &wanted).await {
-                Ok(Some(event)) if event.seq < published => {
-                    let (range, limit) = ((event.seq, published), idempotency::LATER_EVENTS);
-                    let later =
-                        reading::events(&*rows, &id, (&chain, &Redactions::default()), range, limit).await;
-                    later.map(|later| [vec![event], later].concat())
-                }
-                found => found.map(Vec::from_iter),
-            };
-            Completion::IdSearch(IdSearch {
-                key,
-                who,
-                request,
-                reply,
-                found: found.map_err(|e| e.to_string()),
-            })
-        });
-    }
-
-    pub(super) fn on_id_search(&mut self, journals: &mut Journals, search: IdSearch) {
-        let IdSearch { key, who, request, reply, found } = search;
-        // A journal is not unloaded during a search.
-        let Some(journal) = journals.get_open(&key) else { return };
-        journal.searching = false;
-        match found {
-            Err(_) => reply.give(Err(RequestError::Unknown)),
-            Ok(mut found) => {
-                journal.redactions().apply_shared(found.as_mut_slice());
-                self.decide_known(journal, (who, request, reply), found);
-            }
-        }
-        self.release_held(journal);
-        self.after_change(journal);
     }
 
     /// The first of `events` may have the request's id. Returns the original result, rejects different content,
@@ -238,11 +188,8 @@ impl Worker {
             Some(event) => {
                 let unread = event.seq.0 + 1 + events.len() as u64;
                 let later = events.chain((unread..).map_while(|seq| Self::event_at(journal, Seq(seq))));
-                let is_own =
-                    journal.chain.iter().all(|(epoch, last)| *epoch == self.epoch || *last < event.seq);
-                let masks = self.shared.centers.masks_since(session.service(), session.config(), is_own);
-                let result = idempotency::result(&request, &event, later, masks.as_deref())
-                    .map_err(RequestError::from);
+                let masks = self.shared.centers.known_masks(session.service());
+                let result = idempotency::result(&request, &event, later, &masks).map_err(RequestError::from);
                 let at = event.seq.max(journal.window.published());
                 let due = AfterPublish::Reply(reply, result);
                 if event.seq > journal.window.published() {

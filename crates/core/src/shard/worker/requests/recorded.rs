@@ -2,6 +2,7 @@
 //! it is an amendment.
 
 use super::Request;
+use super::id_search::masks_for_retry;
 use super::senders::authors;
 use crate::session::input::ActRequest;
 use crate::session::{Refusal, Session};
@@ -34,7 +35,6 @@ pub(in crate::shard::worker) async fn original_result(
     (who, request): (&Principal, &ActRequest),
 ) -> Result<Option<Receipt>, RequestError> {
     let (rows, id) = (&*shared.rows, JournalId::Session(session.id()));
-    let masks = shared.centers.masks_since(session.service(), session.config(), false);
     let authors = authors(session, &who.by, &request.by);
     let wanted = reading::Wanted { ask: request, authors: &authors };
     let found = reading::find_recorded(rows, &id, parts, &wanted).await.map_err(|_| RequestError::Unknown)?;
@@ -42,5 +42,6 @@ pub(in crate::shard::worker) async fn original_result(
     let range = (event.seq, session.seq());
     let later = reading::recorded(rows, &id, parts, range, idempotency::LATER_EVENTS).await;
     let later = later.map_err(|_| RequestError::Unknown)?.into_iter();
-    Ok(Some(idempotency::result(request, &event, later, masks.as_deref())?))
+    let masks = masks_for_retry(shared, (session.service(), session.config()), request, &event).await?;
+    Ok(Some(idempotency::result(request, &event, later, &masks)?))
 }
