@@ -247,7 +247,7 @@ async fn has_nick(
 async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.sessions().summary(caller.who(), caller.session).await?;
     let status = SessionStatus::new(caller.session, &summary, false);
-    Ok(Json(status.of_service(&shared.center(), shared.runtime.now())).into_response())
+    Ok(Json(status.of_service_at(&shared.center(), shared.runtime.now())).into_response())
 }
 
 /// Renew the customer token

@@ -155,7 +155,8 @@ impl ListedConversation<'_> {
     /// Follows its thread to the end.
     pub async fn thread_end(&self) -> Result<ThreadEnd, Problem> {
         let router = &self.caller.router;
-        let mut end = ThreadEnd { last: self.summary.clone(), next: router.successor(self.summary.head.id) };
+        let successor = |session| router.successor(session).ok_or(Code::ReopenExpired);
+        let mut end = ThreadEnd { last: self.summary.clone(), next: successor(self.summary.head.id)? };
         for _ in 0..LATER_MAX {
             match router.summary(reader(self.caller), end.next).await {
                 Ok(summary) => end.last = summary,
@@ -163,7 +164,7 @@ impl ListedConversation<'_> {
                 Err(RequestError::Refused(Refusal::NoSession)) => return Ok(end),
                 Err(error) => return Err(error.into()),
             }
-            end.next = router.successor(end.next);
+            end.next = successor(end.next)?;
         }
         Err(Code::ReopenExpired.into())
     }

@@ -144,15 +144,21 @@ impl<'a> SessionStatus<'a> {
 impl SessionStatus<'_> {
     /// Adds what follows from the configuration of its service.
     #[must_use]
-    pub fn of_service(self, center: &Center, now: Time) -> Self {
+    pub fn of_service(self, center: &Center) -> Self {
         let Some(service) = center.services.get(self.service) else { return self };
-        let opens_at = center.hours_of(service).and_then(|hours| hours.next_open(now)).filter(|at| *at > now);
         Self {
             is_async: self.is_async || service.asynchronous.enabled,
             reopen: service.asynchronous.reopens(),
-            reply: self.reply.map(|reply| reply.opening_at(opens_at)),
             ..self
         }
+    }
+
+    /// The same, with the time at which a service that is closed at `now` opens.
+    #[must_use]
+    pub fn of_service_at(self, center: &Center, now: Time) -> Self {
+        let hours = center.services.get(self.service).and_then(|service| center.hours_of(service));
+        let opens_at = hours.and_then(|hours| hours.next_open(now)).filter(|at| *at > now);
+        Self { reply: self.reply.map(|reply| reply.opening_at(opens_at)), ..self }.of_service(center)
     }
 }
 

@@ -8,6 +8,7 @@ mod first_release;
 mod lists;
 mod record;
 mod reports;
+mod rust_api;
 mod statistics;
 mod story;
 mod unfinished;

@@ -137,7 +137,7 @@ async fn show(shared: SharedState, caller: Caller, Session(session): Session) ->
     }
     Ok(Json(
         SessionStatus::new(session, conversation.summary(), true)
-            .of_service(&shared.center(), shared.runtime.now()),
+            .of_service_at(&shared.center(), shared.runtime.now()),
     )
     .into_response())
 }

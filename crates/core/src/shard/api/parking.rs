@@ -2,6 +2,7 @@
 //! them from the store, so they may lag by a moment.
 
 use std::collections::BTreeSet;
+use std::future::ready;
 
 use super::{RecordPage, RequestError, Wait};
 use crate::types::{SessionId, WorkbinId};
@@ -18,6 +19,8 @@ pub struct Paging {
 }
 
 /// The lists of asynchronous chat. The caller checks who may read them.
+///
+/// The provided methods describe an implementation without follow-ups, such as one written for 0.3.0.
 pub trait ParkingLists {
     /// The conversations of these units in a workbin, earliest due time first.
     fn workbin(
@@ -28,23 +31,33 @@ pub trait ParkingLists {
     ) -> Wait<Result<RecordPage, RequestError>>;
 
     /// The workbins that a unit had in an earlier configuration and may no longer have.
-    fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>>;
+    fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>> {
+        Box::pin(ready(Ok(BTreeSet::new())))
+    }
 
     /// The conversations of the thread that begins with `first`, oldest first.
     fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;
 
-    /// The id that the conversation after this one in its thread has, or would have.
-    fn successor(&self, session: SessionId) -> SessionId;
+    /// The id that the conversation after this one in its thread has, or would have; `None` without follow-ups.
+    fn successor(&self, _session: SessionId) -> Option<SessionId> {
+        None
+    }
 
     /// The conversations of these units that need a follow-up, oldest first.
-    fn follow_ups(&self, units: Vec<String>, paging: Paging) -> Wait<Result<RecordPage, RequestError>>;
+    fn follow_ups(&self, _units: Vec<String>, _paging: Paging) -> Wait<Result<RecordPage, RequestError>> {
+        Box::pin(ready(Ok(RecordPage::default())))
+    }
 
     /// Their number, which may be a few seconds old.
-    fn follow_up_count(&self, units: Vec<String>) -> Wait<Result<u32, RequestError>>;
+    fn follow_up_count(&self, _units: Vec<String>) -> Wait<Result<u32, RequestError>> {
+        Box::pin(ready(Ok(0)))
+    }
 
     /// The number that this node has read last, if any. It starts a new read in the background.
-    fn latest_follow_up_count(&self, units: &[String]) -> Option<u32>;
+    fn latest_follow_up_count(&self, _units: &[String]) -> Option<u32> {
+        None
+    }
 
     /// Makes this node read the unit's follow-ups again, after it has changed one.
-    fn forget_follow_ups(&self, unit: &str);
+    fn forget_follow_ups(&self, _unit: &str) {}
 }

@@ -201,8 +201,8 @@ impl<R: NodeRouter> ParkingLists for R {
         self.services().shared_lists.forget(&List::FollowUps(unit.to_owned()));
     }
 
-    fn successor(&self, session: SessionId) -> SessionId {
-        threads::successor(&self.services().hasher, session)
+    fn successor(&self, session: SessionId) -> Option<SessionId> {
+        Some(threads::successor(&self.services().hasher, session))
     }
 
     fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>> {
