@@ -227,8 +227,20 @@ impl Customer {
         assert_eq!(status, StatusCode::OK, "{id}: {answer}");
     }
 
-    /// Texts of what was said above a seq, and the last seq; waits for some if there are none.
+    /// Waits for the customer's messages above a seq, and returns their texts and the last seq.
     async fn hear(&self, router: &Router, from: u64) -> (Vec<String>, u64) {
+        let polling = async {
+            let mut page = (Vec::new(), from);
+            // A poll also ends at any other event, such as the flow's greeting.
+            while page.0.is_empty() {
+                page = self.poll(router, page.1).await;
+            }
+            page
+        };
+        tokio::time::timeout(PATIENCE, polling).await.expect("a message arrives")
+    }
+
+    async fn poll(&self, router: &Router, from: u64) -> (Vec<String>, u64) {
         let path = format!("/v1/sessions/{}/events?from={from}&wait=20", self.session);
         let (status, page) = answered(router, ("GET", &path), &self.token, None).await;
         assert_eq!(status, StatusCode::OK, "{page}");
@@ -279,7 +291,7 @@ async fn customers_go_on_through_edges_whichever_node_or_edge_dies() {
         cleo.say(&router, "m5").await;
     });
     assert_eq!(waited.0, ["m5"]);
-    assert!((first.what.check)().is_ok(), "two nodes are heard");
+    until("the edge is ready with two nodes", || (first.what.check)().is_ok()).await;
 
     // The edge dies: the client resumes at another one from its last seq, and at a node, by the same token.
     first.kill();
