@@ -25,6 +25,11 @@ const TABLES: &str = r#"
 [tag.returning]
 
 [[flow.portal]]
+step = "ready"
+ask = "Ready?"
+save = "customer.ready"
+
+[[flow.portal]]
 step = "hello"
 say = "agent={{ previous.nick }} tags={{ contact_tags | join(',') }}"
 
@@ -96,9 +101,12 @@ async fn chat(node: &Node, nick: &str, claims: Value, attributes: Value) -> Chat
         body["identity"] = json!(token(claims));
     }
     let customer = Customer::create_with(node, &body).await;
-    let greeting =
-        until("the greeting", || async { texts(&customer.events().await).into_iter().next() }).await;
+    let text = async |start: &str| texts(&customer.events().await).into_iter().find(|t| t.starts_with(start));
+    // A flow waits only half a second for the contact, so its question holds the greeting back until the link.
     let contact = string(&identified(node, &customer.session).await["contact_id"]);
+    until("the question", || text("Ready?")).await;
+    customer.send("ready", "Yes").await.good();
+    let greeting = until("the greeting", || text("agent=")).await;
     until("the history", || async {
         history(node, &contact).await.contains(&customer.session).then_some(())
     })
