@@ -2,6 +2,7 @@
 
 pub mod courtesy;
 pub mod cues;
+pub(crate) mod date;
 pub mod email;
 pub mod encoding;
 pub mod lookalike;

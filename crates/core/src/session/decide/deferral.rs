@@ -164,7 +164,8 @@ impl DecisionBuilder<'_> {
             self.service_text(if is_customized { ServiceText::Closed } else { ServiceText::ClosedReply });
         let hours =
             center.hours_of(service).filter(|_| !is_customized || self.rules.features().leave_message);
-        match hours.and_then(|hours| hours.describe_next_open(self.now)) {
+        let language = service.language_of(ServiceText::NextOpening, self.state.language());
+        match hours.and_then(|hours| hours.describe_next_open(self.now, language)) {
             Some(time) => format!("{text}\n{} {time}", self.service_text(ServiceText::NextOpening)),
             None => text,
         }

@@ -53,11 +53,11 @@ impl Hours {
         None
     }
 
-    /// The next opening in local time, in a form that needs no translation: `2026-12-29 09:00 (Europe/Paris)`.
+    /// The next opening in local time, written out in a language.
     #[must_use]
-    pub fn describe_next_open(&self, now: Time) -> Option<String> {
+    pub fn describe_next_open(&self, now: Time, language: &str) -> Option<String> {
         let local = self.local(self.next_open(now).filter(|at| *at > now)?)?;
-        Some(format!("{} ({})", local.strftime("%Y-%m-%d %H:%M"), self.zone))
+        Some(crate::text::date::describe(&local, language))
     }
 
     /// The moment at which it has been open for `millis` since `from`; `None` if that is over a year later.

@@ -225,6 +225,15 @@ impl Service {
         }
     }
 
+    /// The language of the text that [`Self::localized`] selects, or the customer's if it names none.
+    pub(crate) fn language_of<'a>(&'a self, which: ServiceText, language: &'a str) -> &'a str {
+        let selected = self.localized(which, language);
+        let mut texts = self.text(which).into_iter().flat_map(|label| &label.0);
+        texts
+            .find(|(key, text)| !key.is_empty() && *text == selected)
+            .map_or(language, |(key, _)| key.as_str())
+    }
+
     /// The greeting before a session exists, when every variable is empty. `None` if it needs a session.
     #[must_use]
     pub fn public_greeting(&self, languages: &[&str]) -> Option<String> {

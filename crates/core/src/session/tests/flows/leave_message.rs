@@ -8,7 +8,7 @@ use crate::session::input::Act;
 use crate::session::{Deferral, Phase, ReplyOutlook};
 
 const CLOSED: &str = "We are closed at the moment. We will reply as soon as we open again.\n\
-                      Next opening time: 1970-01-01 09:00 (UTC)";
+                      Next opening time: Thursday, January 1 at 9:00 AM (UTC)";
 const UNAVAILABLE: &str = "No agent is available at the moment. We will reply as soon as we can.";
 const QUEUE_FLOW: &str = "[flow]\nmain = [{ step = \"agent\", queue = \"support\" }]";
 const MAIL: &str = "[mail]\nsmtp = \"smtp://127.0.0.1:25\"\nfrom = \"chat@example.com\"\n\
