@@ -1,17 +1,20 @@
 //! One attempt to send a resume email: the unread messages, a link to the conversation and an unsubscribe link.
+//! The links need a configured public URL, because a customer could forge the host of a request.
 
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message};
 
 use super::server::Server;
 use super::{ATTEMPT_MAX, message};
-use crate::center::{Service, ServiceText};
+use crate::center::flow::survey;
+use crate::center::{Center, Service, ServiceText};
 use crate::outbound::link::Link;
 use crate::outbound::push::{page_path, resume_path, unread};
 use crate::outbound::{Failure, Shared};
-use crate::session::event::DeliveryReason;
-use crate::session::outbound::Email;
+use crate::session::event::{DeliveryReason, EventKind, StepState};
+use crate::session::outbound::{Email, TranscriptEntry};
 use crate::shard::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
+use crate::types::{Role, Seq};
 
 /// How long an unsubscribe link works, in milliseconds.
 const UNSUBSCRIBE_LINK: u64 = 365 * 24 * 3_600_000;
@@ -29,12 +32,10 @@ pub(in crate::outbound) async fn send(
     notification: &Notification,
 ) -> Outcome {
     let center = &attempt.center;
-    let (Some(mail), Some(messaging), Some(service)) =
-        (&center.mail, &center.messaging, center.services.get(&attempt.service))
-    else {
+    let (Some(mail), Some(service)) = (&center.mail, center.services.get(&attempt.service)) else {
         return Outcome::failed(DeliveryReason::Unconfigured);
     };
-    let transcript = unread::entries(notification);
+    let transcript = entries(center, service, notification);
     let (Some(first), Some(last)) = (transcript.first(), transcript.last()) else {
         return Outcome::Skipped(DeliveryReason::Cancelled);
     };
@@ -47,12 +48,39 @@ pub(in crate::outbound) async fn send(
         text: String::new(),
         transcript,
     };
-    let links = Links::new(shared, &messaging.public_url, attempt, notification);
-    let body = format!("{}\n{}", message::body(&email), links.footer(service, language));
-    match deliver(shared, &email, (&id, &links.one_click, body)).await {
+    let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
+    let footer = links.as_ref().map(|links| links.footer(service, language)).unwrap_or_default();
+    let body = format!("{}\n{footer}", message::body(&email));
+    match deliver(shared, &email, (&id, links.as_ref(), body)).await {
         Ok(()) => Outcome::Sent(Sent::default()),
         Err(failure) => outcome(&failure),
     }
+}
+
+/// The messages of the next email; empty if none is needed.
+fn entries(center: &Center, service: &Service, notification: &Notification) -> Vec<TranscriptEntry> {
+    let (mut entries, emailed) = (unread::entries(notification), notification.conversation.last_emailed());
+    // The survey is answered through a link, which the email with the reply already has.
+    if center.public_url().is_none() || entries.iter().any(|entry| entry.seq <= emailed) {
+        entries.retain(|entry| entry.role != Role::Flow || !is_in_survey(notification, entry.seq));
+    }
+    let lists_all_unread = service.asynchronous.resume_email && !center.features(service).leave_message;
+    if !lists_all_unread || entries.iter().all(|entry| entry.seq <= emailed) {
+        entries.retain(|entry| entry.seq > emailed);
+    }
+    entries
+}
+
+/// Whether a question of the built-in survey is open at this event.
+fn is_in_survey(notification: &Notification, seq: Seq) -> bool {
+    let mut earlier = notification.events.iter().rev().filter(|event| event.seq < seq);
+    let is_open = earlier.find_map(|event| match &event.what {
+        EventKind::Step { step, state } => {
+            Some(survey::text(step).is_some() && !matches!(state, StepState::Done(_)))
+        }
+        _ => None,
+    });
+    is_open == Some(true)
 }
 
 impl Links {
@@ -76,14 +104,18 @@ impl Links {
 async fn deliver(
     shared: &Shared,
     email: &Email,
-    (id, one_click, body): (&str, &str, String),
+    (id, links, body): (&str, Option<&Links>, String),
 ) -> Result<(), Failure> {
     let from: Mailbox = super::sender(&email.by)?;
     let server = Server::new(&email.by, &from.email)?;
     let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
-    let message: Message = message::headers(id, from, email)?
-        .raw_header(header("List-Unsubscribe", &format!("<{one_click}>")))
-        .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"))
+    let mut headers = message::headers(id, from, email)?;
+    if let Some(Links { one_click, .. }) = links {
+        headers = headers
+            .raw_header(header("List-Unsubscribe", &format!("<{one_click}>")))
+            .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"));
+    }
+    let message: Message = headers
         .body(body)
         .map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))?;
     let sending = super::attempt(shared, &server, Some(&message));
@@ -98,6 +130,7 @@ fn outcome(failure: &Failure) -> Outcome {
         Failure::Smtp { stage: super::smtp::AUTH, .. } | Failure::Token(_) => {
             retry(DeliveryReason::Credentials)
         }
+        _ if super::smtp::is_bounce(failure) => Outcome::Failed(cause(DeliveryReason::Unreachable)),
         _ => Outcome::Failed(cause(DeliveryReason::Rejected)),
     }
 }

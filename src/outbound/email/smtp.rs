@@ -14,6 +14,8 @@ use crate::outbound::{CONNECT_TIMEOUT, Failure, Shared};
 
 /// The stage of a failure to authenticate.
 pub(in crate::outbound) const AUTH: &str = "AUTH";
+/// The stage from `MAIL FROM` to the end of the data.
+const MESSAGE: &str = "the message";
 /// Time for the reply to `QUIT`, which does not affect the result.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -48,10 +50,7 @@ pub(super) async fn deliver(
     }
     if let Some(message) = message {
         let content = message.formatted();
-        connection
-            .send(message.envelope(), &content)
-            .await
-            .map_err(|error| failure("the message", &error))?;
+        connection.send(message.envelope(), &content).await.map_err(|error| failure(MESSAGE, &error))?;
     }
     shared.timeout(QUIT_TIMEOUT, connection.quit()).await;
     Ok(())
@@ -72,6 +71,15 @@ async fn start_tls(connection: &mut AsyncSmtpConnection, server: &Server) -> Res
 
 fn tls_parameters(server: &Server) -> Result<TlsParameters, Failure> {
     TlsParameters::new(server.host.clone()).map_err(|error| failure("TLS", &error))
+}
+
+/// Whether the recipient's address was rejected, and not the sender, the content or relaying (RFC 3463).
+pub(super) fn is_bounce(failure: &Failure) -> bool {
+    let Failure::Smtp { status, code, stage: MESSAGE } = failure else { return false };
+    match code.as_deref() {
+        Some(code) => matches!(code, "5.1.1" | "5.1.2" | "5.1.3" | "5.1.6" | "5.1.10" | "5.2.1"),
+        None => matches!(status, 550 | 551 | 553),
+    }
 }
 
 /// A reply's text can quote the recipient, so only its codes are kept.

@@ -15,7 +15,7 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 /// Waits until exactly these conversations are listed, and returns the page.
-async fn listed(agent: &Agent, sessions: &[&str]) -> Value {
+pub(super) async fn listed(agent: &Agent, sessions: &[&str]) -> Value {
     until(&format!("the follow-ups {sessions:?}"), || async {
         let page = agent.ask("GET", "/v1/follow-ups").send().await.good();
         let entries = page["entries"].as_array()?;
@@ -28,12 +28,12 @@ async fn listed(agent: &Agent, sessions: &[&str]) -> Value {
     .await
 }
 
-async fn reach(agent: &Agent, session: &str) -> (Value, Value) {
+pub(super) async fn reach(agent: &Agent, session: &str) -> (Value, Value) {
     let detail = agent.ask("GET", &format!("/v1/follow-ups/{session}")).send().await.good();
     (detail["reach"]["via"].clone(), detail["reach"]["obstacle"].clone())
 }
 
-async fn reply(agent: &Agent, session: &str, key: &str, body: Value) -> Answer {
+pub(super) async fn reply(agent: &Agent, session: &str, key: &str, body: Value) -> Answer {
     let request = agent.ask("POST", &format!("/v1/follow-ups/{session}/reply"));
     request.header("Idempotency-Key", key).json(&body).send().await
 }

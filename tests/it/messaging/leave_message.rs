@@ -2,6 +2,7 @@
 
 use serde_json::json;
 
+use super::follow_ups::{listed, reach, reply};
 use super::push::wait_for;
 use super::resume::{Email, resume};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
@@ -9,7 +10,7 @@ use crate::support::customer::texts;
 use crate::support::http::ask;
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer};
+use crate::support::{Agent, Customer, Node};
 
 const TABLES: &str = r#"
 [service_defaults]
@@ -82,4 +83,99 @@ async fn a_message_left_at_night_is_answered_by_email_and_rated() {
         (statistics["metrics"]["survey_answers"] == 1).then_some(())
     })
     .await;
+}
+
+const PUBLIC_URL: &str = "[messaging]\npublic_url = 'https://chat.example.com'\n";
+
+/// A left message whose customer is away, and which an agent has answered.
+struct Answered {
+    node: Node,
+    smtp: SmtpServer,
+    ann: Agent,
+    customer: Customer,
+}
+
+impl Answered {
+    async fn start(tables: &str, recipient_replies: &[&'static str]) -> Self {
+        let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+        smtp.record.lock().recipient_replies = recipient_replies.to_vec();
+        let mail =
+            format!("[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n", smtp.port);
+        let node = Plan::new().center(&format!("{}{TABLES}{mail}{tables}", center())).start().await;
+        let body =
+            json!({"service": "night", "text": "Where is it?", "contact": {"email": "cleo@example.com"}});
+        let customer = Customer::create_with(&node, &body).await;
+        customer.events().await;
+        wait_for(&node, &customer.session, "away", 1).await;
+        let ann = Agent::sign_in(&node, "ann").await;
+        let mut desk = ann.ready().await;
+        ann.accept(&mut desk, &customer.session).await;
+        ann.say(&mut desk, &customer.session, ("m1", "First answer")).await;
+        Self { node, smtp, ann, customer }
+    }
+
+    async fn post(&self, act: &str, body: serde_json::Value) {
+        self.ann
+            .ask("POST", &format!("/v1/sessions/{}/{act}", self.customer.session))
+            .json(&body)
+            .send()
+            .await
+            .good();
+    }
+
+    /// Waits for the records of the emails, and checks their outcomes.
+    async fn expect_outcomes(&self, expected: &[&str]) {
+        let events = wait_for(&self.node, &self.customer.session, "delivery_recorded", expected.len()).await;
+        let records = events.iter().filter(|event| event["type"] == "delivery_recorded");
+        assert_eq!(records.filter_map(|event| event["outcome"].as_str()).collect::<Vec<_>>(), expected);
+    }
+}
+
+#[tokio::test]
+async fn without_a_public_url_each_reply_is_emailed_once_and_without_links() {
+    let chat = Answered::start("", &[]).await;
+    chat.expect_outcomes(&["sent"]).await;
+    chat.post("messages", json!({"text": "Second answer"})).await;
+    chat.post("conclude", json!({})).await;
+    chat.expect_outcomes(&["sent", "sent"]).await;
+    let emails = chat.smtp.record.lock().messages.concat();
+    let counts = ["First answer", "Second answer", "http", "Unsubscribe", "rate this"]
+        .map(|text| emails.matches(text).count());
+    assert_eq!(counts, [1, 1, 0, 0, 0], "{emails}");
+}
+
+#[tokio::test]
+async fn a_deferred_email_is_marked_once_and_concluding_sends_no_second_one() {
+    let chat = Answered::start(PUBLIC_URL, &["451 4.7.1 try again later"; 2]).await;
+    chat.expect_outcomes(&["retrying", "sent"]).await;
+    chat.post("conclude", json!({})).await;
+    chat.expect_outcomes(&["retrying", "sent", "skipped"]).await;
+    assert_eq!(chat.smtp.record.lock().messages.len(), 1);
+}
+
+#[tokio::test]
+async fn a_bounced_address_is_not_offered_but_one_that_the_relay_denied_is() {
+    for (error, via, obstacle) in [
+        ("550 5.1.1 no such user", "widget", "email_bounced"),
+        ("550 5.7.1 relaying denied", "email", "email_failed"),
+    ] {
+        let chat = Answered::start(PUBLIC_URL, &[error; 2]).await;
+        let session = chat.customer.session.as_str();
+        chat.expect_outcomes(&["failed"]).await;
+        chat.post("conclude", json!({})).await;
+        listed(&chat.ann, &[session]).await;
+        assert_eq!(reach(&chat.ann, session).await, (json!(via), json!(obstacle)));
+        assert_eq!(reply(&chat.ann, session, "a", json!({"text": "Hello"})).await.good()["via"], via);
+    }
+}
+
+#[tokio::test]
+async fn after_a_bounce_the_customer_is_asked_for_another_address() {
+    let chat = Answered::start(PUBLIC_URL, &["550 no such user"]).await;
+    chat.expect_outcomes(&["failed"]).await;
+    let outlook = async || chat.customer.ask("GET", "").send().await.good()["reply"].take();
+    assert_eq!(outlook().await, json!({"deferred": "closed", "asks_email": true}));
+    let address = json!({"set": {"customer.email": "cleo.park@example.com"}});
+    chat.customer.ask("POST", "/data").json(&address).send().await.good();
+    assert_eq!(outlook().await, json!({"deferred": "closed", "by_email": true}));
 }

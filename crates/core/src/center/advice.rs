@@ -75,17 +75,18 @@ fn turned_away(center: &Center, service: &Service) -> Option<String> {
 }
 
 fn missing_email(center: &Center, service: &Service) -> Option<String> {
-    let needs = [
-        (center.mail.is_some(), "[mail]"),
-        (center.messaging.is_some(), "`public_url` in [messaging] (or the setting messaging.public_url)"),
-    ];
-    let missing: Vec<&str> = needs.iter().filter(|(present, _)| !present).map(|(_, what)| *what).collect();
-    (center.features(service).leave_message && !missing.is_empty()).then(|| {
-        format!(
-            "customers are not asked for an email address, and see the reply only in the chat; to email it, add {}",
-            missing.join(" and ")
-        )
-    })
+    let message = match (center.mail.is_some(), center.messaging.is_some()) {
+        (true, true) => return None,
+        (true, false) => {
+            "replies are emailed without the links to continue, rate or unsubscribe; set `public_url` in \
+             [messaging] (or the setting messaging.public_url) to the URL at which customers reach the chat"
+        }
+        (false, _) => {
+            "customers are not asked for an email address, and see the reply only in the chat; to email it, add \
+             [mail]"
+        }
+    };
+    center.features(service).leave_message.then(|| message.to_owned())
 }
 
 fn unused_survey(center: &Center, service: &Service) -> Option<String> {

@@ -85,10 +85,10 @@ impl Center {
         self.messaging.as_ref().map(|messaging| messaging.public_url.as_str())
     }
 
-    /// Whether a reply can be emailed with a link to its conversation.
+    /// Whether a reply can be emailed. Without a public URL, the email has no links.
     #[must_use]
     pub const fn can_email(&self) -> bool {
-        self.relayed_email || self.mail.is_some() && self.messaging.is_some()
+        self.relayed_email || self.mail.is_some()
     }
 
     /// A configured flow or the built-in survey, with its name.

@@ -8,6 +8,7 @@ use crate::edge::policy::{ListedConversation, ThreadEnd};
 use crate::edge::staff::sessions::channel::templates;
 use crate::json::errors::Problem;
 use crate::json::responses::channel::OfferedTemplate;
+use crate::session::event::DeliveryReason;
 use crate::session::{FollowUp, Head};
 use crate::types::Time;
 
@@ -15,7 +16,7 @@ use crate::types::Time;
 #[derive(Serialize, ToSchema)]
 pub(super) struct FollowUpReach<'a> {
     via: Via,
-    /// Why there is no better way; absent for `channel` and `email`.
+    /// Why there is no better way; absent for `channel`, and for `email` unless the last one failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     obstacle: Option<Obstacle>,
@@ -49,6 +50,8 @@ pub(super) enum Obstacle {
     ReplyWindowClosed,
     NoEmailAddress,
     NoMailServer,
+    EmailBounced,
+    EmailFailed,
 }
 
 pub(super) async fn of<'a>(
@@ -85,8 +88,11 @@ pub(super) async fn of<'a>(
 pub(super) fn on_web(center: &Center, head: &Head) -> (Via, Option<Obstacle>) {
     match head.follow_up.as_deref() {
         _ if !center.services.contains_key(&head.service) => (Via::None, Some(Obstacle::Unconfigured)),
+        Some(FollowUp { email_failure: Some(DeliveryReason::Unreachable), .. }) => {
+            (Via::Widget, Some(Obstacle::EmailBounced))
+        }
         Some(FollowUp { has_email: false, .. }) | None => (Via::Widget, Some(Obstacle::NoEmailAddress)),
-        Some(_) if center.can_email() => (Via::Email, None),
+        Some(entry) if center.can_email() => (Via::Email, entry.email_failure.map(|_| Obstacle::EmailFailed)),
         Some(_) => (Via::Widget, Some(Obstacle::NoMailServer)),
     }
 }

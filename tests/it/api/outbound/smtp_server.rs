@@ -27,6 +27,8 @@ pub struct Record {
     /// Each command, prefixed with `tls ` or `plain `.
     pub commands: Vec<String>,
     pub messages: Vec<String>,
+    /// The replies to the next `RCPT` commands, the last one first.
+    pub recipient_replies: Vec<&'static str>,
     pub accepted: usize,
     pub closed: usize,
 }
@@ -105,6 +107,7 @@ async fn converse(
             "STARTTLS" => "220 go ahead",
             "AUTH" if behavior == Behavior::RejectsLogin => "535 5.7.8 no login for cleo@example.com",
             "AUTH" => "235 welcome",
+            "RCPT" => record.lock().recipient_replies.pop().unwrap_or("250 ok"),
             "DATA" => {
                 lines.get_mut().write_all(b"354 go ahead\r\n").await.ok()?;
                 let mut message = String::new();

@@ -64,6 +64,8 @@ const en = {
   "event.optedIn": "The customer accepts messages again",
   "event.entry": "The customer came from: {entry}",
   "event.emailed": "Unread messages were emailed to the customer",
+  "event.emailDelayed": "The email to the customer is delayed and will be retried",
+  "event.emailBounced": "The mail server rejected the customer's email address",
   "event.emailFailed": "Unread messages could not be emailed to the customer",
   "window.days": "{count} days left to reply",
   "window.hours": "{count} h left to reply",

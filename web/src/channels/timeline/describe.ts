@@ -28,6 +28,8 @@ export function describeMessaging(event: Event, model: ConversationModel): strin
       const target = model.events.peek().find((added) => added.type === "delivery_target_added" && added.target === event.target);
       if (target?.type !== "delivery_target_added" || target.kind !== "email") return null;
       if (event.outcome === "sent") return tChannel("event.emailed");
+      if (event.outcome === "retrying") return tChannel("event.emailDelayed");
+      if (event.reason === "unreachable") return tChannel("event.emailBounced");
       return event.outcome === "failed" ? tChannel("event.emailFailed") : null;
     }
     // These are shown at their message, or not at all.

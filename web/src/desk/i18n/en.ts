@@ -257,6 +257,8 @@ const en = {
   "followUp.no_email_address":
     "There is no email address to write to. The customer sees your reply only if they return to the chat.",
   "followUp.no_mail_server": "Email is not set up. The customer sees your reply only if they return to the chat.",
+  "followUp.email_bounced": "The email address was rejected. The customer sees your reply only if they return to the chat.",
+  "followUp.email_failed": "The last email could not be sent. If your reply fails too, the conversation is listed again.",
   "followUp.session_open": "A later conversation with this customer is open. A reply there resolves this entry.",
   "followUp.unconfigured": "The customer cannot be reached: this service or channel no longer exists.",
   "followUp.opted_out": "The customer cannot be reached: they have opted out of messages on this channel.",

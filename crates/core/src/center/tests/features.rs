@@ -37,7 +37,11 @@ fn warnings_name_the_better_setting() {
         (format!("{hours}leave_message = false"), ""),
         (format!("{hours}{}", flow("queue = \"q\"")), "ignores `hours`; set with_flow = true"),
         (format!("{hours}{}", flow("if = \"open('office')\", queue = \"q\"")), ""),
-        ("leave_message = true".to_owned(), "add [mail] and `public_url`"),
+        ("leave_message = true".to_owned(), "add [mail]"),
+        (
+            "leave_message = true\n[mail]\nsmtp = 'smtp://mail.example'\nfrom = 'a@example.com'".to_owned(),
+            "set `public_url`",
+        ),
         (
             flow("ask = \"Good?\", choices = [\"Yes\"], save = \"customer.rating\""),
             "reports read `customer.stars`",

@@ -1,26 +1,27 @@
 //! Decides whether a conversation needs a follow-up: it closed with a question that no agent or bot dealt
 //! with, or a reply could not be delivered. The rule folds over the events, including those after the close.
 
+mod deliveries;
+mod email;
 mod exchange;
 mod wording;
 
 use std::collections::VecDeque;
 
+use self::email::EmailProgress;
 use self::wording::Wording;
 use crate::center::flow::steps::{ANSWERED, OTHER};
 use crate::center::flow::survey;
 use crate::center::{FieldKind, Service};
 use crate::codec::{Redacted, Row};
 use crate::session::event::{
-    Actor, CloseWhy, DeliveryOutcome, Event, EventKind, LeaveReason, MessageDeleted, Notice, ReceiptStatus,
-    StepState, TargetId, TargetKind, Verdict,
+    Actor, CloseWhy, DeliveryReason, Event, EventKind, LeaveReason, MessageDeleted, Notice, StepState,
+    Verdict,
 };
 use crate::session::{Deferral, Phase, Session};
 use crate::text::cues::is_promise;
 use crate::types::{Audience, PartyId, Role, Seq, SessionId, Time};
 
-/// The automatic messages and the failed replies that are remembered. An older message counts as a reply.
-const REMEMBERED: usize = 32;
 /// Form fields that hold a question, whatever their kind. Genesys clients send `subject`.
 const QUESTION_FIELDS: [&str; 3] = ["subject", "question", "message"];
 /// The results of a flow's question that got no answer.
@@ -48,7 +49,7 @@ pub struct FollowUp {
     /// The first customer, who may read the reply.
     #[store(6)]
     pub customer: Option<PartyId>,
-    /// Whether that customer gave an email address and has not unsubscribed.
+    /// Whether that customer gave an email address that has not bounced, and has not unsubscribed.
     #[store(7)]
     pub has_email: bool,
     /// The previous conversation of the thread.
@@ -57,6 +58,9 @@ pub struct FollowUp {
     /// The later conversation in which a person replied.
     #[store(9)]
     pub replied_in: Option<SessionId>,
+    /// Why the latest email failed.
+    #[store(10)]
+    pub email_failure: Option<DeliveryReason>,
 }
 
 /// Why a conversation is listed.
@@ -101,6 +105,9 @@ pub(crate) struct FollowUpState {
     /// Whether the first customer left by absence.
     #[store(121)]
     has_vanished: bool,
+    #[store(10, default)]
+    #[show]
+    email: EmailProgress,
 }
 
 /// Who has the last word in an open chat.
@@ -232,8 +239,14 @@ impl Session {
             self.track_ending(event);
         }
         self.track_deliveries(event);
-        match (self.follow_up_reason(), self.follow_up.entry.as_deref_mut().filter(|entry| entry.is_open)) {
-            (Some(reason), Some(entry)) => entry.reason = reason,
+        self.track_email(event);
+        let reason = self.follow_up_reason();
+        let has_email = reason.is_some() && self.may_email_customer();
+        match (reason, self.follow_up.entry.as_deref_mut().filter(|entry| entry.is_open)) {
+            (Some(reason), Some(entry)) => {
+                (entry.reason, entry.has_email, entry.email_failure) =
+                    (reason, has_email, self.follow_up.email.failure);
+            }
             (Some(reason), None) => self.follow_up.entry = Some(self.new_entry(event, reason)),
             (None, Some(entry)) => entry.is_open = false,
             (None, None) => {}
@@ -248,7 +261,8 @@ impl Session {
             Verdict::Unanswered => Some(FollowUpReason::Unanswered),
             Verdict::Answered => {
                 // Without an address, the reply to a left message can only wait in the widget.
-                let is_unseen = state.has_unseen_reply && (state.has_vanished || self.may_email_customer());
+                let is_unseen = state.has_unseen_reply
+                    && (state.has_vanished || self.has_email_bounced() || self.may_email_customer());
                 (is_unseen || self.has_failed_reply()).then_some(FollowUpReason::Undelivered)
             }
         }
@@ -265,6 +279,7 @@ impl Session {
             has_email: self.may_email_customer(),
             previous: self.predecessor(),
             replied_in: None,
+            email_failure: self.follow_up.email.failure,
         })
     }
 
@@ -405,59 +420,4 @@ impl Session {
             state.failed.clear();
         }
     }
-
-    #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern deliveries")]
-    fn track_deliveries(&mut self, event: &Event) {
-        match &event.what {
-            EventKind::Message { .. } | EventKind::Notice(Notice::Url(_))
-                if self.channel().is_some()
-                    && self.author(&event.by) == Author::Automatic
-                    && event.audience == Audience::All =>
-            {
-                remember(&mut self.follow_up.automatic, event.seq);
-            }
-            EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Failed => {
-                self.track_failure(record.target, record.seq);
-            }
-            EventKind::DeliveryStatus(receipt) if receipt.status == ReceiptStatus::Failed => {
-                self.track_failure(receipt.target, receipt.seq);
-            }
-            // A receipt may show that a message whose outcome was unknown has arrived.
-            EventKind::DeliveryStatus(_) => {
-                let outbox = self.messaging.delivery.outbox.as_deref();
-                let tracked = |seq: &Seq| outbox.and_then(|outbox| outbox.find(*seq));
-                self.follow_up.failed.retain(|seq| tracked(seq).is_none_or(|it| it.failed_part.is_some()));
-            }
-            EventKind::ResendRequested(resend) => self.follow_up.failed.retain(|seq| *seq != resend.seq),
-            EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Sent => {
-                self.follow_up.has_email_failed &= self.kind_of(record.target) != Some(TargetKind::Email);
-            }
-            EventKind::Back(party) if self.follow_up.customer == Some(*party) => {
-                (self.follow_up.has_email_failed, self.follow_up.has_unseen_reply) = (false, false);
-            }
-            _ => {}
-        }
-    }
-
-    fn track_failure(&mut self, target: TargetId, message: Seq) {
-        let (kind, state) = (self.kind_of(target), &mut self.follow_up);
-        match kind {
-            Some(TargetKind::Channel) if !state.automatic.contains(&message) => {
-                remember(&mut state.failed, message);
-            }
-            Some(TargetKind::Email) => state.has_email_failed = state.exchange.has_reply,
-            Some(TargetKind::Channel | TargetKind::Webhook | TargetKind::Push) | None => {}
-        }
-    }
-
-    fn kind_of(&self, target: TargetId) -> Option<TargetKind> {
-        self.target(target).map(|state| state.target.kind)
-    }
-}
-
-fn remember(messages: &mut VecDeque<Seq>, seq: Seq) {
-    if messages.len() >= REMEMBERED {
-        messages.pop_front();
-    }
-    messages.push_back(seq);
 }

@@ -185,7 +185,8 @@ balance_load = true
 missed_max = 3
 
 # For every service that does not set these keys: take a message when nobody can reply, keep the opening
-# hours and the greeting with a flow, and ask for a rating. To email replies, add [mail] and [messaging].
+# hours and the greeting with a flow, and ask for a rating. To email replies, add [mail]. For a link back to
+# the chat in those emails, also set public_url in [messaging], such as "https://chat.example.com".
 [service_defaults]
 leave_message = true
 with_flow = true

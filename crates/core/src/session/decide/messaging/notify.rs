@@ -96,7 +96,7 @@ impl Session {
 
     /// The first usable address, preferring userdata because it is newer than the contact attributes.
     pub(in crate::session) fn email_address(&self) -> Option<&str> {
-        let contact = &self.birth.as_ref()?.contact;
+        let contact = &self.birth.as_ref().filter(|_| !self.has_email_bounced())?.contact;
         let data = &self.data;
         let given = [
             data.get("customer.email"),
@@ -143,6 +143,9 @@ impl DecisionBuilder<'_> {
                 let target = DeliveryTarget::new(TargetKind::Email, "", address);
                 // There is always room: besides it, a web chat has at most four webhooks and three devices.
                 let _ = self.add_target(DeliveryTarget { party: Some(party), ..target });
+            }
+            EmailMove::Remove(id) if self.state.has_email_bounced() => {
+                self.remove_target(id, TargetRemoval::Gone)
             }
             EmailMove::Remove(id) => self.remove_target(id, TargetRemoval::Unconfigured),
         }

@@ -114,7 +114,7 @@ impl Session {
 
     pub(crate) fn asks_email(&self, center: &Center) -> bool {
         self.can_email_reply(center)
-            && self.messaging.notify.email.is_none()
+            && (self.messaging.notify.email.is_none() || self.has_email_bounced())
             && self.email_address().is_none()
             && !self.has_had_guest()
     }

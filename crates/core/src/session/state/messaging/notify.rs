@@ -97,7 +97,7 @@ impl Session {
         let emails =
             self.messaging.notify.email.as_deref().filter(|_| state.target.kind == TargetKind::Email);
         match emails {
-            Some(emails) if emails.count >= EMAILS_MAX => None,
+            Some(emails) if emails.count >= EMAILS_MAX || self.has_email_bounced() => None,
             Some(Emails { last_at: Some(at), skips_wait: false, .. }) => Some(at.plus(EMAIL_INTERVAL)),
             Some(_) | None => Some(Time(0)),
         }

@@ -12,7 +12,7 @@ use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, TargetKind, TargetRemoval,
 };
 use crate::session::input::Input;
-use crate::shard::api::messaging::delivery::{Cause, Notification, Outcome, Payload};
+use crate::shard::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
 use crate::shard::worker::Worker;
 use crate::store::rows::{Pending, ReadError};
 use crate::types::{Seq, Time};
@@ -39,6 +39,15 @@ pub(super) fn plan(at: &Situation<'_>, run: &Run, not_before: Time) -> Plan {
     } else {
         Plan::AwaitPublication
     }
+}
+
+/// Why an attempt is repeated, unless it only had to wait for its turn.
+fn delay_cause(outcome: Outcome) -> Option<Cause> {
+    if let Outcome::Retry { cause, .. } = outcome {
+        return Some(cause);
+    }
+    let is_busy = matches!(outcome, Outcome::Deferred { cause: Deferral::Busy, .. });
+    (!is_busy).then(|| DeliveryReason::Unavailable.into())
 }
 
 /// Adds the events above `after` that the reader sees, and their authors.
@@ -129,7 +138,9 @@ impl Worker {
                 meter::count(at.state.target.kind, &at.state.target.name, "retrying");
                 run.due_since = Some(since);
                 run.retry_at = backoff.next_attempt(&outcome, at.now, self.shared.runtime.random());
-                None
+                // Staff see the first delay of an email.
+                let is_first = at.state.target.kind == TargetKind::Email && !at.session.is_email_delayed();
+                ended(range.last, DeliveryOutcome::Retrying, Some(delay_cause(outcome).filter(|_| is_first)?))
             }
         }
     }

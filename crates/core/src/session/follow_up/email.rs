@@ -1,0 +1,71 @@
+//! What became of the emails to the first customer.
+
+use crate::codec::Row;
+use crate::session::Session;
+use crate::session::event::{
+    DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, EventKind, TargetKind,
+};
+use crate::types::Seq;
+
+/// The outcomes for the current address.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(super) struct EmailProgress {
+    /// The last event that an accepted email covered.
+    #[store(1, default)]
+    accepted: Seq,
+    /// Why the latest email failed.
+    #[store(2)]
+    pub(super) failure: Option<DeliveryReason>,
+    /// Whether the waiting email has a record of its delay.
+    #[store(3)]
+    is_delayed: bool,
+}
+
+impl EmailProgress {
+    fn record(&mut self, record: &DeliveryRecorded) {
+        self.is_delayed = !record.outcome.is_final();
+        match record.outcome {
+            DeliveryOutcome::Sent => (self.accepted, self.failure) = (record.seq, None),
+            DeliveryOutcome::Failed => self.failure = record.reason,
+            DeliveryOutcome::Retrying | DeliveryOutcome::Unknown | DeliveryOutcome::Skipped => {}
+        }
+    }
+}
+
+impl Session {
+    /// The last event that was emailed to the customer's current address.
+    #[must_use]
+    pub const fn last_emailed(&self) -> Seq {
+        self.follow_up.email.accepted
+    }
+
+    /// Whether the mail server reported that the customer's address does not exist.
+    pub(crate) fn has_email_bounced(&self) -> bool {
+        self.follow_up.email.failure == Some(DeliveryReason::Unreachable)
+    }
+
+    pub(crate) const fn is_email_delayed(&self) -> bool {
+        self.follow_up.email.is_delayed
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern email")]
+    pub(super) fn track_email(&mut self, event: &Event) {
+        match &event.what {
+            EventKind::DeliveryRecorded(record) if self.kind_of(record.target) == Some(TargetKind::Email) => {
+                self.follow_up.email.record(record);
+            }
+            EventKind::DeliveryTargetAdded(added) if added.target.kind == TargetKind::Email => {
+                self.follow_up.email = EmailProgress::default();
+            }
+            EventKind::Data { set, .. }
+                if set.contains_key("customer.email") || set.contains_key("customer.mail") =>
+            {
+                self.follow_up.email.failure = None;
+            }
+            EventKind::Back(party) if self.follow_up.customer == Some(*party) => {
+                self.follow_up.email.is_delayed = false;
+            }
+            _ => {}
+        }
+    }
+}
