@@ -196,3 +196,26 @@ async fn below_level_4_there_is_no_list() {
     assert_eq!(sue.ask("GET", "/v1/follow-ups").send().await.code(), "level_too_low");
     assert_eq!(sue.ask("GET", "/v1/board").send().await.good().get("follow_ups"), None);
 }
+
+#[tokio::test]
+async fn after_the_survey_a_goodbye_is_only_stored_and_a_question_is_queued() {
+    let harness = Harness::builder(&[Kind::Telegram]).service_keys("ask_rating = true").start().await;
+    let phone = harness.phone(Kind::Telegram, 1);
+    phone.text("Where is my parcel?").await;
+    let session = harness.session(&phone).await;
+    let ann = harness.agent(&session).await;
+    for (act, body) in [("messages", json!({"text": "It arrives today."})), ("conclude", json!({}))] {
+        ann.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
+    }
+    for text in ["That's all", "5", "Fast and friendly", "Thanks, bye"] {
+        phone.text(text).await;
+        harness.event(&session, |event| event["text"] == text).await;
+    }
+    phone.text("Thanks, and I need an invoice").await;
+    let newer = || async { harness.sessions(&phone).await.into_iter().find(|other| *other != session) };
+    let next = until("the next conversation", newer).await;
+    harness.event(&next, |event| event["text"] == "Thanks, and I need an invoice").await;
+    harness.accept(&ann, &next).await;
+    harness.event(&session, |event| event["type"] == "stopped").await;
+    listed(&ann, &[]).await;
+}

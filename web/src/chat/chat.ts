@@ -12,7 +12,7 @@ import { partnerOf } from "./partner.ts";
 import { watchForReply } from "./reply.ts";
 import { PageReporter } from "./site/currentPage.ts";
 import { isShown, sitePage } from "./site/host.ts";
-import { type Created, enter, entryError, isCreated, isUsable, only, renew, reopen, type Visit, Visits } from "./visit.ts";
+import { type Created, enter, entryError, isCreated, isUsable, only, renew, reopen, sayGoodbye, type Visit, Visits } from "./visit.ts";
 import { calms, Idle, Place } from "./waiting.ts";
 
 const store = new Store("localStorage", "holdfast.");
@@ -49,6 +49,8 @@ export class Chat {
   private readonly service: ReadonlySignal<ServiceShown | null>;
   private readonly pages = new PageReporter(store);
   private isReopening = false;
+  /** The session whose survey has ended. */
+  private surveyed = "";
   private visits: Visits;
   private visit: Visit | null;
   private connection: CustomerConnection | null = null;
@@ -135,15 +137,18 @@ export class Chat {
     this.text.value = text;
     if (this.isReopening) return;
     this.isReopening = true;
-    const next = await reopen(closed, () => (this.line.value = "reconnecting")).catch(() => null);
+    const isGoodbye = this.surveyed === closed.session && (await sayGoodbye(closed, text));
+    const next = isGoodbye ? closed : await reopen(closed, () => (this.line.value = "reconnecting")).catch(() => null);
     this.isReopening = false;
     if (this.visit !== closed) return;
     if (!next) return this.again();
-    this.visits.keep(next);
-    this.open(next);
+    if (!isGoodbye) {
+      this.visits.keep(next);
+      this.open(next);
+    }
     if (!this.text.value.startsWith(text)) return;
     this.text.value = this.text.value.slice(text.length).trimStart();
-    this.say(text);
+    if (!isGoodbye) this.say(text);
   }
 
   private async create(visit: Visit): Promise<void> {
@@ -229,6 +234,7 @@ export class Chat {
     if (model && calms(event, model)) this.idle.over();
     // Of its flow a customer is shown the questions alone.
     if (event.type === "flow") this.step.value = event.state === "begun" ? event.step : "";
+    if (event.type === "flow" && event.step === "survey.comment" && !this.step.value) this.surveyed = visit.session;
     if (event.type === "closed" || (event.type === "left" && event.party === visit.party)) this.over("over");
     if (event.type === "message_deleted") this.peek.value = null;
     const text = messageText(event);

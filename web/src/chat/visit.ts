@@ -67,6 +67,12 @@ export async function reopen(closed: Created, onRetry: () => void): Promise<Crea
   return { ...closed, ...next };
 }
 
+/** Whether a closed conversation stores this text. After its survey it takes a goodbye, and rejects anything else. */
+export async function sayGoodbye({ session, token }: Created, text: string): Promise<boolean> {
+  const request = { token, path: { session }, header: { "Idempotency-Key": uid() }, body: { text } };
+  return !!(await call("POST /v1/sessions/{session}/messages", request).catch(() => null));
+}
+
 /** Days before its expiry from which a token is renewed. An asynchronous one lasts 30, and so is renewed daily. */
 const RENEW_DAYS = { live: 3, asynchronous: 29 };
 

@@ -178,7 +178,7 @@ impl Session {
         builder.finish()
     }
 
-    /// After the close, the customer may only answer the flow's question.
+    /// After the close, the customer may only answer the flow's question, or say goodbye.
     fn answer_after_chat<'a>(
         &'a self,
         request: &ActRequest,
@@ -190,7 +190,9 @@ impl Session {
         else {
             return Ok(None);
         };
-        if !self.is_surveyed(*party, rules) || !self.may_answer(request, rules) {
+        let answers = self.is_surveyed(*party, rules) && self.may_answer(request, rules);
+        let is_goodbye = rich.is_none() && self.takes_goodbye(*party, text, rules);
+        if !answers && !is_goodbye {
             return Ok(None);
         }
         validate::text("text", text)?;

@@ -334,7 +334,7 @@ impl Session {
             needs_message: self.needs_message(),
             settled: self.line.outbox.is_empty()
                 && (self.phase == Phase::Online || !self.awaits_deliveries())
-                && (self.phase == Phase::Online || self.receipts_expected_until(rules.center).is_none())
+                && (self.phase == Phase::Online || self.stop_delayed_until(rules).is_none())
                 && (self.phase == Phase::Online || !self.has_pending_attachments())
                 && (self.phase == Phase::Online || !self.awaits_directory(rules)),
         }

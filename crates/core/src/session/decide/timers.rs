@@ -234,7 +234,7 @@ impl Session {
         }
         // A deadline must cause an event, or it would fire forever.
         let causes_move = |at: &Time| Self { last_at: *at, ..self.clone() }.next_move(rules).is_some();
-        if let Some(at) = self.receipts_expected_until(rules.center).filter(causes_move) {
+        if let Some(at) = self.stop_delayed_until(rules).filter(causes_move) {
             each(at, Due::Receipts);
         }
         if let Some((at, result)) = self.step_deadline(rules) {

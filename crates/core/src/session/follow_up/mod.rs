@@ -108,6 +108,9 @@ pub(crate) struct FollowUpState {
     #[store(10, default)]
     #[show]
     email: EmailProgress,
+    /// When the last question of the built-in survey ended.
+    #[store(11)]
+    pub(super) survey_end: Option<(Time, Seq)>,
 }
 
 /// Who has the last word in an open chat.
@@ -402,6 +405,9 @@ impl Session {
             let is_complaint = step == survey::COMMENT
                 && self.data.get("customer.stars").is_some_and(|it| LOW_RATINGS.contains(&it.as_str()));
             let state = &mut self.follow_up;
+            if step == survey::COMMENT {
+                state.survey_end = Some((event.at, event.seq));
+            }
             let (pending, is_single) = (state.exchange.pending.take(), state.exchange.is_single);
             if pending >= Some(Wording::Statement)
                 && (is_complaint || UNANSWERED_RESULTS.contains(&result.as_str()))

@@ -7,8 +7,8 @@ use crate::flow;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{CloseWhy, StepState};
 use crate::session::{DecisionContext, Phase, Session};
-use crate::text::courtesy::is_courtesy_to;
-use crate::types::{Audience, Role, Seq};
+use crate::text::courtesy::{is_courtesy_to, is_goodbye_to};
+use crate::types::{Audience, PartyId, Role, Seq, Time};
 
 const MINUTE: u64 = 60_000;
 /// How long a question stays open after the chat, unless its step has a limit.
@@ -17,6 +17,8 @@ const SURVEY_WAIT: u64 = 10 * MINUTE;
 const CHANNEL_SURVEY_WAIT: u64 = 24 * 60 * MINUTE;
 /// The same for a customer who returns by a resume link, which works this long.
 const ABSENT_SURVEY_WAIT: u64 = 7 * 24 * 60 * MINUTE;
+/// How long a goodbye is accepted after the built-in survey.
+const GOODBYE_WAIT: u64 = 10 * MINUTE;
 /// Events after a question within which a courtesy is ignored. It bounds what a closed chat accepts.
 const COURTESY_EVENTS: u64 = 40;
 
@@ -93,10 +95,42 @@ impl Session {
     /// Whether a message after the chat only thanks or says goodbye, and so leaves the question open.
     pub(in crate::session::decide) fn is_courtesy(&self, text: &str, rules: &DecisionContext<'_>) -> bool {
         let own = self.flow.as_ref().and_then(|at| at.own.as_ref());
+        let is_recent =
+            |seq: Seq| self.phase == Phase::Offline && self.seq.0 < seq.0.saturating_add(COURTESY_EVENTS);
         let agents = self.tally.agents.iter().filter_map(|agent| rules.center.agents.get(agent));
-        self.phase == Phase::Offline
-            && own.is_some_and(|own| self.seq.0 < own.seq.0.saturating_add(COURTESY_EVENTS))
-            && is_courtesy_to(text, agents.map(|agent| agent.nick.as_str()))
+        let names = agents.map(|agent| agent.nick.as_str());
+        match (self.follow_up.survey_end, own) {
+            (Some((_, seq)), _) => is_recent(seq) && is_goodbye_to(text, names),
+            (None, Some(own)) if own.flow == survey::NAME => is_recent(own.seq) && is_goodbye_to(text, names),
+            // "No, thanks" may be meant as the answer to a custom question.
+            (None, Some(own)) => is_recent(own.seq) && is_courtesy_to(text, names),
+            (None, None) => false,
+        }
+    }
+
+    /// Until when `Stopped` waits for a goodbye after the survey, which would otherwise start a conversation.
+    fn goodbye_expected_until(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        let until = self.follow_up.survey_end?.0.plus(GOODBYE_WAIT);
+        let settings = &rules.service.asynchronous;
+        let can_write = self.channel().is_some() || settings.enabled && settings.reopen_within > 0;
+        (can_write && self.surveyed().is_some() && self.last_at < until).then_some(until)
+    }
+
+    /// Whether this message is such a goodbye.
+    pub(in crate::session::decide) fn takes_goodbye(
+        &self,
+        party: PartyId,
+        text: &str,
+        rules: &DecisionContext<'_>,
+    ) -> bool {
+        self.goodbye_expected_until(rules).is_some()
+            && self.surveyed() == Some(party)
+            && self.is_courtesy(text, rules)
+    }
+
+    /// Until when `Stopped` waits for receipts or a goodbye.
+    pub(in crate::session::decide) fn stop_delayed_until(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        self.receipts_expected_until(rules.center).max(self.goodbye_expected_until(rules))
     }
 }
 

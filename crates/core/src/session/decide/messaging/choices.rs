@@ -42,9 +42,11 @@ impl Session {
     /// Whether the conversation is closed, and the message fits the question that its flow is asking or only
     /// says thanks.
     pub(super) fn answers_survey(&self, reading: &Reading<'_>, rules: &DecisionContext<'_>) -> bool {
-        self.channel_party().is_some_and(|party| self.is_surveyed(party, rules))
-            && reading.files.is_empty()
-            && (self.fits_question(&reading.meaning, rules) || self.is_courtesy(&reading.meaning, rules))
+        let Some(party) = self.channel_party().filter(|_| reading.files.is_empty()) else { return false };
+        let text = &reading.meaning;
+        self.takes_goodbye(party, text, rules)
+            || self.is_surveyed(party, rules)
+                && (self.fits_question(text, rules) || self.is_courtesy(text, rules))
     }
 
     /// The question that typed text may answer. A flow's question without choices replaces any earlier one.

@@ -93,3 +93,20 @@ fn on_a_channel_thanks_keep_the_survey_open_and_a_request_goes_to_the_next_conve
     assert!(!takes(&mut play, "Where is my other parcel?"));
     assert_eq!((replies(&play), saved(&play)), (vec!["Done", STARS, COMMENT], [Some("4"), None]));
 }
+
+#[test]
+fn a_goodbye_after_the_survey_stays_in_its_conversation_for_a_while() {
+    let mut play = surveying(service(""));
+    (play.service.asynchronous.enabled, play.service.asynchronous.reopen_within) = (true, 86_400_000);
+    play.script("0:00 customer creates Hi")
+        .script(SERVE)
+        .script("+1s customer says 5\n+1s customer says Quick");
+    play.take_over();
+    for (text, stored) in [("Thanks Eve, bye", 1), ("Thanks, and my refund", 0), ("ok?", 0)] {
+        let before = play.session.seq().0;
+        play.script(&format!("+60s customer says {text}"));
+        assert_eq!(play.session.seq().0 - before, stored, "{text}");
+    }
+    play.script("+3600s clock");
+    assert_eq!((play.session.phase(), play.session.open_follow_up()), (Phase::Stopped, None));
+}
