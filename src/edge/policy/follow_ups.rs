@@ -121,7 +121,7 @@ impl Caller {
     async fn resolve(&self, session: SessionId, replied_in: Option<SessionId>) -> Result<(), RequestError> {
         // The act sets a state, so a client's retry needs no id of its own.
         let id = MessageId(format!("follow-up-{:032x}", self.shared.runtime.random()));
-        let act = Act::ResolveFollowUp(FollowUpResolved { replied_in });
+        let act = Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false });
         let request = ActRequest { by: self.who.by.clone(), id, after: None, act };
         self.router.ask(self.rights().principal(Permission::FollowUp), session, request).await?;
         self.who.units.iter().for_each(|unit| self.router.forget_follow_ups(unit));

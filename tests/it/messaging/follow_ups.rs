@@ -5,6 +5,7 @@ use std::time::Duration;
 use holdfast_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
+use super::push::wait_for;
 use super::support::Harness;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::reports::support::report;
@@ -218,4 +219,43 @@ async fn after_the_survey_a_goodbye_is_only_stored_and_a_question_is_queued() {
     harness.accept(&ann, &next).await;
     harness.event(&session, |event| event["type"] == "stopped").await;
     listed(&ann, &[]).await;
+}
+
+#[tokio::test]
+async fn an_answer_in_a_new_chat_resolves_only_what_the_same_verified_customer_asked() {
+    const SECRET: &str = "a-signing-key-of-at-least-32-characters";
+    let portal = format!("[service.portal]\nunit = 'demo'\nqueue = 'support'\nidentity_key = '{SECRET}'\n");
+    let node = Plan::new().center(&(center() + &portal)).start().await;
+    let (key, claims) = (
+        jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes()),
+        json!({"sub": "cleo", "exp": 9_999_999_999_u64}),
+    );
+    let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).unwrap();
+    let contact = json!({"email": "cleo@example.com"});
+    let signed =
+        json!({"service": "portal", "text": "Where is it?", "contact": contact, "identity": identity});
+    let typed = json!({"service": "support", "text": "Where is it?", "contact": contact});
+    let identified = async |body: &Value| {
+        let customer = Customer::create_with(&node, body).await;
+        wait_for(&node, &customer.session, "identified", 1).await;
+        customer
+    };
+    let (ann, verified) = (Agent::sign_in(&node, "ann").await, identified(&signed).await);
+    verified.ask("POST", "/leave").json(&json!({})).send().await.good();
+    let unverified = abandoned(&node, contact).await;
+    let (mut desk, mut last) = (ann.ready().await, String::new());
+    for body in [&typed, &signed] {
+        listed(&ann, &[&verified.session, &unverified.session]).await;
+        last = identified(body).await.session;
+        ann.accept(&mut desk, &last).await;
+        ann.say(&mut desk, &last, (&last, "It arrives today.")).await;
+    }
+    listed(&ann, &[&unverified.session]).await;
+    let events = wait_for(&node, &verified.session, "follow_up_resolved", 1).await;
+    assert!(events.iter().any(|event| event["replied_in"] == last));
+    assert_eq!(
+        verified.ask("POST", "/follow-up").send().await.status,
+        204,
+        "the old token opens no other thread"
+    );
 }

@@ -18,9 +18,19 @@ pub enum Verdict {
 /// The conversation no longer needs a follow-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub struct FollowUpResolved {
-    /// The later conversation of the thread in which a person replied; `None` if it was dismissed.
+    /// The later conversation in which a person replied; `None` if it was dismissed.
     #[row(1)]
     pub replied_in: Option<SessionId>,
+    /// Whether that conversation is in another thread, which this one's token must not open.
+    #[row(2)]
+    pub is_other_thread: bool,
+}
+
+impl FollowUpResolved {
+    /// The conversation in which the customer finds the reply.
+    pub(crate) fn continuation(self) -> Option<SessionId> {
+        self.replied_in.filter(|_| !self.is_other_thread)
+    }
 }
 
 not_redacted!(FollowUpResolved);

@@ -55,7 +55,7 @@ pub struct FollowUp {
     /// The previous conversation of the thread.
     #[store(8)]
     pub previous: Option<SessionId>,
-    /// The later conversation in which a person replied.
+    /// The later conversation of the thread in which a person replied.
     #[store(9)]
     pub replied_in: Option<SessionId>,
     /// Why the latest email failed.
@@ -111,6 +111,8 @@ pub(crate) struct FollowUpState {
     /// When the last question of the built-in survey ended.
     #[store(11)]
     pub(super) survey_end: Option<(Time, Seq)>,
+    #[store(12)]
+    first_answer: Option<(Time, Seq)>,
 }
 
 /// Who has the last word in an open chat.
@@ -173,6 +175,12 @@ impl Session {
     #[must_use]
     pub const fn first_reply(&self) -> Option<(Time, Seq)> {
         self.follow_up.first_reply
+    }
+
+    /// A person's first reply to a verified customer's message, other than a request to wait. It also resolves
+    /// that customer's conversations in other threads.
+    pub(crate) fn first_verified_answer(&self) -> Option<(Time, Seq)> {
+        self.contact.link.as_ref()?.disclosed().and(self.follow_up.first_answer)
     }
 
     /// Whether the chat has closed while the customer was still waiting for a first or a promised answer.
@@ -349,6 +357,9 @@ impl Session {
                 state.exchange.reply(true);
                 state.exchange.is_on_hold = text.is_some_and(is_promise);
                 state.first_reply.get_or_insert((event.at, event.seq));
+                if state.exchange.has_asked && !state.exchange.is_on_hold {
+                    state.first_answer.get_or_insert((event.at, event.seq));
+                }
             }
             Author::BotAgent | Author::Program if is_for_customer => {
                 self.follow_up.exchange.reply(author == Author::BotAgent);
@@ -420,7 +431,7 @@ impl Session {
             let entry = entry.unwrap_or_else(|| self.new_entry(event, FollowUpReason::Unanswered));
             let state = &mut self.follow_up;
             state.entry =
-                Some(Box::new(FollowUp { is_open: false, replied_in: resolved.replied_in, ..*entry }));
+                Some(Box::new(FollowUp { is_open: false, replied_in: resolved.continuation(), ..*entry }));
             (state.verdict, state.has_email_failed) = (Some(Verdict::Answered), false);
             (state.has_unseen_reply, state.exchange.file) = (false, None);
             state.failed.clear();

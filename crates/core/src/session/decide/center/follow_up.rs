@@ -24,7 +24,7 @@ impl Session {
             Phase::Offline | Phase::Stopped => {}
         }
         let known = self.follow_up.entry.as_ref().and_then(|entry| entry.replied_in);
-        if self.open_follow_up().is_none() && (resolved.replied_in.is_none() || known.is_some()) {
+        if self.open_follow_up().is_none() && (resolved.continuation().is_none() || known.is_some()) {
             return Ok(Decision::default());
         }
         let mut builder = DecisionBuilder::new(self, rules, now);

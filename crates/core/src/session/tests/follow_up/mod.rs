@@ -345,7 +345,10 @@ fn staff_resolve_a_follow_up_once_even_after_the_stop() {
     play.open = false;
     play.script("+0s customer creates hello");
     assert_eq!((play.session.phase(), reason(&play)), (Phase::Stopped, UNANSWERED));
-    let (end, dismiss) = (play.session.seq(), Act::ResolveFollowUp(FollowUpResolved { replied_in: None }));
+    let (end, dismiss) = (
+        play.session.seq(),
+        Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false }),
+    );
     play.ask(play.by("customer"), dismiss.clone());
     assert_eq!(reason(&play), UNANSWERED);
     play.ask(play.by("eve"), dismiss.clone());
@@ -353,7 +356,7 @@ fn staff_resolve_a_follow_up_once_even_after_the_stop() {
     assert_eq!((reason(&play), play.session.seq()), (None, end.next()));
     // A concurrent reply is still stored, so that the customer finds it.
     let replied_in = Some(SessionId([8; 16]));
-    play.ask(play.by("adam"), Act::ResolveFollowUp(FollowUpResolved { replied_in }));
+    play.ask(play.by("adam"), Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false }));
     assert_eq!(play.session.head().follow_up.unwrap().replied_in, replied_in);
 }
 

@@ -130,7 +130,10 @@ fn acts() -> Vec<(&'static str, Act)> {
         ("stop-for-erasure", Act::StopForErasure),
         (
             "resolve-follow-up",
-            Act::ResolveFollowUp(FollowUpResolved { replied_in: Some(SessionId([8; 16])) }),
+            Act::ResolveFollowUp(FollowUpResolved {
+                replied_in: Some(SessionId([8; 16])),
+                is_other_thread: false,
+            }),
         ),
         ("remove", Act::Remove { party: PartyId(2) }),
         ("close", Act::Close),

@@ -78,7 +78,7 @@ impl Worker {
         let change = self.change(&journal.id, (last, ChangeState::Archived), unit);
         let listing = Listing { rows: self.head_rows(journal), change };
         journal.session().into_iter().for_each(|session| self.send_last_releases(session));
-        journal.session().into_iter().for_each(|session| self.resolve_earlier(session));
+        journal.session().into_iter().for_each(|session| self.resolve_earlier(session, Seq(0)));
         self.start_archiver(journal.id.clone(), journal.chain.clone(), last, record, listing);
     }
 

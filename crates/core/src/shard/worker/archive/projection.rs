@@ -125,10 +125,7 @@ impl Worker {
         if published != journal.window.last() || upto == published || journal.stage.is_leaving() {
             return;
         }
-        let is_answered_now = |session: &&Session| session.first_reply().is_some_and(|(_, seq)| seq > upto);
-        if let Some(session) = journal.session().filter(is_answered_now) {
-            self.resolve_earlier(session);
-        }
+        journal.session().into_iter().for_each(|session| self.resolve_earlier(session, upto));
         if !is_due && !has_changed(journal) {
             journal.projection.upto = published;
             return;

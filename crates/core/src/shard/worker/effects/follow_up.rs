@@ -1,38 +1,51 @@
-//! Takes the earlier conversations of a thread off the list "Needs follow-up" once a person has replied in a
-//! later one. If this fails, they stay listed.
+//! Takes earlier conversations off the list "Needs follow-up" once a person has replied in a later one: those of
+//! its thread, and those of the same verified customer. If this fails, they stay listed.
 
 use std::time::Duration;
 
+use crate::contact::Link;
 use crate::limits;
-use crate::session::Session;
 use crate::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
 use crate::session::input::{Act, ActRequest};
+use crate::session::{Head, Session};
 use crate::shard::api::RequestError;
 use crate::shard::services::NodeServices;
 use crate::shard::worker::Worker;
-use crate::types::{MessageId, SessionId, Time};
+use crate::store::rows::ReadError;
+use crate::types::{MessageId, Seq, SessionId, Time};
 
-/// The most conversations that one reply resolves.
+/// The most conversations of a thread that one reply resolves.
 const EARLIER_MAX: usize = 256;
+/// The newest entries of a contact's history that are examined. Each costs one read.
+const HISTORY_MAX: usize = 10;
 const ATTEMPTS: u32 = 5;
 
-/// A person's reply in a conversation that continues a thread.
+/// A person's reply. What was listed after its time needs a reply of its own.
 struct Reply {
     services: NodeServices,
     session: SessionId,
-    /// What was listed after this time needs a reply of its own.
-    at: Time,
+    unit: String,
+    /// The previous conversation of the thread, and the time of the reply.
+    in_thread: Option<(SessionId, Time)>,
+    /// When a verified customer was answered.
+    answered_at: Option<Time>,
 }
 
 impl Worker {
-    /// Runs when the reply is published, and again at archiving in case that owner failed.
-    pub(in crate::shard::worker) fn resolve_earlier(&self, session: &Session) {
-        let previous = session.predecessor().filter(|_| self.center.level >= FOLLOW_UP_LEVEL);
-        let Some((previous, (at, _))) = previous.zip(session.first_reply()) else { return };
-        let reply = Reply { services: self.shared.services.clone(), session: session.id(), at };
+    /// Runs for the replies that follow `after` when they are published, and again at archiving in case that
+    /// owner failed or the customer was verified later.
+    pub(in crate::shard::worker) fn resolve_earlier(&self, session: &Session, after: Seq) {
+        let if_new = |(at, seq): (Time, Seq)| (seq > after).then_some(at);
+        let in_thread = session.predecessor().zip(session.first_reply().and_then(if_new));
+        let answered_at = session.first_verified_answer().and_then(if_new);
+        if self.center.level < FOLLOW_UP_LEVEL || in_thread.is_none() && answered_at.is_none() {
+            return;
+        }
+        let (services, unit) = (self.shared.services.clone(), session.unit().to_owned());
+        let reply = Reply { services, session: session.id(), unit, in_thread, answered_at };
         self.shared.runtime.spawn(Box::pin(async move {
             for attempt in 1..=ATTEMPTS {
-                if reply.resolve_from(previous).await.is_ok() {
+                if reply.resolve_thread().await.is_ok() && reply.resolve_history().await.is_ok() {
                     return;
                 }
                 reply.services.runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER) * attempt).await;
@@ -43,7 +56,8 @@ impl Worker {
 
 impl Reply {
     /// Walks back until a conversation that was never listed, or that an earlier reply resolved.
-    async fn resolve_from(&self, mut session: SessionId) -> Result<(), RequestError> {
+    async fn resolve_thread(&self) -> Result<(), RequestError> {
+        let Some((mut session, at)) = self.in_thread else { return Ok(()) };
         let heads = self.services.contacts();
         for _ in 0..EARLIER_MAX {
             let head = heads.head(session).await.map_err(|_| RequestError::Unknown)?;
@@ -52,15 +66,58 @@ impl Reply {
             else {
                 break;
             };
-            if entry.is_open && entry.since <= self.at {
-                let act = Act::ResolveFollowUp(FollowUpResolved { replied_in: Some(self.session) });
-                let id = MessageId(format!("replied-{}", self.session));
-                let request = ActRequest { by: Actor::System, id, after: None, act };
-                self.services.local_shards.ask_session(session, request).await?;
+            if entry.is_open && entry.since <= at {
+                self.resolve(session, false).await?;
             }
             let Some(previous) = entry.previous else { break };
             session = previous;
         }
         Ok(())
     }
+
+    async fn resolve_history(&self) -> Result<(), RequestError> {
+        let Some(at) = self.answered_at else { return Ok(()) };
+        for session in self.listed_in_history(at).await.map_err(|_| RequestError::Unknown)? {
+            self.resolve(session, true).await?;
+        }
+        Ok(())
+    }
+
+    /// The same customer's conversations in this unit that have been listed since `at` or earlier.
+    async fn listed_in_history(&self, at: Time) -> Result<Vec<SessionId>, ReadError> {
+        let (reader, mut listed) = (self.services.contacts(), Vec::new());
+        let Some(own) = reader.link(self.session).await? else { return Ok(listed) };
+        let Some(contact) = reader.stored_contact(own.contact).await? else { return Ok(listed) };
+        let history =
+            reader.listed_conversations(&contact, std::slice::from_ref(&self.unit), HISTORY_MAX).await?;
+        for (_, session) in history {
+            if session == self.session {
+                continue;
+            }
+            let (head, link) = reader.head_and_link(session).await?;
+            if head.as_ref().and_then(Head::open_follow_up).is_some_and(|entry| entry.since <= at)
+                && link.is_some_and(|link| {
+                    contact.profile(link.contact).is_some() && is_same_person(&own, &link)
+                })
+            {
+                listed.push(session);
+            }
+        }
+        Ok(listed)
+    }
+
+    async fn resolve(&self, session: SessionId, is_other_thread: bool) -> Result<(), RequestError> {
+        let act = Act::ResolveFollowUp(FollowUpResolved { replied_in: Some(self.session), is_other_thread });
+        let id =
+            MessageId(format!("{}-{}", if is_other_thread { "answered" } else { "replied" }, self.session));
+        let request = ActRequest { by: Actor::System, id, after: None, act };
+        self.services.local_shards.ask_session(session, request).await.map(drop)
+    }
+}
+
+/// Whether two links to one contact rest on more than typed identifiers.
+fn is_same_person(one: &Link, other: &Link) -> bool {
+    let supplied = one.supplied.as_ref().zip(other.supplied.as_ref());
+    one.verified && other.verified
+        || supplied.is_some_and(|(one, other)| one.proofs().any(|proof| other.proves(proof)))
 }

@@ -174,7 +174,7 @@ fn full_session() -> Session {
 
 fn follow_up() -> [(&'static str, Event); 2] {
     let closed = EventKind::Closed { why: CloseWhy::Idle, verdict: Some(Verdict::Unanswered) };
-    let resolved = FollowUpResolved { replied_in: Some(SessionId([8; 16])) };
+    let resolved = FollowUpResolved { replied_in: Some(SessionId([8; 16])), is_other_thread: false };
     [
         ("closed-unanswered", sample(closed)),
         ("follow-up-resolved", sample(EventKind::FollowUpResolved(resolved))),
