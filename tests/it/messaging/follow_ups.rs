@@ -259,3 +259,59 @@ async fn an_answer_in_a_new_chat_resolves_only_what_the_same_verified_customer_a
         "the old token opens no other thread"
     );
 }
+
+const OTHER_UNIT: &str = "[unit.other]\n[queue.other]\nunit = 'other'\n";
+
+/// Applies a configuration, and returns the warnings.
+async fn apply(node: &Node, text: &str) -> String {
+    std::fs::write(node.scratch().join("next.toml"), text).unwrap();
+    let output = node.command_line(&["apply", "next.toml"]).await;
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stderr).unwrap()
+}
+
+#[tokio::test]
+async fn a_follow_up_is_answered_after_its_service_is_removed_or_moved() {
+    let service = |name: &str, unit: &str, queue: &str| {
+        format!("[service.{name}]\nunit = '{unit}'\nqueue = '{queue}'\n")
+    };
+    let (base, names) = (center() + OTHER_UNIT, ["removed", "moved"]);
+    let services = names.map(|name| service(name, "demo", "support")).concat();
+    let mut node = Plan::new().center(&format!("{base}{services}")).start().await;
+    let (ann, mut customers) = (Agent::sign_in(&node, "ann").await, Vec::new());
+    for name in names {
+        let customer = Customer::create_with(&node, &json!({"service": name, "text": "Where is it?"})).await;
+        customer.ask("POST", "/leave").json(&json!({})).send().await.good();
+        customers.push(customer);
+    }
+    listed(&ann, &[&customers[0].session, &customers[1].session]).await;
+    let warnings = apply(&node, &(base + &service("moved", "other", "other"))).await;
+    assert!(warnings.contains("will use the service `support`"), "{warnings}");
+    node.kill();
+    node.start_again().await;
+    for (name, customer) in names.into_iter().zip(customers) {
+        assert!(warnings.contains(&format!("service.{name}: Needs follow-up lists 1 ")), "{warnings}");
+        assert_eq!(reach(&ann, &customer.session).await.0, "widget");
+        reply(&ann, &customer.session, name, json!({"text": "It arrives today."})).await.good();
+        let entered = customer.ask("POST", "/follow-up").send().await.good();
+        let [session, token] = ["session", "token"].map(|key| entered[key].as_str().unwrap());
+        assert_eq!(texts(&Customer::known(&node, session, 1, token).events().await), ["It arrives today."]);
+    }
+    listed(&ann, &[]).await;
+}
+
+#[tokio::test]
+async fn a_follow_up_is_answered_on_a_channel_that_moved_to_another_unit() {
+    let harness = Harness::builder(&[Kind::Telegram]).tables(OTHER_UNIT).start().await;
+    let phone = harness.phone(Kind::Telegram, 1);
+    phone.text("Where is it?").await;
+    let (session, ann) = (dropped(&harness, &phone, 0).await, Agent::sign_in(&harness.node, "ann").await);
+    listed(&ann, &[&session]).await;
+    let text = std::fs::read_to_string(harness.node.scratch().join("center.toml")).unwrap();
+    let moved = text.replace("\"demo\"\nqueue = \"support\"\nasync", "'other'\nqueue = 'other'\nasync");
+    let warnings = apply(&harness.node, &moved).await;
+    assert!(warnings.contains("channel.telegram: Needs follow-up lists 1 "), "{warnings}");
+    reply(&ann, &session, "a", json!({"text": "It arrives today."})).await.good();
+    harness.received(&phone, |message| message.text.contains("It arrives today.")).await;
+    listed(&ann, &[]).await;
+}

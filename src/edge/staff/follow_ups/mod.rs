@@ -2,6 +2,7 @@
 
 mod reach;
 mod reply;
+mod service;
 
 use std::collections::BTreeMap;
 
@@ -12,6 +13,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use self::reach::FollowUpReach;
+pub(super) use self::service::config_warnings;
 use super::sessions::start::located;
 use super::workbins::paging;
 use crate::edge::auth::Session;
@@ -100,7 +102,7 @@ async fn show_follow_up(
     let head = &listed.summary().head;
     let Some(entry) = item(head) else { return Ok(resolved(head)) };
     let end = listed.thread_end().await?;
-    let reach = reach::of(&center, &listed, &end, shared.runtime.now()).await?;
+    let reach = reach::of(&center, &caller, &listed, &end, shared.runtime.now()).await?;
     let entered = listed.summary().data.iter().filter(|(key, _)| key.starts_with("customer."));
     let data = entered.map(|(key, value)| (key.as_str(), value.as_str())).collect();
     Ok(Json(FollowUpDetail { entry, reach, data }).into_response())

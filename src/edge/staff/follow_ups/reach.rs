@@ -3,8 +3,9 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::service;
 use crate::center::Center;
-use crate::edge::policy::{ListedConversation, ThreadEnd};
+use crate::edge::policy::{Caller, ListedConversation, ThreadEnd};
 use crate::edge::staff::sessions::channel::templates;
 use crate::json::errors::Problem;
 use crate::json::responses::channel::OfferedTemplate;
@@ -38,7 +39,7 @@ pub(super) enum Via {
 }
 
 /// What keeps a reply from the customer. `session_open`: the thread has an open conversation, where the reply
-/// belongs. `unconfigured`: the service or channel no longer exists.
+/// belongs. `unconfigured`: the channel no longer exists, or the unit has no service.
 #[derive(Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = FollowUpObstacle)]
@@ -56,6 +57,7 @@ pub(super) enum Obstacle {
 
 pub(super) async fn of<'a>(
     center: &'a Center,
+    caller: &Caller,
     listed: &ListedConversation<'_>,
     end: &ThreadEnd,
     now: Time,
@@ -65,6 +67,9 @@ pub(super) async fn of<'a>(
     let impossible = |obstacle| plain((Via::None, Some(obstacle)));
     if end.last.head.ended.is_none() {
         return impossible(Obstacle::SessionOpen);
+    }
+    if service::for_reply(center, caller, head).is_none() {
+        return impossible(Obstacle::Unconfigured);
     }
     let Some((name, state)) = head.channel.as_deref().zip(end.last.staffing.channel.as_deref()) else {
         return plain(on_web(center, head));
@@ -87,7 +92,6 @@ pub(super) async fn of<'a>(
 
 pub(super) fn on_web(center: &Center, head: &Head) -> (Via, Option<Obstacle>) {
     match head.follow_up.as_deref() {
-        _ if !center.services.contains_key(&head.service) => (Via::None, Some(Obstacle::Unconfigured)),
         Some(FollowUp { email_failure: Some(DeliveryReason::Unreachable), .. }) => {
             (Via::Widget, Some(Obstacle::EmailBounced))
         }

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::reach::{self, Via};
-use super::resolved;
+use super::{resolved, service};
 use crate::center::Center;
 use crate::contact::signed;
 use crate::edge::auth::Session;
@@ -73,7 +73,7 @@ async fn reply_to_follow_up(
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
     let (who, id) = (caller.acting(Permission::Write)?, key.id(&shared, None)?);
-    let start = first_message(&center, listed.summary(), body)?;
+    let start = first_message(&center, &caller, listed.summary(), body)?;
     let request = Request { shared: &shared, who, id, may_be_retry: key.0.is_some(), start };
     let work = Box::pin(reply(&center, &caller, &listed, &request));
     shared.audit_change(caller.event("follow_up_reply").object(session), work).await.or_else(|problem| {
@@ -143,16 +143,19 @@ async fn start_next(
 }
 
 /// The act, still without its place in the thread. It inherits who the customer is and what they entered.
-fn first_message(center: &Center, listed: &Summary, body: FollowUpReply) -> Result<StartOnChannel, Problem> {
+fn first_message(
+    center: &Center,
+    caller: &Caller,
+    listed: &Summary,
+    body: FollowUpReply,
+) -> Result<StartOnChannel, Problem> {
     let rich = messaging::template(body.template, body.values, body.text.is_some())?;
     if rich.is_none() && body.text.is_none() {
         return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
     }
     let head = &listed.head;
-    let service = match &head.channel {
-        Some(name) => &center.configured_channel(name).ok_or(Code::NoChannel)?.service,
-        None => &head.service,
-    };
+    let missing = if head.channel.is_some() { Code::NoChannel } else { Code::NoService };
+    let service = service::for_reply(center, caller, head).ok_or(missing)?;
     let entry = head.follow_up.as_deref().ok_or(Code::NoSession)?;
     let inherit = |values: &BTreeMap<String, String>, prefix: &str| -> BTreeMap<String, String> {
         let is_inherited = |key: &str| {
@@ -161,11 +164,12 @@ fn first_message(center: &Center, listed: &Summary, body: FollowUpReply) -> Resu
         values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()
     };
     let birth = Box::new(SessionInit {
-        service: service.clone(),
+        service: service.to_owned(),
         unit: center.services.get(service).ok_or(Code::NoService)?.unit.clone(),
         config: center.version,
         contact: inherit(&head.contact, ""),
-        identity: head.identity.clone(),
+        // In another service, the same subject may be another person.
+        identity: head.identity.clone().filter(|_| service == head.service),
         creator: Actor::System,
         data: inherit(&listed.data, "customer."),
         reopened: None,

@@ -48,16 +48,16 @@ struct Change {
     text: String,
 }
 
-/// Prints what each new or shorter retention period would delete, and warns of a shorter delay.
+/// Prints what each new or shorter retention period would delete, and the node's other warnings.
 pub async fn warn_of_retention(node: &Node, center: &Center, text: &str) {
-    if center.privacy.is_none() && center.services.values().all(|service| service.keep.is_none()) {
-        return;
-    }
+    let has_retention =
+        center.privacy.is_some() || center.services.values().any(|service| service.keep.is_some());
     match node.post_text::<RetentionEstimates>("/v1/admin/config/retention-estimate", text.to_owned()).await {
         Ok(RetentionEstimates { retention, warnings }) => {
             let lines = warnings.into_iter().chain(retention.iter().map(ToString::to_string));
             lines.for_each(|line| eprintln!("warning: {line}"));
         }
+        Err(_) if !has_retention => {}
         Err(error) => eprintln!("warning: the node cannot estimate what retention would delete: {error:#}"),
     }
 }

@@ -17,6 +17,7 @@ use crate::edge::auth::{Staff, password};
 use crate::edge::policy::AdminAccess;
 use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::edge::staff::admin::{DryRun, IdempotencyKey, LargeBody, RawBody, require_level};
+use crate::edge::staff::follow_ups;
 use crate::json::errors::{Code, Problem};
 use crate::limits::CENTER_BYTES;
 use crate::text::encoding;
@@ -257,7 +258,7 @@ async fn generate_key(shared: SharedState) -> Json<GeneratedKey> {
 pub struct RetentionEstimates {
     /// One for each new or shorter period.
     pub retention: Vec<RetentionEstimate>,
-    /// A warning if `privacy.retention_delay` gets shorter.
+    /// Warnings of a shorter `privacy.retention_delay`, and of follow-ups that lose their service or channel.
     pub warnings: Vec<String>,
 }
 
@@ -280,6 +281,8 @@ async fn estimate_retention(
     })?;
     let retention = versions.estimate_retention(new.center()).await?;
     let warning = holdfast_editor::retention_delay_warning(&router.center(), new.center());
-    let warnings = warning.iter().map(|found| format!("{}: {}", found.path, found.message)).collect();
+    let listed = follow_ups::config_warnings(versions.router, new.center()).await;
+    let warnings =
+        warning.iter().chain(&listed).map(|found| format!("{}: {}", found.path, found.message)).collect();
     Ok(Json(RetentionEstimates { retention, warnings }))
 }

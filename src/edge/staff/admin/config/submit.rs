@@ -18,6 +18,7 @@ use crate::edge::ApiState;
 use crate::edge::auth::{Staff, password};
 use crate::edge::staff::admin::privacy::privacy;
 use crate::edge::staff::admin::{LEVEL, audit};
+use crate::edge::staff::follow_ups;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
 use crate::shard::api::{ApplyError, StaffRouter};
@@ -254,6 +255,9 @@ impl Versions<'_> {
         }
         let level = self.router.center().level;
         review.report.warnings.extend(review.result.as_ref().and_then(|new| new.level_warning(level)));
+        if let Some(new) = &review.result {
+            review.report.warnings.extend(follow_ups::config_warnings(self.router, new.center()).await);
+        }
         Ok(review)
     }
 
