@@ -219,3 +219,32 @@ test("without a mail server no email is promised, and a left message can be park
   await customer.sees("What is the order number?");
   await ann.page.getByRole("region", { name: "My workbin" }).getByText("Cleo").waitFor();
 });
+
+test("after the survey, a goodbye starts no conversation and a question does", async ({ startNode, person }) => {
+  const node = await startNode(`${SHOP}async = true\nreopen_within = "1h"\nask_rating = true\n${account("ann", "agent")}`);
+  const customer = new Customer(await person(PHONE), "Cleo");
+  const { page } = customer;
+  let reopenings = 0;
+  page.on("request", (request) => {
+    if (request.url().endsWith("/reopen")) reopenings += 1;
+  });
+  await customer.begin(node.public, "Cleo", "Where is my order?");
+  const ann = new Agent(await person(LAPTOP), "Ann");
+  await ann.signIn(node.staff, "ann", PASSWORD);
+  await ann.accept();
+  await ann.say("It arrives today.");
+  await customer.sees("It arrives today.");
+  await ann.conclude("solved", "");
+  await page.getByRole("button", { name: /^4 .* stars$/ }).click();
+  await page.getByLabel("Your comment").fill("Fast and friendly");
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  await page.getByText("Thank you for your feedback").first().waitFor();
+  await customer.say("Thanks, bye");
+  await customer.sees("Thanks, bye");
+  await expect(page.getByRole("textbox")).toHaveValue("");
+  await look(page, "offline-goodbye");
+  assert.equal(reopenings, 0);
+  await customer.say("And my invoice?");
+  await ann.accept();
+  await ann.sees("And my invoice?");
+});

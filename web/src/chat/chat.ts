@@ -12,7 +12,19 @@ import { partnerOf } from "./partner.ts";
 import { watchForReply } from "./reply.ts";
 import { PageReporter } from "./site/currentPage.ts";
 import { isShown, sitePage } from "./site/host.ts";
-import { type Created, enter, entryError, isCreated, isUsable, only, renew, reopen, sayGoodbye, type Visit, Visits } from "./visit.ts";
+import {
+  type Created,
+  enter,
+  entryError,
+  isCreated,
+  isUsable,
+  only,
+  renew,
+  reopen,
+  sayGoodbye,
+  type Visit,
+  Visits,
+} from "./visit.ts";
 import { calms, Idle, Place } from "./waiting.ts";
 
 const store = new Store("localStorage", "holdfast.");
