@@ -18,7 +18,7 @@ const CHANNEL_SURVEY_WAIT: u64 = 24 * 60 * MINUTE;
 /// The same for a customer who returns by a resume link, which works this long.
 const ABSENT_SURVEY_WAIT: u64 = 7 * 24 * 60 * MINUTE;
 /// How long a goodbye is accepted after the built-in survey.
-const GOODBYE_WAIT: u64 = 10 * MINUTE;
+const GOODBYE_WAIT: u64 = 60 * MINUTE;
 /// Events after a question within which a courtesy is ignored. It bounds what a closed chat accepts.
 const COURTESY_EVENTS: u64 = 40;
 
