@@ -105,13 +105,13 @@ pub(crate) struct FollowUpState {
     /// Whether the first customer left by absence.
     #[store(121)]
     has_vanished: bool,
-    #[store(10, default)]
+    #[store(11, default)]
     #[show]
     email: EmailProgress,
     /// When the last question of the built-in survey ended.
-    #[store(11)]
-    pub(super) survey_end: Option<(Time, Seq)>,
     #[store(12)]
+    pub(super) survey_end: Option<(Time, Seq)>,
+    #[store(14)]
     first_answer: Option<(Time, Seq)>,
 }
 
