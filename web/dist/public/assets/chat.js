@@ -272,34 +272,34 @@ function nt(e) {
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function N(e, t) {
-	var n = nt(3);
-	!M.__s && ft(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
-}
 function rt(e, t) {
-	var n = nt(4);
-	!M.__s && ft(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+	var n = nt(3);
+	!M.__s && pt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
 }
-function P(e) {
-	return pe = 5, F(function() {
+function it(e, t) {
+	var n = nt(4);
+	!M.__s && pt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+}
+function N(e) {
+	return pe = 5, P(function() {
 		return { current: e };
 	}, []);
 }
-function F(e, t) {
+function P(e, t) {
 	var n = nt(7);
-	return ft(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+	return pt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function it() {
+function at() {
 	for (var e = nt(11), t = j.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function at(e) {
+function ot(e) {
 	for (var t, n = [], r = function() {
 		try {
-			ut(t);
+			dt(t);
 		} catch (r) {
 			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
@@ -308,36 +308,36 @@ function at(e) {
 	}; t = he.shift();) r();
 	he = n;
 }
-function ot() {
+function st() {
 	var e;
 	do
-		for (at(1); e = me.shift();) {
+		for (ot(1); e = me.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(ut), t.__h.some(dt), t.__h = [];
+				t.__h.some(dt), t.__h.some(ft), t.__h = [];
 			} catch (n) {
 				t.__h = [], M.__e(n, e.__v);
 			}
 		}
 	while (he.length);
 }
-M.__k = at, M.__r = function(e) {
+M.__k = ot, M.__r = function(e) {
 	ge && ge(e);
 	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(ut), n.__h.some(dt)), n.__h = [], n.__.some(function(e) {
+	n && (j == t ? t.__h = [] : (n.__h.some(dt), n.__h.some(ft)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
 	})), j = t, A = 0;
 }, M.diffed = function(e) {
 	_e && _e(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && lt(me.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && ut(me.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
 	})), j = null;
 }, M.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(ut), e.__h = e.__h.filter(function(e) {
-				return !e.__ || dt(e);
+			e.__h.some(dt), e.__h = e.__h.filter(function(e) {
+				return !e.__ || ft(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
@@ -355,52 +355,52 @@ M.__k = at, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, lt(he.push(r));
-			} else ut(r);
+				r.__P = n, ut(he.push(r));
+			} else dt(r);
 		} catch (e) {
 			t = e;
 		}
 	}), r.__H = void 0, t && M.__e(t, r.__v));
 };
-var st = typeof requestAnimationFrame == "function";
-function ct(e) {
-	var t = function() {
-		clearTimeout(n), st && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = st && requestAnimationFrame(t);
-}
+var ct = typeof requestAnimationFrame == "function";
 function lt(e) {
-	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || ct)(ot);
+	var t = function() {
+		clearTimeout(n), ct && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = ct && requestAnimationFrame(t);
 }
 function ut(e) {
+	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || lt)(st);
+}
+function dt(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function dt(e) {
+function ft(e) {
 	e.__c = e.__();
 }
-function ft(e, t) {
+function pt(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
 		return !fe(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var pt = Symbol.for("preact-signals");
-function mt() {
-	if (L > 1) L--;
+var mt = Symbol.for("preact-signals");
+function ht() {
+	if (I > 1) I--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = an;
-			for (an = void 0; e !== void 0;) {
+			var e = on;
+			for (on = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); en !== void 0;) {
-			var n = en;
-			for (en = void 0, tn++; n !== void 0;) {
+		})(); tn !== void 0;) {
+			var n = tn;
+			for (tn = void 0, nn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && cn(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && ln(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,118 +408,118 @@ function mt() {
 				n = r;
 			}
 		}
-		if (tn = 0, L--, t) throw e;
+		if (nn = 0, I--, t) throw e;
 	}
 }
-function ht(e) {
-	if (L > 0) return e();
-	rn = ++nn, L++;
+function gt(e) {
+	if (I > 0) return e();
+	an = ++rn, I++;
 	try {
 		return e();
 	} finally {
-		mt();
+		ht();
 	}
 }
-var gt, I = void 0;
-function _t(e) {
-	var t = I, n = gt;
-	gt = I = void 0;
+var _t, F = void 0;
+function en(e) {
+	var t = F, n = _t;
+	_t = F = void 0;
 	try {
 		return e();
 	} finally {
-		I = t, gt = n;
+		F = t, _t = n;
 	}
 }
-var en = void 0, L = 0, tn = 0, nn = 0, rn = 0, an = void 0, on = 0;
-function sn(e) {
-	if (I !== void 0) {
+var tn = void 0, I = 0, nn = 0, rn = 0, an = 0, on = void 0, sn = 0;
+function cn(e) {
+	if (F !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== I) return t = {
+		if (t === void 0 || t.t !== F) return t = {
 			i: 0,
 			S: e,
-			p: I.s,
+			p: F.s,
 			n: void 0,
-			t: I,
+			t: F,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, I.s !== void 0 && (I.s.n = t), I.s = t, e.n = t, 32 & I.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = I.s, t.n = void 0, I.s.n = t, I.s = t), t;
+		}, F.s !== void 0 && (F.s.n = t), F.s = t, e.n = t, 32 & F.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = F.s, t.n = void 0, F.s.n = t, F.s = t), t;
 	}
 }
-function R(e, t) {
+function L(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-R.prototype.brand = pt, R.prototype.h = function() {
+L.prototype.brand = mt, L.prototype.h = function() {
 	return !0;
-}, R.prototype.S = function(e) {
+}, L.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? _t(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? en(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, R.prototype.U = function(e) {
+}, L.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && _t(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && en(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, R.prototype.subscribe = function(e) {
+}, L.prototype.subscribe = function(e) {
 	var t = this;
-	return B(function() {
+	return z(function() {
 		var n = t.value;
-		_t(function() {
+		en(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, R.prototype.valueOf = function() {
+}, L.prototype.valueOf = function() {
 	return this.value;
-}, R.prototype.toString = function() {
+}, L.prototype.toString = function() {
 	return this.value + "";
-}, R.prototype.toJSON = function() {
+}, L.prototype.toJSON = function() {
 	return this.value;
-}, R.prototype.peek = function() {
+}, L.prototype.peek = function() {
 	var e = this;
-	return _t(function() {
+	return en(function() {
 		return e.value;
 	});
-}, Object.defineProperty(R.prototype, "value", {
+}, Object.defineProperty(L.prototype, "value", {
 	get: function() {
-		var e = sn(this);
+		var e = cn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (tn > 100) throw Error("Cycle detected");
+			if (nn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				L !== 0 && tn === 0 && e.l !== rn && (e.l = rn, an = {
+				I !== 0 && nn === 0 && e.l !== an && (e.l = an, on = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: an
+					o: on
 				});
 			}
-			this.v = e, this.i++, on++, L++;
+			this.v = e, this.i++, sn++, I++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				mt();
+				ht();
 			}
 		}
 	}
 });
-function z(e, t) {
-	return new R(e, t);
+function R(e, t) {
+	return new L(e, t);
 }
-function cn(e) {
+function ln(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function ln(e) {
+function un(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,86 +528,86 @@ function ln(e) {
 		}
 	}
 }
-function un(e) {
+function dn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function dn(e, t) {
-	R.call(this, void 0, t), this.x = e, this.s = void 0, this.g = on - 1, this.f = 4;
+function fn(e, t) {
+	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sn - 1, this.f = 4;
 }
-dn.prototype = new R(), dn.prototype.h = function() {
+fn.prototype = new L(), fn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === on)) return !0;
-	if (this.g = on, this.f |= 1, this.i > 0 && !cn(this)) return this.f &= -2, !0;
-	var e = I;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sn)) return !0;
+	if (this.g = sn, this.f |= 1, this.i > 0 && !ln(this)) return this.f &= -2, !0;
+	var e = F;
 	try {
-		ln(this), I = this;
+		un(this), F = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return I = e, un(this), this.f &= -2, !0;
-}, dn.prototype.S = function(e) {
+	return F = e, dn(this), this.f &= -2, !0;
+}, fn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	R.prototype.S.call(this, e);
-}, dn.prototype.U = function(e) {
-	if (this.t !== void 0 && (R.prototype.U.call(this, e), this.t === void 0)) {
+	L.prototype.S.call(this, e);
+}, fn.prototype.U = function(e) {
+	if (this.t !== void 0 && (L.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, dn.prototype.N = function() {
+}, fn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(dn.prototype, "value", { get: function() {
+}, Object.defineProperty(fn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = sn(this);
+	var e = cn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function fn(e, t) {
-	return new dn(e, t);
+function pn(e, t) {
+	return new fn(e, t);
 }
-function pn(e) {
+function mn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		L++;
-		var n = I;
-		I = void 0;
+		I++;
+		var n = F;
+		F = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, hn(e), t;
 		} finally {
-			I = n, mt();
+			F = n, ht();
 		}
 	}
 }
-function mn(e) {
-	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, pn(e);
-}
 function hn(e) {
-	if (I !== this) throw Error("Out-of-order effect");
-	un(this), I = e, this.f &= -2;
+	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
+	e.s = void 0, mn(e);
+}
+function gn(e) {
+	if (F !== this) throw Error("Out-of-order effect");
+	dn(this), F = e, this.f &= -2;
 	try {
-		8 & this.f && mn(this);
+		8 & this.f && hn(this);
 	} finally {
-		mt();
+		ht();
 	}
 }
-function gn(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, gt && gt.push(this);
+function _n(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, _t && _t.push(this);
 }
-gn.prototype.c = function() {
+_n.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ gn.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, gn.prototype.S = function() {
+}, _n.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, pn(this), ln(this), L++;
-	var e = I;
-	return I = this, hn.bind(this, e);
-}, gn.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = en, en = this);
-}, gn.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
-}, gn.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, mn(this), un(this), I++;
+	var e = F;
+	return F = this, gn.bind(this, e);
+}, _n.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = tn, tn = this);
+}, _n.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || hn(this);
+}, _n.prototype.dispose = function() {
 	this.d();
 };
-function B(e, t) {
-	var n = new gn(e, t);
+function z(e, t) {
+	var n = new _n(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function B(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
-B(function() {
-	_n = this.N;
+var er, tr, nr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, rr = [];
+z(function() {
+	er = this.N;
 })();
-function rr(t, n) {
+function ir(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function ir(e) {
-	if (er) {
-		var t = er;
-		er = void 0, t();
-	}
-	er = e && e.S();
-}
 function ar(e) {
-	var t = this, r = e.data, i = V(r);
+	if (tr) {
+		var t = tr;
+		tr = void 0, t();
+	}
+	tr = e && e.S();
+}
+function or(e) {
+	var t = this, r = e.data, i = B(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = F(function() {
+	var a = P(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = fn(function() {
+		var a = pn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = fn(function() {
+		}), o = pn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = B(function() {
-			if (this.N = lr, o.value) {
+		}), s = z(function() {
+			if (this.N = ur, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function ar(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
+or.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ar
+		value: or
 	},
 	props: {
 		configurable: !0,
@@ -700,35 +700,35 @@ ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), rr("__b", function(e, t) {
-	if (ir(), typeof t.type == "string") {
+}), ir("__b", function(e, t) {
+	if (ar(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof R && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof L && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), rr("__r", function(e, t) {
+}), ir("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		ir();
+		ar();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return B(function() {
+			return z(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				nr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), ir(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), ar(n);
 	}
-}), rr("__e", function(e, t, n, r) {
-	ir(), e(t, n, r);
-}), rr("diffed", function(e, t) {
-	ir();
+}), ir("__e", function(e, t, n, r) {
+	ar(), e(t, n, r);
+}), ir("diffed", function(e, t) {
+	ar();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,25 +738,25 @@ ar.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = or(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = sr(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function or(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = z(n);
+function sr(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: B(function() {
-			this.N = lr;
+		d: z(function() {
+			this.N = ur;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-rr("unmount", function(e, t) {
+ir("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -786,9 +786,9 @@ rr("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), rr("__k", function(e) {
-	return _t(e);
-}), rr("__h", function(e, t, n, r) {
+}), ir("__k", function(e) {
+	return en(e);
+}), ir("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -802,26 +802,26 @@ rr("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function V(e, t) {
-	return F(function() {
-		return z(e, t);
+function B(e, t) {
+	return P(function() {
+		return R(e, t);
 	}, []);
 }
-var sr = function(e) {
+var cr = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function cr() {
-	ht(function() {
-		for (var e; e = nr.shift();) _n.call(e);
+function lr() {
+	gt(function() {
+		for (var e; e = rr.shift();) er.call(e);
 	});
 }
-function lr() {
-	nr.push(this) === 1 && (e.requestAnimationFrame || sr)(cr);
+function ur() {
+	rr.push(this) === 1 && (e.requestAnimationFrame || cr)(lr);
 }
 // src/i18n/customer/en.ts
-var ur = {
+var dr = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -879,18 +879,18 @@ var ur = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, H = z("en"), dr = [
+}, V = R("en"), fr = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], fr = [], U = (e) => `⁨${e}⁩`;
-function pr(e, t = {}) {
-	let n = z({
+], pr = [], H = (e) => `⁨${e}⁩`;
+function mr(e, t = {}) {
+	let n = R({
 		code: "en",
 		texts: e
 	});
-	return fr.push(async (r) => {
+	return pr.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -906,13 +906,13 @@ function pr(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? mr(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? hr(o, i, r) : String(o), r, i);
 	};
 }
-function mr(e, t, { count: n = 0 }) {
+function hr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function hr(e, t) {
+function gr(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -920,14 +920,14 @@ function hr(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var gr = (function() {
+var _r = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), _r = function(e, t) {
+})(), ei = function(e, t) {
 	return new URL(e, t).href;
-}, ei = {}, ti = {}, ni = function(e) {
+}, ti = {}, ni = {}, ri = function(e) {
 	return e.pathname.endsWith(".css");
-}, ri = function(e, t, n) {
+}, ii = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -940,7 +940,7 @@ var gr = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, W = function(e, t, n) {
+}, U = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -954,9 +954,9 @@ var gr = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = _r(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ni(i);
-			return ri(ei, i.href, () => {
+			t = ei(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ri(i);
+			return ii(ti, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -968,12 +968,12 @@ var gr = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ti[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ni[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : gr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ti[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : _r, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ni[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ti[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ni[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -988,35 +988,35 @@ var gr = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ii = {
-	ar: () => W(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => W(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => W(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => W(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => W(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => W(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => W(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => W(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => W(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => W(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => W(() => import("./customer-zh.js"), [], import.meta.url)
-}, ai = ["en", ...Object.keys(ii)], G = pr(ur, ii), oi = [
+}, ai = {
+	ar: () => U(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => U(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => U(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => U(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => U(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => U(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => U(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => U(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => U(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => U(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => U(() => import("./customer-zh.js"), [], import.meta.url)
+}, oi = ["en", ...Object.keys(ai)], W = mr(dr, ai), si = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function si(e) {
+function ci(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: oi[t] ?? "byte",
+		unit: si[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(H.value, i).format(n);
+	return new Intl.NumberFormat(V.value, i).format(n);
 }
 // src/i18n/errors.ts
-var ci = {
+var li = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1041,57 +1041,57 @@ var ci = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, li = ({ code: e, limit: t = 0 }) => G(e && ci[e] || "refused.other", { size: si(t) }), ui = new Map();
-function di(e, t) {
-	let n = `${H.value} ${e}`, r = ui.get(n);
+}, ui = ({ code: e, limit: t = 0 }) => W(e && li[e] || "refused.other", { size: ci(t) }), di = new Map();
+function fi(e, t) {
+	let n = `${V.value} ${e}`, r = di.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(H.value, t);
-	return ui.set(n, i), i;
+	let i = new Intl.DateTimeFormat(V.value, t);
+	return di.set(n, i), i;
 }
-var K = (e) => di("time", {
+var G = (e) => fi("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), fi = (e) => di("full", {
+}).format(new Date(e)), pi = (e) => fi("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function pi(e, t) {
+function mi(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function mi(e, t = Date.now()) {
-	let n = pi(e, t);
+function hi(e, t = Date.now()) {
+	let n = mi(e, t);
 	if (n === 0 || n === 1) return function(e) {
-		let t = new Intl.RelativeTimeFormat(H.value, { numeric: "auto" }).format(e, "day");
-		return t.charAt(0).toLocaleUpperCase(H.value) + t.slice(1);
+		let t = new Intl.RelativeTimeFormat(V.value, { numeric: "auto" }).format(e, "day");
+		return t.charAt(0).toLocaleUpperCase(V.value) + t.slice(1);
 	}(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return di(r ? "day" : "year", r ? i : {
+	return fi(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-var hi = {
+var gi = {
 	day: 86400,
 	hour: 3600,
 	minute: 60,
 	second: 1
 };
-function gi(e) {
-	let [t, n] = Object.entries(hi).find(([, t]) => e % t === 0) ?? ["second", 1];
-	return new Intl.NumberFormat(H.value, {
+function _i(e) {
+	let [t, n] = Object.entries(gi).find(([, t]) => e % t === 0) ?? ["second", 1];
+	return new Intl.NumberFormat(V.value, {
 		style: "unit",
 		unit: t,
 		unitDisplay: "long"
 	}).format(e / n);
 }
 // src/transport/base.ts
-var _i = import.meta.url, ea = new URL("..", _i);
-function ta() {
+var ea = import.meta.url, ta = new URL("..", ea);
+function K() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
 var na = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ra = (e) => new Promise((t) => setTimeout(t, e)), ia = {
@@ -1116,7 +1116,7 @@ var na = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ra = (e) => ne
 	}
 };
 function oa(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, ea);
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, ta);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
 async function sa(e, t = {}) {
@@ -1232,7 +1232,7 @@ var la = 200, ua = 4e3, da = 4, fa = 4, pa = 5e3, ma = class {
 		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.second = this.createSocket()), this.schedule();
 	}
 	createSocket() {
-		let e = performance.now(), t = new URL(this.options.path(), ea);
+		let e = performance.now(), t = new URL(this.options.path(), ta);
 		t.protocol = t.protocol.replace("http", "ws");
 		let { token: n } = this.options, r = new WebSocket(t, ["holdfast.v1", `bearer.${typeof n == "string" ? n : n()}`]);
 		return r.onopen = () => this.onOpen(r, e), r;
@@ -1298,7 +1298,7 @@ var io = class {
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? ta()
+			id: e.id ?? K()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
@@ -1698,7 +1698,7 @@ function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 	});
 }
 function dc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = it(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+	let l = at(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1772,13 +1772,13 @@ var pc = 1e3, mc = 5e3, hc = class {
 	}
 }, gc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
 function _c(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = N(null), l = N(r);
 	l.current = r;
-	let u = F(() => new hc((e, t) => l.current?.(e, t)), []), d = t.value;
-	rt(() => {
+	let u = P(() => new hc((e, t) => l.current?.(e, t)), []), d = t.value;
+	it(() => {
 		let { current: e } = c;
 		e && (e.value !== d && (e.value = d), gc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+	}, [d]), rt(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
@@ -1798,8 +1798,8 @@ function _c(e) {
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? G("write.label"),
-				placeholder: e.hint ?? G("write.hint"),
+				"aria-label": e.label ?? W("write.label"),
+				placeholder: e.hint ?? W("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1816,7 +1816,7 @@ function _c(e) {
 			o ?? X(Q, {
 				type: "submit",
 				primary: !0,
-				iconLabel: G("write.send"),
+				iconLabel: W("write.send"),
 				icon: oc,
 				class: "send"
 			})
@@ -1828,8 +1828,8 @@ var el = new Map(), tl = new fo("sessionStorage", "holdfast.tab.");
 function nl(e, t) {
 	let n = e.prefix + t, r = el.get(n);
 	if (r) return r;
-	let i = z(tl.get(n) ?? e.get(t) ?? "");
-	return B(() => {
+	let i = R(tl.get(n) ?? e.get(t) ?? "");
+	return z(() => {
 		tl.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
 	}), el.set(n, i), i;
 }
@@ -1913,10 +1913,10 @@ function iu(e) {
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var au = z(null), ou = 8, su;
+var au = R(null), ou = 8, su;
 async function cu() {
 	for (let e = 0; e < ou && !au.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ea).href;
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ta).href;
 		try {
 			au.value = await import(t);
 		} catch {
@@ -1936,7 +1936,7 @@ function lu({ href: e, dir: t, children: n }) {
 	});
 }
 function uu({ text: e }) {
-	return X(x, { children: F(() => iu(e), [e]).map((e, t) => typeof e == "string" ? e : X(lu, {
+	return X(x, { children: P(() => iu(e), [e]).map((e, t) => typeof e == "string" ? e : X(lu, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
@@ -1970,7 +1970,7 @@ function fu({ text: e, markdown: t }) {
 	return X("div", {
 		class: "text",
 		dir: "auto",
-		children: F(() => n?.(e)?.map((e) => du(e)) ?? X(uu, { text: e }), [e, n])
+		children: P(() => n?.(e)?.map((e) => du(e)) ?? X(uu, { text: e }), [e, n])
 	});
 }
 var pu = (e) => typeof e == "string" ? e : e.children.map(pu).join("") + ([
@@ -2008,7 +2008,7 @@ function hu({ content: e, given: t, pick: n }) {
 		}, e.id)), X(Q, {
 			type: "submit",
 			primary: !0,
-			children: o || G("write.send")
+			children: o || W("write.send")
 		})]
 	}) : X("div", {
 		class: "rich",
@@ -2118,13 +2118,13 @@ var od = {
 }, sd = {
 	email: "email",
 	phone: "tel"
-}, cd = ({ at: e = "", minutes: t }) => t ? `${K(e)} – ${K(Date.parse(e) + t * 6e4)}` : K(e), ld = {
+}, cd = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), ld = {
 	quick_replies: hu,
 	list: hu,
 	time: function({ content: e, given: t, pick: n }) {
 		return X("div", {
 			class: "rich",
-			children: ol(e.items, ({ at: e = "" }) => mi(e)).map(([e, r]) => X("div", {
+			children: ol(e.items, ({ at: e = "" }) => hi(e)).map(([e, r]) => X("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2134,7 +2134,7 @@ var od = {
 				}), r.map((e) => n ? X("button", {
 					type: "button",
 					class: "reply",
-					title: fi(e.at ?? ""),
+					title: pi(e.at ?? ""),
 					onClick: ed(() => n({ picked: [e.id ?? ""] })),
 					children: cd(e)
 				}, e.id) : X(_u, {
@@ -2190,7 +2190,7 @@ var od = {
 			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => X(dc, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : G("form.optional")),
+				hint: n ?? (i ? void 0 : W("form.optional")),
 				required: i,
 				type: od[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
@@ -2199,11 +2199,11 @@ var od = {
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: G("form.choose")
+				emptyLabel: W("form.choose")
 			}, e)), X(Q, {
 				type: "submit",
 				primary: !0,
-				children: i || G("write.send")
+				children: i || W("write.send")
 			})]
 		}) : X("dl", {
 			class: "filled",
@@ -2273,8 +2273,8 @@ var md = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 }, gd = ({ kind: e }) => hd[e] ?? !0;
 // src/conversation/files/Attach.tsx
 function _d({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
-	return o.current = t, N(() => void r?.loadLimits(), [r]), N(() => {
+	let { files: r } = e, i = N(null), a = !!r?.limits.value?.allowed, o = N(t);
+	return o.current = t, rt(() => void r?.loadLimits(), [r]), rt(() => {
 		let e = i.current?.closest("section");
 		if (r && e && a) return tf(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : X(x, { children: [X("input", {
@@ -2290,7 +2290,7 @@ function _d({ model: e, audience: t = "all", low: n = !1 }) {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: G("file.send"),
+		iconLabel: W("file.send"),
 		icon: tc,
 		onClick: () => i.current?.click()
 	})] });
@@ -2325,7 +2325,7 @@ function rf({ model: e }) {
 	return t?.uploads.value.length ? X("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": G("file.pending"),
+		"aria-label": W("file.pending"),
 		children: t.uploads.value.map((t) => X(af, {
 			upload: t,
 			model: e
@@ -2333,7 +2333,7 @@ function rf({ model: e }) {
 	}) : null;
 }
 function af({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = U(t.name), s = () => a.files?.cancel(e);
+	let o = H(t.name), s = () => a.files?.cancel(e);
 	return X("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [X("div", {
@@ -2349,36 +2349,36 @@ function af({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: G("file.cancel", { file: o }),
+					iconLabel: W("file.cancel", { file: o }),
 					icon: ic,
 					onClick: s
 				}),
 				!i && X("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": G("file.progress", { file: o })
+					"aria-label": W("file.progress", { file: o })
 				})
 			]
 		}), i ? X("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				X("p", { children: li(i) }),
+				X("p", { children: ui(i) }),
 				!nf.includes(i.status ?? 0) && X(Q, {
 					onClick: () => a.files?.retry(e),
-					children: G("file.again")
+					children: W("file.again")
 				}),
 				X(Q, {
 					bare: !0,
 					onClick: s,
-					children: G("talk.throwAway")
+					children: W("talk.throwAway")
 				})
 			]
 		}) : X("span", {
 			class: "at",
-			children: t.size > 0 && G("file.sent", {
-				sent: si(n),
-				all: si(t.size)
+			children: t.size > 0 && W("file.sent", {
+				sent: ci(n),
+				all: ci(t.size)
 			})
 		})]
 	});
@@ -2386,7 +2386,7 @@ function af({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 // src/conversation/files/files.ts
 var of = 4, sf = 24e4, cf = sa, lf = class {
 	constructor(e, t, n = "") {
-		this.uploads = z([]), this.limits = z(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
+		this.uploads = R([]), this.limits = R(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2398,7 +2398,7 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: ta(),
+			id: K(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2412,7 +2412,7 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: ta(),
+			id: K(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2425,7 +2425,7 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: ta(),
+			id: K(),
 			sent: 0
 		})), this.run();
 	}
@@ -2441,7 +2441,7 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), ea).href
+			url: new URL(e.url.slice(1), ta).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
@@ -2481,7 +2481,7 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, ea)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, ta)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
@@ -2508,7 +2508,7 @@ function uf(e) {
 // src/conversation/model.ts
 var df = 30, ff = 8e3, pf = class {
 	constructor(e) {
-		this.events = z([]), this.parties = z(new Map()), this.outbox = z([]), this.typists = z(new Map()), this.answers = z(new Map()), this.originals = z(new Map()), this.read = z(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
+		this.events = R([]), this.parties = R(new Map()), this.outbox = R([]), this.typists = R(new Map()), this.answers = R(new Map()), this.originals = R(new Map()), this.read = R(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
 		this.options = e, this.session = t, this.files = e.token ? new lf(t, e.token, e.through) : null, this.thread = new io({
 			name: `session.${t}`,
@@ -2605,19 +2605,19 @@ var df = 30, ff = 8e3, pf = class {
 		e >= df ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), df - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), gt(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/conversation/Pending.tsx
-function mf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "", actions: i, id: a }) {
+function mf({ model: e, onEdit: t, explain: n = ui, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return X("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": G("talk.pending"),
+		"aria-label": W("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
 			return X("div", {
@@ -2640,7 +2640,7 @@ function mf({ model: e, onEdit: t, explain: n = li, describeWrite: r = () => "",
 						onEdit: t
 					}) : X("span", {
 						class: "at state",
-						children: [X(_s, { size: "small" }), G("talk.sending")]
+						children: [X(_s, { size: "small" }), W("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2657,13 +2657,13 @@ function hf({ entry: e, reason: t, model: n, onEdit: r }) {
 			e.frame.text !== void 0 && X(Q, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: G("talk.takeBack")
+				children: W("talk.takeBack")
 			}),
 			X(Q, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: G("talk.throwAway")
+				children: W("talk.throwAway")
 			})
 		]
 	});
@@ -2675,23 +2675,23 @@ var gf = {
 	idle: "talk.endedIdle"
 };
 function _f(e) {
-	return U(e?.nick || G("talk.someone"));
+	return H(e?.nick || W("talk.someone"));
 }
 var ep = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : G(e, { name: _f(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: _f(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return G("talk.retracted");
-		case "closed": return G(gf[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? G("talk.renamed", { name: U(e.nick) }) : e.kind === "file" ? G("talk.file", {
+		case "message_deleted": return W("talk.retracted");
+		case "closed": return W(gf[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: H(e.nick) }) : e.kind === "file" ? W("talk.file", {
 			name: _f(t.party(e.by)),
-			file: U(e.name)
+			file: H(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
@@ -2711,7 +2711,7 @@ function tp({ model: e }) {
 					class: "what",
 					children: [X("span", {
 						class: "unseen",
-						children: G("talk.typing", { name: _f(r) })
+						children: W("talk.typing", { name: _f(r) })
 					}), n ? X("span", {
 						class: "preview",
 						dir: "auto",
@@ -2737,7 +2737,7 @@ function np({ label: e, by: t, model: n }) {
 		children: e
 	}) : X("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? G("talk.you") : _f(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? W("talk.you") : _f(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/timeline/Message.tsx
@@ -2753,8 +2753,8 @@ function rp({ event: e, model: t, original: n, shown: r = e.text }) {
 }
 var ip = ({ at: e }) => X("time", {
 	dateTime: e,
-	title: fi(e),
-	children: K(e)
+	title: pi(e),
+	children: G(e)
 });
 function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
@@ -2811,7 +2811,7 @@ function op({ seq: e, model: t }) {
 	let n = t.read.value >= e;
 	return X(x, { children: [X(n ? gs : ms, { size: "small" }), X("span", {
 		class: "mark",
-		children: G(n ? "talk.read" : "talk.sent")
+		children: W(n ? "talk.read" : "talk.sent")
 	})] });
 }
 function sp({ event: e, to: t, ...n }) {
@@ -2841,7 +2841,7 @@ function cp({ event: e, model: t }) {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			G("talk.shared", { name: t.isMine(e.by) ? G("talk.you") : _f(t.parties.value.get(e.by ?? 0)) }),
+			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : _f(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? X("a", {
 				href: n,
@@ -2864,7 +2864,7 @@ var lp = [
 	"image/webp"
 ];
 function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
-	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = V(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
+	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = B(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
 		m.value = !1, location.assign(`${e}?download=1`);
 	}, () => m.value = !0), g = lp.includes(l) && !!t.files && !m.value;
 	return X("div", {
@@ -2887,7 +2887,7 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 					}),
 					n ? X("p", {
 						class: "soft",
-						children: G("file.gone", { file: U(s) })
+						children: W("file.gone", { file: H(s) })
 					}) : g ? X(dp, {
 						seq: u,
 						name: s,
@@ -2907,19 +2907,19 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 							}),
 							X("span", {
 								class: "soft",
-								children: si(c)
+								children: ci(c)
 							}),
 							t.files && X(rc, {}),
 							t.files && X("span", {
 								class: "unseen",
-								children: G("file.save")
+								children: W("file.save")
 							})
 						]
 					}),
 					o,
 					m.value && !n && X("p", {
 						class: "trouble",
-						children: G("file.trouble")
+						children: W("file.trouble")
 					})
 				]
 			}),
@@ -2932,8 +2932,8 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 					}),
 					X("time", {
 						dateTime: f,
-						title: fi(f),
-						children: K(f)
+						title: pi(f),
+						children: G(f)
 					}),
 					!n && t.files?.through === "" && (p || a) && X(fp, {
 						seq: u,
@@ -2946,8 +2946,8 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 	});
 }
 function dp({ seq: e, name: t, model: n, onError: r }) {
-	let i = V(""), a = V(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	N(() => void o(!1), [e]);
+	let i = B(""), a = B(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	rt(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
@@ -2964,7 +2964,7 @@ function dp({ seq: e, name: t, model: n, onError: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": G("file.open", { file: U(t) }),
+		"aria-label": W("file.open", { file: H(t) }),
 		children: X("img", {
 			src: i.value || void 0,
 			alt: t,
@@ -2976,11 +2976,11 @@ function dp({ seq: e, name: t, model: n, onError: r }) {
 	});
 }
 function fp({ seq: e, name: t, model: n }) {
-	let r = V(!1), i = () => r.value = !1;
+	let r = B(!1), i = () => r.value = !1;
 	return X(x, { children: [X(Q, {
 		bare: !0,
 		small: !0,
-		iconLabel: G("file.options", { file: U(t) }),
+		iconLabel: W("file.options", { file: H(t) }),
 		icon: ps,
 		"aria-expanded": r.value,
 		onClick: () => r.value = !r.value
@@ -2988,18 +2988,18 @@ function fp({ seq: e, name: t, model: n }) {
 		small: !0,
 		class: "delete",
 		onClick: () => n.files?.remove(e).catch(i),
-		children: G("file.sure")
+		children: W("file.sure")
 	})] });
 }
 // src/conversation/timeline/Day.tsx
-var pp = z(Date.now());
+var pp = R(Date.now());
 setInterval(() => {
 	new Date().getDate() !== new Date(pp.value).getDate() && (pp.value = Date.now());
 }, 3e4);
 function mp({ at: e }) {
 	return X("p", {
 		class: "day",
-		children: mi(e, pp.value)
+		children: hi(e, pp.value)
 	});
 }
 // src/conversation/timeline/rows.ts
@@ -3008,7 +3008,7 @@ function gp(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
 		let e = _p(s, t, n, a);
-		e && (o && pi(o.at, s.at) === 0 || i.push({
+		e && (o && mi(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
@@ -3054,7 +3054,7 @@ function em(e, t) {
 // src/conversation/timeline/Timeline.tsx
 var tm = 120, nm = 80;
 function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
-	let f = P(null), p = P(!0), m = P(0), h = P(0), g = V(tm), _ = !!s, v = F(() => fn(() => (e.parties.value, gp(_ ? pd(t.value) : t.value, {
+	let f = N(null), p = N(!0), m = N(0), h = N(0), g = B(tm), _ = !!s, v = P(() => pn(() => (e.parties.value, gp(_ ? pd(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3064,18 +3064,18 @@ function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whi
 		r,
 		c,
 		_
-	]), y = F(() => fn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
+	]), y = P(() => pn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
 		let { current: e } = f;
 		e && p.current && !l && (e.scrollTop = e.scrollHeight);
 	}, C = () => {
 		let { current: e } = f;
 		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += tm);
 	};
-	return rt(() => {
+	return it(() => {
 		f.current && h.current && (f.current.scrollTop = f.current.scrollHeight - h.current), h.current = 0;
-	}, [g.value]), rt(() => {
+	}, [g.value]), it(() => {
 		y && (p.current = !0);
-	}, [y]), rt(S), rt(() => void (au.peek() ? Promise.resolve() : su ??= cu()), []), N(() => {
+	}, [y]), it(S), it(() => void (au.peek() ? Promise.resolve() : su ??= cu()), []), rt(() => {
 		let { current: e } = f;
 		if (!e) return;
 		let t = new ResizeObserver(S);
@@ -3095,7 +3095,7 @@ function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whi
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": G("talk.messages"),
+		"aria-label": W("talk.messages"),
 		children: X("div", {
 			class: a ? "flow authored" : "flow",
 			children: [
@@ -3103,13 +3103,13 @@ function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whi
 					type: "button",
 					class: "button bare earlier",
 					onClick: C,
-					children: G("talk.earlier")
+					children: W("talk.earlier")
 				}),
 				X("div", {
 					class: "log",
 					id: u,
 					role: "log",
-					"aria-label": G("talk.messages"),
+					"aria-label": W("talk.messages"),
 					"aria-relevant": "additions",
 					children: b.map((t) => X(n, {
 						row: t,
@@ -3130,7 +3130,7 @@ function im({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 		case "day": return X(mp, { at: e.at });
 		case "new": return X("p", {
 			class: "fresh",
-			children: G("talk.new")
+			children: W("talk.new")
 		});
 		case "line": return X("p", {
 			class: `event ${e.event.type}`,
@@ -3160,7 +3160,7 @@ function im({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/chat/site/host.ts
-var am = 512, om = z(!ls), sm = z({}), cm = z({}), lm = z("");
+var am = 512, om = R(!ls), sm = R({}), cm = R({}), lm = R("");
 function um(e, t = {}) {
 	ls && window.parent.postMessage({
 		holdfast: e,
@@ -3236,10 +3236,10 @@ var dm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t
 	"emails.ask": "Stop emails about new messages in this chat?",
 	"emails.done": "You will get no more emails about this chat.",
 	"emails.failed": "This link is no longer valid."
-}, $ = pr({
-	...ur,
+}, $ = mr({
+	...dr,
 	...fm
-}, ii), pm = (e) => !!e?.session, mm = (e) => pm(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
+}, ai), pm = (e) => !!e?.session, mm = (e) => pm(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
 function hm(e, t) {
 	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
 	if (o) return J("POST /v1/sessions/{session}/resume", {
@@ -3276,7 +3276,7 @@ function gm(e, t) {
 		403,
 		404,
 		410
-	].includes(t.status) ? $("refused.invitation") : li(t.details) : li({});
+	].includes(t.status) ? $("refused.invitation") : ui(t.details) : ui({});
 }
 var _m = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), eh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
 async function th(e, t) {
@@ -3289,12 +3289,20 @@ async function th(e, t) {
 		...i
 	};
 }
-var nh = {
+async function nh({ session: e, token: t }, n) {
+	return !!await J("POST /v1/sessions/{session}/messages", {
+		token: t,
+		path: { session: e },
+		header: { "Idempotency-Key": K() },
+		body: { text: n }
+	}).catch(() => null);
+}
+var rh = {
 	live: 3,
 	asynchronous: 29
 };
-async function rh(e, t, n) {
-	let r = nh[n ? "asynchronous" : "live"];
+async function ih(e, t, n) {
+	let r = rh[n ? "asynchronous" : "live"];
 	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
 	let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/token", {
 		token: a,
@@ -3303,7 +3311,7 @@ async function rh(e, t, n) {
 	}).catch(() => null);
 	o && t.get()?.session === i && t.keep(Object.assign(e, o));
 }
-var ih = class {
+var ah = class {
 	constructor(e, t) {
 		this.store = e, this.name = `visit.${t}`;
 	}
@@ -3312,7 +3320,7 @@ var ih = class {
 	}
 	begin(e) {
 		let t = {
-			key: ta(),
+			key: K(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3329,8 +3337,8 @@ var ih = class {
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, ah = () => H.value.startsWith("en") && cs[0] || H.value;
-function oh(e, t) {
+}, oh = () => V.value.startsWith("en") && cs[0] || V.value;
+function sh(e, t) {
 	let { token: n, name: r, email: i, phone: a } = sm.value, o = {
 		..._m({
 			name: r,
@@ -3339,7 +3347,7 @@ function oh(e, t) {
 		}),
 		...e.contact
 	}, s = {
-		"customer.language": ah(),
+		"customer.language": oh(),
 		..._m({ "customer.page": lm.value }),
 		...eh(cm.value),
 		...e.data
@@ -3359,13 +3367,13 @@ function oh(e, t) {
 	};
 }
 // src/chat/notify/push.ts
-var sh = `push.${Y.service}`, ch = z(null);
-async function lh(e) {
-	e?.vapid_key && "PushManager" in window && (ch.value = await W(() => import("./notify-subscription.js"), [], import.meta.url));
+var ch = `push.${Y.service}`, lh = R(null);
+async function uh(e) {
+	e?.vapid_key && "PushManager" in window && (lh.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
 }
-var uh = class {
+var dh = class {
 	constructor(e, t) {
-		this.choice = z(null), this.hasFailed = z(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(sh), B(() => {
+		this.choice = R(null), this.hasFailed = R(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(ch), z(() => {
 			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
 		});
 	}
@@ -3377,14 +3385,14 @@ var uh = class {
 	async toggle() {
 		let [e, t, { key: n }] = [
 			this.choice.value,
-			ch.value,
+			lh.value,
 			this
 		];
 		if (this.hasFailed.value = !1, e) return this.choose(null), this.send(e, !1);
 		try {
 			let e = await (ls ? t?.subscribeInWindow() : t?.subscribe(n));
 			e && this.choose({
-				device: ta(),
+				device: K(),
 				key: n,
 				subscription: e
 			}), this.visit && this.follow(this.visit);
@@ -3393,7 +3401,7 @@ var uh = class {
 		}
 	}
 	choose(e) {
-		this.choice.value = e, e ? this.store.set(sh, e) : this.store.remove(sh);
+		this.choice.value = e, e ? this.store.set(ch, e) : this.store.remove(ch);
 	}
 	send({ device: e, subscription: t }, n) {
 		if (!this.visit) return;
@@ -3414,21 +3422,21 @@ var uh = class {
 			e === 422 && (this.choose(null), this.hasFailed.value = !0);
 		});
 	}
-}, dh = new fo("localStorage", "holdfast."), fh = z(dh.get("sound") ?? !0);
-B(() => dh.set("sound", fh.value));
-var ph = null;
-function mh() {
-	if (fh.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		ph ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) hh(ph, ph.currentTime + e, t);
+}, fh = new fo("localStorage", "holdfast."), ph = R(fh.get("sound") ?? !0);
+z(() => fh.set("sound", ph.value));
+var mh = null;
+function hh() {
+	if (ph.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		mh ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) gh(mh, mh.currentTime + e, t);
 	} catch {}
 }
-function hh(e, t, n) {
+function gh(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/partner.ts
-function gh(e) {
+function _h(e) {
 	let t = new Map();
 	for (let n of e.events.value) n.type === "joined" && ["agent", "supervisor"].includes(n.party.role) && t.set(n.party.party, !1), (n.type === "away" || n.type === "back") && t.has(n.party) && t.set(n.party, n.type === "away"), n.type === "left" && n.reason !== "closed" && t.delete(n.party);
 	let n = [...t].at(-1);
@@ -3438,8 +3446,8 @@ function gh(e) {
 	} : null;
 }
 // src/chat/reply.ts
-var _h = 6e4;
-function eg(e, t, n) {
+var eg = 6e4;
+function tg(e, t, n) {
 	let r = !1, i = async () => {
 		if (document.hidden) return;
 		let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/follow-up", {
@@ -3452,13 +3460,13 @@ function eg(e, t, n) {
 			...o
 		};
 		t.keep(s), n(s);
-	}, a = setInterval(() => om.peek() && void i(), _h);
+	}, a = setInterval(() => om.peek() && void i(), eg);
 	return document.addEventListener("visibilitychange", i), i(), () => {
 		r = !0, clearInterval(a), document.removeEventListener("visibilitychange", i);
 	};
 }
 // src/chat/site/currentPage.ts
-var tg = 5e3, ng = 100, rg = class {
+var ng = 5e3, rg = 100, ig = class {
 	constructor(e) {
 		this.key = `page.${Y.service}`, this.store = e;
 	}
@@ -3478,8 +3486,8 @@ var tg = 5e3, ng = 100, rg = class {
 			count: 0,
 			at: 0
 		};
-		if (a.page === t || a.count >= ng) return;
-		let o = Math.min(a.at + tg - Date.now(), tg);
+		if (a.page === t || a.count >= rg) return;
+		let o = Math.min(a.at + ng - Date.now(), ng);
 		this.timer = setTimeout(() => {
 			let e = {
 				...a,
@@ -3488,7 +3496,7 @@ var tg = 5e3, ng = 100, rg = class {
 			};
 			this.store.set(this.key, e);
 			let i = {
-				id: ta(),
+				id: K(),
 				set: { "customer.page": t }
 			};
 			J("POST /v1/sessions/{session}/data", {
@@ -3504,24 +3512,24 @@ var tg = 5e3, ng = 100, rg = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, ig = 3e3, ag = 6e4, og = 50, sg = ({ reply: e, async: t }) => !!(e?.deferred || e?.parked || t && e?.opens_at);
-function cg(e, t) {
-	if (!e) return t ? $("reply.within", { time: gi(t) }) : $("reply.soon");
-	let n = pi(Date.now(), e);
+}, ag = 3e3, og = 6e4, sg = 50, cg = ({ reply: e, async: t }) => !!(e?.deferred || e?.parked || t && e?.opens_at);
+function lg(e, t) {
+	if (!e) return t ? $("reply.within", { time: _i(t) }) : $("reply.soon");
+	let n = mi(Date.now(), e);
 	return $(n < 1 ? "reply.today" : n === 1 ? "reply.tomorrow" : "reply.day", {
-		day: mi(e),
-		time: K(e)
+		day: hi(e),
+		time: G(e)
 	});
 }
-var lg = class {
+var ug = class {
 	constructor() {
-		this.isQueued = z(!1), this.status = z(null), this.turn = 0;
+		this.isQueued = R(!1), this.status = R(null), this.turn = 0;
 	}
 	follow(e, t) {
 		if (e.type === "joined" && e.party.role === "agent") return this.over();
 		e.type === "queued" && (this.isQueued.value = !0);
 		let n = e.type === "data" ? Object.keys(e.set ?? {}) : [], r = e.type === "message" && this.status.value?.reply?.needs_message;
-		(n.includes("system.deferred") || n.includes("customer.email") || r || e.type === "queued" || e.type === "left") && this.schedule(t, og);
+		(n.includes("system.deferred") || n.includes("customer.email") || r || e.type === "queued" || e.type === "left") && this.schedule(t, sg);
 	}
 	over() {
 		this.cancel(), this.isQueued.value = !1, this.status.value = null;
@@ -3540,12 +3548,12 @@ var lg = class {
 		if (t !== this.turn) return;
 		if (i && i.state !== "online") return this.over();
 		i && (this.status.value = i);
-		let a = i && sg(i);
-		(!i || a || this.isQueued.value) && this.schedule(e, (a ? ag : ig) + Math.random() * 1e3);
+		let a = i && cg(i);
+		(!i || a || this.isQueued.value) && this.schedule(e, (a ? og : ag) + Math.random() * 1e3);
 	}
-}, ug = class {
+}, dg = class {
 	constructor() {
-		this.left = z(null);
+		this.left = R(null);
 	}
 	count(e) {
 		this.over();
@@ -3557,36 +3565,36 @@ var lg = class {
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, dg = [
+}, fg = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
 ];
-function fg(e, t) {
-	return e.type === "message" ? dg.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? gd(e) : e.type === "closed";
+function pg(e, t) {
+	return e.type === "message" ? fg.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? gd(e) : e.type === "closed";
 }
 // src/chat/chat.ts
-var pg = new fo("localStorage", "holdfast."), mg = new Map([["survey.stars", "stars"], ["survey.comment", "comment"]]), hg = class {
+var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "stars"], ["survey.comment", "comment"]]), gg = class {
 	constructor(e) {
-		this.view = z("form"), this.model = z(null), this.line = z(""), this.ended = z(""), this.step = z(""), this.survey = fn(() => this.ended.value ? mg.get(this.step.value) : void 0), this.asks = fn(() => this.step.value !== "" && !this.survey.value), this.trouble = z(""), this.unread = z(0), this.peek = z(null), this.place = new lg(), this.idle = new ug(), this.question = nl(pg, `question.${Y.service}`), this.text = nl(pg, `draft.${Y.service}`), this.partner = fn(() => this.model.value ? gh(this.model.value) : null), this.canReopen = fn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new rg(pg), this.isReopening = !1, this.connection = null, this.service = e, this.push = new uh(pg, e);
-		let t = new ih(pg, Y.service), n = t.get(), r = mm(n) && n.session === Y.resume?.session ? null : Y.resume, i = Y.invited ?? r;
-		this.isInvited = !!i, this.visits = i ? new ih(pg, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !mm(this.visit) && (this.visit = this.visits.begin({
+		this.view = R("form"), this.model = R(null), this.line = R(""), this.ended = R(""), this.step = R(""), this.survey = pn(() => this.ended.value ? hg.get(this.step.value) : void 0), this.asks = pn(() => this.step.value !== "" && !this.survey.value), this.trouble = R(""), this.unread = R(0), this.peek = R(null), this.place = new ug(), this.idle = new dg(), this.question = nl(mg, `question.${Y.service}`), this.text = nl(mg, `draft.${Y.service}`), this.partner = pn(() => this.model.value ? _h(this.model.value) : null), this.canReopen = pn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new ig(mg), this.isReopening = !1, this.surveyed = "", this.connection = null, this.service = e, this.push = new dh(mg, e);
+		let t = new ah(mg, Y.service), n = t.get(), r = mm(n) && n.session === Y.resume?.session ? null : Y.resume, i = Y.invited ?? r;
+		this.isInvited = !!i, this.visits = i ? new ah(mg, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !mm(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
 			invited: r.session
-		})), this.visits.watch((e) => this.elsewhere(e)), pm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), B(() => {
+		})), this.visits.watch((e) => this.elsewhere(e)), pm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), z(() => this.looked()), z(() => {
 			let [e, t] = [lm.value, this.line.value === "connected"];
 			e && t && pm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
-		}), B(() => {
+		}), z(() => {
 			let t = !!(e.value?.async || e.value?.leave_message);
-			this.model.value && pm(this.visit) && rh(this.visit, this.visits, t);
-		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked()), B(() => {
+			this.model.value && pm(this.visit) && ih(this.visit, this.visits, t);
+		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked()), z(() => {
 			let e = this.ended.value === "over" ? this.visit : null;
-			return pm(e) ? eg(e, this.visits, (e) => this.open(e)) : void 0;
+			return pm(e) ? tg(e, this.visits, (e) => this.open(e)) : void 0;
 		});
 	}
 	begin(e) {
-		this.create(this.visits.begin(oh(e, this.isInvited)));
+		this.create(this.visits.begin(sh(e, this.isInvited)));
 	}
 	get email() {
 		return this.visit?.email ?? "";
@@ -3613,15 +3621,15 @@ var pg = new fo("localStorage", "holdfast."), mg = new Map([["survey.stars", "st
 		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), pm(this.visit) && this.open(this.visit);
 	}
 	leaveLink() {
-		this.isInvited = !1, this.visits = new ih(pg, Y.service);
+		this.isInvited = !1, this.visits = new ah(mg, Y.service);
 	}
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = await th(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = this.surveyed === e.session && await nh(e, t), r = n ? e : await th(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
-			if (!n) return this.again();
-			this.visits.keep(n), this.open(n), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), this.say(t));
+			if (!r) return this.again();
+			n || (this.visits.keep(r), this.open(r)), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), n || this.say(t));
 		}
 	}
 	async create(e) {
@@ -3643,7 +3651,7 @@ var pg = new fo("localStorage", "holdfast."), mg = new Map([["survey.stars", "st
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), ht(() => {
+		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), gt(() => {
 			this.question.value ||= e.text ?? "", this.trouble.value = gm(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
@@ -3651,7 +3659,7 @@ var pg = new fo("localStorage", "holdfast."), mg = new Map([["survey.stars", "st
 		this.leave(), this.visit = e;
 		let { session: t, party: n } = e, r = new pf({
 			session: t,
-			store: pg,
+			store: mg,
 			isMe: (e) => e.party === n,
 			transmit: (e) => this.connection?.transmit(e),
 			reconnect: () => this.connection?.reconnect(),
@@ -3659,7 +3667,7 @@ var pg = new fo("localStorage", "holdfast."), mg = new Map([["survey.stars", "st
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), this.push.follow(e), ht(() => {
+		this.connect(e, r), this.push.follow(e), gt(() => {
 			this.model.value = r, this.ended.value = "", this.view.value = "talk";
 		});
 	}
@@ -3679,18 +3687,18 @@ var pg = new fo("localStorage", "holdfast."), mg = new Map([["survey.stars", "st
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && fg(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && pg(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), e.type === "flow" && e.step === "survey.comment" && !this.step.value && (this.surveyed = t.session), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
 		let r = fd(e);
-		r === null || e.by === t.party || ia.now() - Date.parse(e.at) > 6e4 || (gg() || (this.unread.value += 1, om.value || (this.peek.value = {
+		r === null || e.by === t.party || ia.now() - Date.parse(e.at) > 6e4 || (_g() || (this.unread.value += 1, om.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), mh()), queueMicrotask(() => this.looked()));
+		}), hh()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, ht(() => {
+		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, gt(() => {
 			this.model.value = null, this.step.value = "", this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
@@ -3698,47 +3706,47 @@ var pg = new fo("localStorage", "holdfast."), mg = new Map([["survey.stars", "st
 		pm(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		om.value && gg() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		om.value && _g() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
-}, gg = () => om.peek() && document.visibilityState === "visible" && (document.hasFocus() || !om.peek());
+}, _g = () => om.peek() && document.visibilityState === "visible" && (document.hasFocus() || !om.peek());
 // src/i18n/names.ts
-function _g(e, t = e) {
+function e_(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var e_ = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function t_(e) {
+var t_ = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function n_(e) {
 	let t = (t) => e.isMine(t) ? $("talk.you") : e.party(t)?.nick || $("talk.someone");
 	return pd(e.events.value).flatMap((n) => {
-		if (n.type === "message") return [`${K(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${K(n.at)} ${t(n.by)}: ${n.url}`];
+		if (n.type === "message") return [`${G(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${G(n.at)} ${t(n.by)}: ${n.url}`];
 		let r = ep(n, e);
-		return r ? [`${K(n.at)} ${e_(r)}`] : [];
+		return r ? [`${G(n.at)} ${t_(r)}`] : [];
 	});
 }
-function n_(e, t) {
+function r_(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		fi(n),
+		pi(n),
 		"",
-		...t_(e),
+		...n_(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${$("copy.title", { day: e_(mi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${$("copy.title", { day: t_(hi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/focus.ts
-var r_ = () => document.querySelector("#chat .roll")?.focus({ preventScroll: !0 });
+var i_ = () => document.querySelector("#chat .roll")?.focus({ preventScroll: !0 });
 // src/chat/Survey.tsx
-function i_({ model: e }) {
+function a_({ model: e }) {
 	let t = e.events.value.findLast((e) => e.type === "message" && e.content?.type === "quick_replies"), n = e.outbox.value.some(({ frame: e, state: t }) => e.answer && t !== "refused");
 	if (!t?.content || n || e.answers.value.has(t.seq)) return null;
 	let { items: r } = t.content, i = (n, r) => {
 		e.send(r, { answer: {
 			to: t.seq,
 			picked: [n]
-		} }), r_();
+		} }), i_();
 	};
 	return X("div", {
 		class: "stars",
@@ -3755,9 +3763,9 @@ function i_({ model: e }) {
 		}, e))
 	});
 }
-function a_({ chat: e, model: t }) {
+function o_({ chat: e, model: t }) {
 	let n = () => {
-		e.step.value = "", r_();
+		e.step.value = "", i_();
 	};
 	return X("form", {
 		class: "comment",
@@ -3788,22 +3796,22 @@ function a_({ chat: e, model: t }) {
 	});
 }
 // src/chat/service.ts
-var o_ = (e) => e?.open === !1 && !!(e.leave_message || e.async), s_ = new fo("localStorage", "holdfast."), c_ = [
+var s_ = (e) => e?.open === !1 && !!(e.leave_message || e.async), c_ = new fo("localStorage", "holdfast."), l_ = [
 	"name",
 	"email",
 	"phone"
-], l_ = {
+], u_ = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, u_ = {
+}, d_ = {
 	name: "name",
 	email: "email",
 	phone: "tel"
 };
-function d_(e) {
+function f_(e) {
 	let t = e?.fields ?? [], n = (e) => t.some(({ name: t }) => t === e.name) ? [] : [{
 		...e,
 		choices: []
@@ -3820,21 +3828,21 @@ function d_(e) {
 	});
 	return [
 		...r,
-		...o_(e) && e?.reply_by_email ? i : [],
+		...s_(e) && e?.reply_by_email ? i : [],
 		...t
 	];
 }
-var f_ = (e) => /^\S+@\S+\.\S+$/.test(e);
-function p_(e, t) {
+var p_ = (e) => /^\S+@\S+\.\S+$/.test(e);
+function m_(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = $("form.missing") : i === "email" && e && !f_(e) && (n[r] = $("form.email"));
+		a && !e ? n[r] = $("form.missing") : i === "email" && e && !p_(e) && (n[r] = $("form.email"));
 	}
 	return n;
 }
-function m_({ chat: e, service: t, hidden: n }) {
-	let r = V({}), i = d_(t), a = e.view.value === "starting";
+function h_({ chat: e, service: t, hidden: n }) {
+	let r = B({}), i = f_(t), a = e.view.value === "starting";
 	return X("form", {
 		id: "welcome",
 		class: "form",
@@ -3842,15 +3850,15 @@ function m_({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = p_(i, c);
+			e.question.value = l, r.value = m_(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => c_.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !c_.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => l_.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !l_.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
@@ -3865,7 +3873,7 @@ function m_({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => X(h_, {
+			i.map((e) => X(g_, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3879,20 +3887,20 @@ function m_({ chat: e, service: t, hidden: n }) {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: $(a ? "line.connecting" : o_(t) ? "form.send" : "form.start")
+				children: $(a ? "line.connecting" : s_(t) ? "form.send" : "form.start")
 			})
 		]
 	});
 }
-function h_({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = nl(s_, `field.${n}`), c = sm.value[n];
+function g_({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = nl(c_, `field.${n}`), c = sm.value[n];
 	return X(dc, {
 		label: r,
 		hint: a ? "" : $("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: l_[i],
-		autocomplete: u_[n] ?? "off",
+		type: u_[i],
+		autocomplete: d_[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3911,26 +3919,26 @@ function h_({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Waiting.tsx
-function g_({ chat: e }) {
-	let t = e.model.value, n = e.partner.value || e.ended.value ? null : e.place.status.value, r = !!n && sg(n), i = !e.partner.value && e.place.isQueued.value;
+function __({ chat: e }) {
+	let t = e.model.value, n = e.partner.value || e.ended.value ? null : e.place.status.value, r = !!n && cg(n), i = !e.partner.value && e.place.isQueued.value;
 	return X("div", {
 		id: "queue",
 		class: "place",
 		hidden: !r && !i,
 		children: [X("div", {
 			role: "status",
-			children: r ? X(e1, {
+			children: r ? X(t1, {
 				status: n,
-				email: t1(e)
-			}) : i && X(__, { status: n })
-		}), r && t && X(n1, {
+				email: n1(e)
+			}) : i && X(e1, { status: n })
+		}), r && t && X(r1, {
 			status: n,
 			model: t,
-			known: t1(e)
+			known: n1(e)
 		}, t.session)]
 	});
 }
-function __({ status: e }) {
+function e1({ status: e }) {
 	let { position: t, wait_s: n } = e?.queue ?? {};
 	if (!t) return X("b", { children: $("wait.moment") });
 	let r = e?.reply?.leave_after_s, i = !r && (e?.reply || e?.async);
@@ -3939,26 +3947,26 @@ function __({ status: e }) {
 		n !== void 0 && X("p", { children: $("wait.estimate", { count: Math.max(1, Math.round(n / 60)) }) }),
 		X("p", {
 			class: "soft",
-			children: [r && `${$("wait.limit", { time: gi(r) })} `, $(i ? "wait.more" : "wait.details")]
+			children: [r && `${$("wait.limit", { time: _i(r) })} `, $(i ? "wait.more" : "wait.details")]
 		})
 	] });
 }
-function e1({ status: { reply: e = {}, queue: t }, email: n }) {
-	let r = cg(e.opens_at, e.within_s);
+function t1({ status: { reply: e = {}, queue: t }, email: n }) {
+	let r = lg(e.opens_at, e.within_s);
 	return e.needs_message ? X(x, { children: [X("b", { children: $("form.leave") }), X("p", { children: r })] }) : X(x, { children: [
 		X("b", { children: r }),
 		e.deferred === "slow" && !e.opens_at && t.position && X("p", { children: $("wait.place", { count: t.position }) }),
 		X("p", {
 			class: "soft",
-			children: e.by_email && n ? $("reply.email", { email: U(n) }) : $("reply.here")
+			children: e.by_email && n ? $("reply.email", { email: H(n) }) : $("reply.here")
 		})
 	] });
 }
-function t1({ model: e, email: t }) {
+function n1({ model: e, email: t }) {
 	return (e.value?.events.value.map((e) => e.type === "created" ? e.data?.["customer.email"] : e.type === "data" ? e.set?.["customer.email"] : void 0))?.findLast(Boolean) ?? t;
 }
-function n1({ status: { reply: e = {} }, model: t, known: n }) {
-	let r = V(!1), i = V("");
+function r1({ status: { reply: e = {} }, model: t, known: n }) {
+	let r = B(!1), i = B("");
 	return !e.asks_email && !r.value ? e.by_email && n && !e.needs_message ? X(Q, {
 		bare: !0,
 		class: "change",
@@ -3968,11 +3976,11 @@ function n1({ status: { reply: e = {} }, model: t, known: n }) {
 		class: "address",
 		onSubmit: (a) => {
 			a.preventDefault();
-			let o = String(new FormData(a.currentTarget).get("email")).trim(), s = f_(o) && !(e.asks_email && o === n);
+			let o = String(new FormData(a.currentTarget).get("email")).trim(), s = p_(o) && !(e.asks_email && o === n);
 			i.value = s ? "" : $("form.email"), s && (t.thread.post({
 				op: "data",
 				set: { "customer.email": o }
-			}), r.value = !1, r_());
+			}), r.value = !1, i_());
 		},
 		noValidate: !0,
 		children: [X(dc, {
@@ -3991,7 +3999,7 @@ function n1({ status: { reply: e = {} }, model: t, known: n }) {
 	});
 }
 // src/chat/Conversation.tsx
-function r1({ chat: e, title: t }) {
+function i1({ chat: e, title: t }) {
 	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.survey.value, o = !i || e.canReopen.value && a !== "comment";
 	return X("section", {
 		id: "chat",
@@ -4003,12 +4011,12 @@ function r1({ chat: e, title: t }) {
 				id: "log",
 				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					a === "stars" && X(i_, { model: n }),
+					a === "stars" && X(a_, { model: n }),
 					X(tp, { model: n }),
 					X(mf, {
 						model: n,
 						id: "pending",
-						onEdit: (t) => e.text.value = a1(e.text.value, t)
+						onEdit: (t) => e.text.value = o1(e.text.value, t)
 					}),
 					X(rf, { model: n }),
 					e.ended.value === "token" && X("p", {
@@ -4017,9 +4025,9 @@ function r1({ chat: e, title: t }) {
 					})
 				]
 			}, n.session),
-			X(g_, { chat: e }),
-			X(i1, { chat: e }),
-			n && a === "comment" && X(a_, {
+			X(__, { chat: e }),
+			X(a1, { chat: e }),
+			n && a === "comment" && X(o_, {
 				chat: e,
 				model: n
 			}),
@@ -4043,14 +4051,14 @@ function r1({ chat: e, title: t }) {
 					children: $("menu.new")
 				}), X(Q, {
 					icon: rc,
-					onClick: () => n && n_(n, t),
+					onClick: () => n && r_(n, t),
 					children: $("menu.save")
 				})]
 			})
 		]
 	});
 }
-function i1({ chat: e }) {
+function a1({ chat: e }) {
 	let t = e.idle.left.value;
 	return X(x, { children: [
 		X("p", {
@@ -4074,10 +4082,10 @@ function i1({ chat: e }) {
 		})
 	] });
 }
-var a1 = (e, t) => e.trim() ? `${t}
+var o1 = (e, t) => e.trim() ? `${t}
 ${e}` : t;
 // src/chat/Header.tsx
-function o1({ chat: e, title: t }) {
+function s1({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
 	return X("header", { children: [
 		n && X(fc, {
@@ -4099,7 +4107,7 @@ function o1({ chat: e, title: t }) {
 				children: r === "connected" && n && !n.isAway ? `${t}, ${$("line.here")}` : r && r !== "reconnecting" ? $(`line.${r}`) : ""
 			})]
 		}),
-		e.model.value && X(s1, {
+		e.model.value && X(c1, {
 			chat: e,
 			title: t
 		}),
@@ -4111,9 +4119,9 @@ function o1({ chat: e, title: t }) {
 		})
 	] });
 }
-function s1({ chat: e, title: t }) {
-	let n = V(!1), r = P(null), i = e.model.value, a = !!e.push.choice.value;
-	N(() => {
+function c1({ chat: e, title: t }) {
+	let n = B(!1), r = N(null), i = e.model.value, a = !!e.push.choice.value;
+	rt(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
 		};
@@ -4145,19 +4153,19 @@ function s1({ chat: e, title: t }) {
 				X(Q, {
 					bare: !0,
 					icon: rc,
-					onClick: o(() => i && n_(i, t)),
+					onClick: o(() => i && r_(i, t)),
 					children: $("menu.save")
 				}),
 				X(Q, {
 					bare: !0,
 					icon: uc,
-					"aria-pressed": fh.value,
+					"aria-pressed": ph.value,
 					onClick: () => {
-						fh.value = !fh.value;
+						ph.value = !ph.value;
 					},
-					children: [$("menu.sound"), fh.value ? X(ms, {}) : null]
+					children: [$("menu.sound"), ph.value ? X(ms, {}) : null]
 				}),
-				ch.value && !e.ended.value && X(Q, {
+				lh.value && !e.ended.value && X(Q, {
 					bare: !0,
 					id: "notify",
 					icon: ac,
@@ -4181,7 +4189,7 @@ function s1({ chat: e, title: t }) {
 		})]
 	});
 }
-function c1({ name: e, text: t, onClose: n }) {
+function l1({ name: e, text: t, onClose: n }) {
 	return X("div", {
 		class: "peek",
 		children: [
@@ -4211,17 +4219,17 @@ function c1({ name: e, text: t, onClose: n }) {
 		]
 	});
 }
-function l1({ service: e }) {
+function u1({ service: e }) {
 	var t;
-	let n = e?.open === !1, r = o_(e);
+	let n = e?.open === !1, r = s_(e);
 	return X("div", {
 		class: "hello",
 		children: [
-			X("h2", { children: r ? $("form.leave") : n ? (t = e.opens_at) ? pi(Date.now(), t) === 0 ? $("form.opensToday", { time: K(t) }) : $("form.opens", {
-				day: mi(t),
-				time: K(t)
+			X("h2", { children: r ? $("form.leave") : n ? (t = e.opens_at) ? mi(Date.now(), t) === 0 ? $("form.opensToday", { time: G(t) }) : $("form.opens", {
+				day: hi(t),
+				time: G(t)
 			}) : $("form.closed") : $("form.hello") }),
-			r && X("p", { children: cg(e?.opens_at) }),
+			r && X("p", { children: lg(e?.opens_at) }),
 			e?.greeting && !n && X("p", {
 				dir: "auto",
 				children: e.greeting
@@ -4237,23 +4245,23 @@ function l1({ service: e }) {
 	});
 }
 // src/chat/main.tsx
-var u1 = document.documentElement;
-u1.classList.toggle("framed", ls), ["light", "dark"].includes(Y.theme) && u1.classList.add(Y.theme);
-function d1() {
-	let e = Y.theme ? Y.theme === "dark" : f1.matches;
-	for (let [t, n] of Object.entries(ns(Y.accent, e) ?? {})) u1.style.setProperty(t, n);
+var d1 = document.documentElement;
+d1.classList.toggle("framed", ls), ["light", "dark"].includes(Y.theme) && d1.classList.add(Y.theme);
+function f1() {
+	let e = Y.theme ? Y.theme === "dark" : p1.matches;
+	for (let [t, n] of Object.entries(ns(Y.accent, e) ?? {})) d1.style.setProperty(t, n);
 }
-var f1 = matchMedia("(prefers-color-scheme: dark)");
-f1.addEventListener("change", d1), d1();
-var p1 = document.getElementById("page"), m1 = z(null), h1 = Y.notify || Y.unsubscribe ? null : new hg(m1), g1 = async function(e, t) {
-	let n = hr(e, t);
+var p1 = matchMedia("(prefers-color-scheme: dark)");
+p1.addEventListener("change", f1), f1();
+var m1 = document.getElementById("page"), h1 = R(null), g1 = Y.notify || Y.unsubscribe ? null : new gg(h1), _1 = async function(e, t) {
+	let n = gr(e, t);
 	try {
-		await Promise.all(fr.map((e) => e(n)));
+		await Promise.all(pr.map((e) => e(n)));
 	} catch {
-		await Promise.all(fr.map((e) => e("en")));
+		await Promise.all(pr.map((e) => e("en")));
 	}
-	H.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = H.value, document.documentElement.dir = dr.includes(n) ? "rtl" : "ltr";
-}(cs, ai), _1 = async function(e) {
+	V.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = V.value, document.documentElement.dir = fr.includes(n) ? "rtl" : "ltr";
+}(cs, oi), e0 = async function(e) {
 	let t = { language: Y.language || navigator.language };
 	try {
 		return await ca(() => J("GET /v1/services/{service}", {
@@ -4265,20 +4273,20 @@ var p1 = document.getElementById("page"), m1 = z(null), h1 = Y.notify || Y.unsub
 		throw e;
 	}
 }(Y.service).then((e) => {
-	m1.value = e, e?.track_page && um("track"), lh(e);
+	h1.value = e, e?.track_page && um("track"), uh(e);
 });
-u1.classList.add("early"), Promise.race([Promise.all([g1, _1]), ra(500)]).then(() => u1.classList.remove("early")), p1 && function(t, n) {
+d1.classList.add("early"), Promise.race([Promise.all([_1, e0]), ra(500)]).then(() => d1.classList.remove("early")), m1 && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
-}(h1 ? X(
+}(g1 ? X(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = Y.title || _g(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = Y.title || e_(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
 		let a = om.value ? null : e.peek.value;
-		return N(() => um("unread", { count: i }), [i]), N(() => {
+		return rt(() => um("unread", { count: i }), [i]), rt(() => {
 			document.documentElement.classList.toggle("peeks", !!a), um("peek", { on: !!a });
-		}, [!!a]), a ? X(c1, {
+		}, [!!a]), a ? X(l1, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : X("main", {
@@ -4287,17 +4295,17 @@ u1.classList.add("early"), Promise.race([Promise.all([g1, _1]), ra(500)]).then((
 				e.key === "Escape" && um("close");
 			},
 			children: [
-				X(o1, {
+				X(s1, {
 					chat: e,
 					title: n
 				}),
-				r && X(l1, { service: t }),
-				X(m_, {
+				r && X(u1, { service: t }),
+				X(h_, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				X(r1, {
+				X(i1, {
 					chat: e,
 					title: n
 				})
@@ -4305,14 +4313,14 @@ u1.classList.add("early"), Promise.race([Promise.all([g1, _1]), ra(500)]).then((
 		});
 	},
 	{
-		chat: h1,
-		service: m1
+		chat: g1,
+		service: h1
 	}
 ) : X(
 	// src/chat/notify/Prompt.tsx
 	function({ service: { value: e } }) {
-		let t = V("ask"), { unsubscribe: n } = Y, r = n ? "emails" : "notify", i = Y.title || _g(Y.service, e?.title), a = async () => {
-			if (!n) return ch.value?.subscribeForOpener(e?.vapid_key ?? "");
+		let t = B("ask"), { unsubscribe: n } = Y, r = n ? "emails" : "notify", i = Y.title || e_(Y.service, e?.title), a = async () => {
+			if (!n) return lh.value?.subscribeForOpener(e?.vapid_key ?? "");
 			let { session: t, token: r } = n;
 			await ca(() => J("POST /v1/sessions/{session}/unsubscribe", {
 				path: { session: t },
@@ -4333,16 +4341,16 @@ u1.classList.add("early"), Promise.race([Promise.all([g1, _1]), ra(500)]).then((
 				X(Q, {
 					primary: !0,
 					hidden: t.value === "done",
-					disabled: !n && !ch.value,
+					disabled: !n && !lh.value,
 					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
 					children: $(`${r}.button`)
 				})
 			]
 		});
 	},
-	{ service: m1 }
-), p1), um("ready"), window.addEventListener("hashchange", () => location.reload());
-var e0 = () => {
+	{ service: h1 }
+), m1), um("ready"), window.addEventListener("hashchange", () => location.reload());
+var t0 = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", e0), e0(), B(() => um("talking", { on: !!h1?.model.value && !h1.ended.value }));
+window.addEventListener("focus", t0), t0(), z(() => um("talking", { on: !!g1?.model.value && !g1.ended.value }));

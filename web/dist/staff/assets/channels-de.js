@@ -64,6 +64,8 @@ var e = {
 	"event.optedIn": "Der Kunde nimmt wieder Nachrichten an",
 	"event.entry": "Der Kunde kam über: {entry}",
 	"event.emailed": "Ungelesene Nachrichten wurden dem Kunden per E-Mail gesendet",
+	"event.emailDelayed": "Die E-Mail an den Kunden verzögert sich; der Versand wird wiederholt",
+	"event.emailBounced": "Der Mailserver hat die E-Mail-Adresse des Kunden abgelehnt",
 	"event.emailFailed": "Ungelesene Nachrichten konnten nicht per E-Mail gesendet werden",
 	"window.days": "Noch {count} Tage zum Antworten",
 	"window.hours": "Noch {count} Std. zum Antworten",

@@ -150,6 +150,8 @@ var ni = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	"event.optedIn": "The customer accepts messages again",
 	"event.entry": "The customer came from: {entry}",
 	"event.emailed": "Unread messages were emailed to the customer",
+	"event.emailDelayed": "The email to the customer is delayed and will be retried",
+	"event.emailBounced": "The mail server rejected the customer's email address",
 	"event.emailFailed": "Unread messages could not be emailed to the customer",
 	"window.days": "{count} days left to reply",
 	"window.hours": "{count} h left to reply",
@@ -881,7 +883,7 @@ function tc(e, t) {
 		case "opt_out_changed": return L(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? L("event.emailed") : e.outcome === "failed" ? L("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? L("event.emailed") : e.outcome === "retrying" ? L("event.emailDelayed") : e.reason === "unreachable" ? L("event.emailBounced") : e.outcome === "failed" ? L("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
