@@ -87,7 +87,19 @@ pub fn is_goodbye_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -
     consists_of(&GOODBYES, text, names)
 }
 
-fn consists_of<'a>(phrases: &[(String, bool)], text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
+/// The phrases of a list for [`consists_of`], each of which is enough by itself.
+pub(super) fn vocabulary(list: &str) -> Vec<(String, bool)> {
+    let keys = list.split(',').map(search_key).filter(|key| !key.is_empty());
+    let mut phrases: Vec<_> = keys.map(|key| (key, true)).collect();
+    phrases.sort_by_key(|(key, _)| std::cmp::Reverse(key.len()));
+    phrases
+}
+
+pub(super) fn consists_of<'a>(
+    phrases: &[(String, bool)],
+    text: &str,
+    names: impl IntoIterator<Item = &'a str>,
+) -> bool {
     if text.len() > BYTES_MAX || has_question_mark(text) {
         return false;
     }

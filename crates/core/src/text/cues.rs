@@ -1,4 +1,4 @@
-//! Recognizes requests, promises and a customer's own address by typical phrases in the widget's languages.
+//! Recognizes requests and promises by typical phrases in the widget's languages.
 
 use std::sync::LazyLock;
 
@@ -27,22 +27,16 @@ const PROMISES: &str = "one moment,a moment,moment please,one minute,just a minu
     ogenblik,ik kijk,chwileczkę,proszę czekać,sprawdzę,sprawdzam,bir dakika,bir saniye,kontrol ediyorum,لحظة,\
     سأتحقق,稍等,稍候,お待ちください,確認します,確認いたします";
 
-const OWN_ADDRESSES: &str = "my email,my e-mail,my mail,my address,email me,mail me,reach me,contact me,\
-    write to me,reply to,meine e-mail,meine email,meine mail,meine adresse,erreichen mich,mon adresse,mon e-mail,\
-    mon email,mon mail,mon courriel,mi correo,mi email,mia email,mia mail,mio indirizzo,meu e-mail,meu email,\
-    mijn e-mail,mijn email,mijn e-mailadres,mijn emailadres,mój e-mail,mój adres,adresim,بريدي,我的邮箱";
-
-static OWN_ADDRESS_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(OWN_ADDRESSES));
 static REQUEST_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REQUESTS));
 static PROMISE_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(PROMISES));
 
 /// Spaces around a key make it match whole words only.
-fn keys(list: &str) -> Vec<String> {
+pub(super) fn keys(list: &str) -> Vec<String> {
     let keys = list.split(',').map(search_key).filter(|key| !key.is_empty());
     keys.map(|key| if key.starts_with(is_unspaced) { key } else { format!(" {key} ") }).collect()
 }
 
-fn contains_any(text: &str, keys: &[String]) -> bool {
+pub(super) fn contains_any(text: &str, keys: &[String]) -> bool {
     let text = format!(" {} ", search_key(text));
     keys.iter().any(|key| text.contains(key.as_str()))
 }
@@ -51,12 +45,6 @@ fn contains_any(text: &str, keys: &[String]) -> bool {
 #[must_use]
 pub fn is_request(text: &str) -> bool {
     text.len() > BYTES_MAX || contains_any(text, &REQUEST_KEYS)
-}
-
-/// Whether a message presents the email address in it as the customer's own.
-#[must_use]
-pub fn gives_own_address(text: &str) -> bool {
-    text.len() <= BYTES_MAX && contains_any(text, &OWN_ADDRESS_KEYS)
 }
 
 /// Whether an agent's message asks the customer to wait for the answer.

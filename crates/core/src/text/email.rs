@@ -10,9 +10,6 @@ const NFKC: ComposingNormalizerBorrowed<'static> = ComposingNormalizerBorrowed::
 /// The limits of RFC 5321.
 const LOCAL_BYTES_MAX: usize = 64;
 const ADDRESS_BYTES_MAX: usize = 254;
-/// Words of a message that only gives an address, and its bytes besides the address.
-const LONE_WORDS_MAX: usize = 5;
-const LONE_EXTRA_BYTES_MAX: usize = 32;
 
 /// Parts of the words that may precede an address with only a colon between them, as in `mailto:`.
 const LABELS: [&str; 5] = ["mail", "adres", "addres", "correo", "courriel"];
@@ -50,14 +47,6 @@ pub fn find_address(text: &str) -> Option<String> {
         found.get_or_insert(address);
     }
     found
-}
-
-/// The address in a message that says little else, such as `It is cora@example.com`. One in a longer message
-/// may be someone else's.
-#[must_use]
-pub fn lone_address(text: &str) -> Option<String> {
-    let is_short = text.split_whitespace().nth(LONE_WORDS_MAX).is_none();
-    find_address(text).filter(|address| is_short && text.len() <= address.len() + LONE_EXTRA_BYTES_MAX)
 }
 
 /// Whether a text looks as if it was meant as an address, valid or not: `cora@`, `cora.example.com`.

@@ -11,4 +11,5 @@ pub mod matching;
 mod matching_tests;
 pub mod normalize;
 pub mod number;
+pub(crate) mod own_address;
 pub mod phone;

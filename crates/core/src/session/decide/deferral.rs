@@ -9,8 +9,7 @@ use crate::center::{AtClosing, ServiceText};
 use crate::flow;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{DEFERRED, Decision, DecisionContext, Deferral, Draft, Phase, Session};
-use crate::text::cues::gives_own_address;
-use crate::text::email::{find_address, lone_address};
+use crate::text::own_address::Mention;
 use crate::types::{Audience, Role, Seq, Time};
 
 /// Milliseconds by which the longest wait is extended for a customer who was asked for a message.
@@ -83,7 +82,19 @@ impl Session {
 
     /// Whether a decision of the fast path may queue a deferred conversation, or give it an email address.
     pub(super) fn completes_message(&self, decision: &Decision, rules: &DecisionContext<'_>) -> bool {
-        !decision.drafts.is_empty() && (self.needs_message() || self.asks_email(rules.center))
+        !decision.drafts.is_empty()
+            && (self.needs_message()
+                || self.asks_email(rules.center)
+                || self.correctable_address(rules).is_some())
+    }
+
+    /// The address that a message may replace. Once a person has replied, an address may answer their question.
+    fn correctable_address(&self, rules: &DecisionContext<'_>) -> Option<&str> {
+        let is_open = self.can_email_reply(rules.center)
+            && self.phase == Phase::Online
+            && self.first_reply().is_none()
+            && !self.has_had_guest();
+        if is_open { self.email_address() } else { None }
     }
 
     /// Extends such a decision with its consequences.
@@ -99,24 +110,34 @@ impl Session {
             if let EventKind::Message { text, .. } = &what
                 && self.is_customer_writing(&by, &what)
             {
-                let own = || find_address(text).filter(|_| gives_own_address(text));
-                typed = lone_address(text).or_else(own).filter(|_| self.asks_email(rules.center));
+                typed = Some(text.clone());
             }
             builder.push(by, audience, what);
         }
-        if let Some(address) = typed {
-            builder.keep(BTreeMap::from([("customer.email".to_owned(), address)]));
-            if builder.state.needs_message() {
-                builder.say_service_text(ServiceText::LeaveMessage);
-            } else if builder.state.email_address().is_some() {
-                builder.say_service_text(ServiceText::EmailSaved);
-            }
+        if let Some(mention) = typed.as_deref().and_then(Mention::find) {
+            builder.take_address(mention);
         }
         builder.finish()
     }
 }
 
 impl DecisionBuilder<'_> {
+    /// Saves the customer's own address, or asks for it again if this one may be someone else's.
+    fn take_address(&mut self, mention: Mention<'_>) {
+        let is_asked = self.state.asks_email(self.rules.center);
+        let known = self.state.correctable_address(self.rules);
+        if is_asked && mention.is_own() || known.is_some_and(|known| mention.corrects(known)) {
+            self.keep(BTreeMap::from([("customer.email".to_owned(), mention.address)]));
+            if self.state.needs_message() {
+                self.say_service_text(ServiceText::LeaveMessage);
+            } else if self.state.email_address().is_some() {
+                self.say_service_text(ServiceText::EmailSaved);
+            }
+        } else if is_asked && !self.state.served_but(None) {
+            self.say_service_text(ServiceText::AskEmail);
+        }
+    }
+
     /// Marks the conversation, and sends one message: why, until when, and what the customer should provide.
     pub(super) fn defer(&mut self, why: Deferral) {
         self.mark_deferred(why);

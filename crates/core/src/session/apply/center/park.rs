@@ -5,7 +5,7 @@ use crate::session::event::{
     Actor, Event, EventKind, Notice, Parked, Reaction, StepState, UnparkWhy, Unparked,
 };
 use crate::session::{ParkStage, Parking, Present, Session};
-use crate::text::email::lone_address;
+use crate::text::own_address::Mention;
 use crate::types::{Role, Seq};
 
 impl Session {
@@ -26,7 +26,7 @@ impl Session {
         let EventKind::Message { text, rich, .. } = what else { return false };
         rich.as_deref().and_then(Rich::answer).is_some_and(|answer| answer.values.is_empty())
             || self.question().is_some_and(|question| question.understand(text).is_some())
-            || lone_address(text).is_some()
+            || Mention::find(text).is_some_and(|mention| mention.is_alone())
     }
 
     fn apply_parked(&mut self, event: &Event, parked: &Parked) {

@@ -117,7 +117,8 @@ fn an_address_is_asked_for_only_if_the_reply_can_be_emailed() {
     assert!(outlook(&play).asks_email && replies(&play)[1].ends_with("please enter your email address."));
     play.script("+1s customer says It is ann@example.com");
     assert!(!outlook(&play).asks_email && outlook(&play).by_email);
-    assert_eq!(replies(&play)[2], "Thank you. We will also send our reply by email.");
+    assert!(replies(&play)[2].ends_with("please enter your email address."));
+    assert_eq!(replies(&play)[3], "Thank you. We will also send our reply by email.");
     play.script("+1s customer disconnects\n+60s eve reserved\n+1s eve accepts\n+1s eve says Hello");
     let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email).unwrap();
     assert_eq!(target.target.address, "ann@example.com");
@@ -140,14 +141,47 @@ fn a_reply_to_a_customer_who_closed_the_page_is_emailed() {
 }
 
 #[test]
-fn an_address_in_a_sentence_is_used_if_it_is_the_customers_own() {
-    let mut play = taking_messages("");
-    add_mail(&mut play);
-    play.staffed = false;
-    play.script(
-        "0:00 customer creates Hi\n+1s customer says Sure, my email address is ann@example.com thanks",
-    );
-    assert!(outlook(&play).by_email);
+fn replies_go_only_to_the_customers_own_address() {
+    let ann = Some("ann@example.com");
+    for (messages, expected) in [
+        ("Sure, my email address is ann@example.com thanks", ann),
+        ("The lid is broken, you can reach me at ann@example.com", ann),
+        ("Meine E-Mail-Adresse lautet ann@example.com", ann),
+        ("我的邮箱是ann@example.com", ann),
+        ("ann＠example.com", ann),
+        ("I already emailed shop@example.com", None),
+        ("Nobody answered my email to shop@example.com", None),
+        ("ann@exmple.org|ann@example.com", ann),
+        ("nan@example.com|ann@example.com", ann),
+        ("office@example.org|Sorry, it's ann@example.com", ann),
+        ("ann@example.com|The voucher is for|bob@example.com", ann),
+        ("ann@example.com|My email old@example.com no longer works", ann),
+        (
+            "ann@example.com\n+1s eve reserved\n+1s eve accepts\n+1s eve says Who ordered?|anna@example.com",
+            ann,
+        ),
+    ] {
+        let mut play = taking_messages("");
+        add_mail(&mut play);
+        play.staffed = false;
+        play.script("0:00 customer creates Hi");
+        for message in messages.split('|') {
+            play.script(&format!("+1s customer says {message}"));
+        }
+        let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email);
+        assert_eq!(target.map(|state| state.target.address.as_str()), expected, "{messages}");
+    }
+}
+
+#[test]
+fn a_short_request_with_an_address_is_queued() {
+    for script in ["creates Cancel order 123", "creates\n+1s customer says refund please"] {
+        let mut play = taking_messages("");
+        add_mail(&mut play);
+        play.open = false;
+        play.script(&format!("0:00 customer {script} ann@example.com"));
+        assert_eq!(play.session.queue(), Some("support"), "{script}");
+    }
 }
 
 #[test]

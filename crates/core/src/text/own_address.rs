@@ -1,0 +1,86 @@
+//! Decides whether the email address in a message is the customer's own. In doubt it is not, because its owner
+//! receives the replies and a link into the conversation.
+
+use std::sync::LazyLock;
+
+use super::courtesy::{consists_of, vocabulary};
+use super::cues::{contains_any, keys};
+use super::email::find_address;
+use super::matching::{COURTESIES, search_key};
+
+/// A longer message is not searched.
+const BYTES_MAX: usize = 400;
+/// Adjacent characters by which a mistyped address differs from the right one.
+const TYPO_CHARS_MAX: usize = 2;
+
+const OWN_ADDRESSES: &str = "my email,my e-mail,my mail,my address,email me,mail me,reach me,contact me,\
+    write to me,reply to,meine e-mail,meine email,meine mail,meine adresse,erreichen mich,mon adresse,mon e-mail,\
+    mon email,mon mail,mon courriel,mi correo,mi email,mia email,mia mail,mio indirizzo,meu e-mail,meu email,\
+    mijn e-mail,mijn email,mijn e-mailadres,mijn emailadres,mój e-mail,mój adres,adresim,بريدي,我的邮箱";
+
+const CORRECTIONS: &str = "sorry,oops,typo,i mean,i meant,correct,correction,actually,instead,should be,\
+    entschuldigung,tippfehler,richtig,korrektur,ich meinte,pardon,désolé,désolée,plutôt,perdón,correcto,scusa,\
+    scusi,desculpe,ik bedoel,przepraszam,عفوا,抱歉,不好意思,すみません";
+
+/// Words around an address that say nothing else.
+const FILLERS: &str = "it,it's,its,that,that's,is,here,here's,the,my,mine,email,e-mail,mail,mailto,address,at,on,\
+    use,you can,yes,sure,ok,okay,hi,hello,ja,klar,gerne,hallo,es,das,die,hier,ist,lautet,adresse,mailadresse,meine,\
+    sie,unter,oui,c'est,est,voici,courriel,sí,correo,electrónico,è,la,il,ecco,sim,o,het,adres,tak,to jest,\
+    mój e-mail to,mój adres to,evet,e-posta,نعم,هو,الإلكتروني,是,邮箱,地址,はい,私の,メール,アドレス,は,です";
+
+static OWN_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(OWN_ADDRESSES));
+static CORRECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(CORRECTIONS));
+static NEUTRAL: LazyLock<Vec<(String, bool)>> =
+    LazyLock::new(|| vocabulary(&[OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES].join(",")));
+
+/// The only address in a message, and the text on both sides of it.
+pub(crate) struct Mention<'a> {
+    pub(crate) address: String,
+    before: &'a str,
+    after: &'a str,
+}
+
+impl<'a> Mention<'a> {
+    pub(crate) fn find(text: &'a str) -> Option<Self> {
+        if text.len() > BYTES_MAX {
+            return None;
+        }
+        let word = text.split_whitespace().find(|word| word.contains(['@', '＠']))?;
+        let address = find_address(text)?;
+        // Normalization may have changed the address.
+        let (before, after) = text.split_once(address.as_str()).or_else(|| text.split_once(word))?;
+        Some(Self { address, before, after })
+    }
+
+    /// Whether the message says nothing else, as in `It is cora@example.com`.
+    pub(crate) fn is_alone(&self) -> bool {
+        is_neutral(self.before) && is_neutral(self.after)
+    }
+
+    /// Whether the address is alone, or directly follows words such as `my email is`.
+    pub(crate) fn is_own(&self) -> bool {
+        let before = format!(" {} ", search_key(self.before));
+        let mut gaps = OWN_KEYS.iter().filter_map(|key| before.rsplit_once(key.as_str()));
+        self.is_alone() || gaps.any(|(_, gap)| is_neutral(gap))
+    }
+
+    /// Whether the message replaces the `known` address: it says so, or fixes a typo.
+    pub(crate) fn corrects(&self, known: &str) -> bool {
+        let has_cue = |text: &str| contains_any(text, &CORRECTION_KEYS) || contains_any(text, &OWN_KEYS);
+        self.address != known
+            && self.is_alone()
+            && (has_cue(self.before) || has_cue(self.after) || is_similar(&self.address, known))
+    }
+}
+
+fn is_neutral(text: &str) -> bool {
+    consists_of(&NEUTRAL, text, [])
+}
+
+fn is_similar(one: &str, other: &str) -> bool {
+    let (one, other) = (one.to_lowercase(), other.to_lowercase());
+    let prefix = one.chars().zip(other.chars()).take_while(|(a, b)| a == b).count();
+    let suffix = one.chars().rev().zip(other.chars().rev()).take_while(|(a, b)| a == b).count();
+    one.split('@').next() == other.split('@').next()
+        || one.chars().count().max(other.chars().count()) <= prefix + suffix + TYPO_CHARS_MAX
+}
