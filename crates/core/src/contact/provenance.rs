@@ -202,6 +202,25 @@ impl Profile {
 }
 
 impl Contact {
+    /// The typed identifiers that a linked conversation adds to those that are `known` from it. If the contact
+    /// has only other values of that kind from elsewhere, the link may be wrong, and adding the identifier would
+    /// lead its owner's later conversations here too.
+    pub(crate) fn late_identifiers(&self, conversation: &Conversation, known: &Supplied) -> Vec<Identifier> {
+        if !self.is_visible_in(std::slice::from_ref(&conversation.unit)) {
+            return Vec::new();
+        }
+        let has_rival = |late: &Identifier| {
+            self.profiles().iter().any(|profile| {
+                let mut same_kind = profile.identifiers.iter().filter(|held| held.is_comparable(late));
+                same_kind.any(|held| profile.supplier(held) != Some(conversation.session))
+            })
+        };
+        let typed = conversation.identifiers.iter().filter(|it| !it.verified);
+        let new = typed.filter(|it| !known.identifiers.iter().any(|old| old.is_same(it)));
+        let room = limits::IDENTIFIERS.saturating_sub(known.identifiers.len());
+        new.filter(|it| self.holds(it) || !has_rival(it)).take(room).cloned().collect()
+    }
+
     /// The identifiers that are verified, or that staff, an integration or an import entered.
     pub(super) fn confirmed_identifiers(&self) -> Vec<&Identifier> {
         let profiles = self.profiles().iter();

@@ -154,3 +154,30 @@ async fn sources_survive_a_records_export_and_import() {
     assert_moves(&target, &stranger).await;
     assert_eq!(get(&target, &format!("/v1/contacts/{}", own.contact)).await["tags"], json!(["vip"]));
 }
+
+/// Gives a linked conversation an email address, and waits until the directory has seen it.
+async fn give_address(node: &Node, chat: &Chat, address: &str) {
+    let path = format!("/v1/sessions/{}", chat.session);
+    let set = post(node, &format!("{path}/data"), json!({"set": {"customer.email": address}})).await;
+    until("the directory's result", || async {
+        let page = get(node, &format!("{path}/events?from={}", set["seq"])).await;
+        page["events"].as_array()?.iter().any(|event| event["type"] == "identified").then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn an_address_given_after_the_link_finds_the_contact_and_leaves_with_its_conversation() {
+    let node = super::plan().start().await;
+    let first = chat(&node, "Cora", Value::Null, json!({"phone": PHONE})).await;
+    for address in ["cora@exmple.com", "cora@example.com"] {
+        give_address(&node, &first, address).await;
+        assert_eq!(find(&node, &format!("email={address}")).await, [first.contact.as_str()]);
+    }
+    let relative = chat(&node, "Cora", Value::Null, json!({"phone": PHONE})).await;
+    assert_eq!(relative.contact, first.contact);
+    give_address(&node, &relative, "junior@example.com").await;
+    assert_eq!(find(&node, "email=junior@example.com").await, NOBODY);
+    erase(&node, json!({"session": first.session})).await;
+    assert!(!exported(&node, &first.contact, &[]).await.contains("cora@"));
+}

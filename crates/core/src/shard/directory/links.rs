@@ -36,7 +36,7 @@ impl Directory {
                 disclosure: None,
             });
         };
-        let link = self.add_late_name(conversation, link, &mut contact).await?;
+        let link = self.add_late_values(conversation, link, &mut contact).await?;
         let visit = link.visit(conversation);
         let may_change =
             self.is_verified(&visit) && contact.is_visible_in(std::slice::from_ref(&conversation.unit));

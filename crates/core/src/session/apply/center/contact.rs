@@ -16,21 +16,25 @@ impl Session {
         {
             contact.change_tags(event.seq, change);
         } else if is_from_channel && matches!(event.what, EventKind::Notice(Notice::Nick(_))) {
-            contact.late_name = Some(event.seq);
+            contact.late_value = Some(event.seq);
         } else if let EventKind::Data { set, .. } = &event.what
-            && !contact.link.as_ref().is_some_and(|link| link.is_linked())
             && IDENTIFYING.iter().any(|(_, key)| set.contains_key(*key))
         {
-            contact.late_identifier = Some((event.at, event.seq));
+            if contact.link.as_ref().is_some_and(|link| link.is_linked()) {
+                contact.late_value = Some(event.seq);
+            } else {
+                contact.late_identifier = Some((event.at, event.seq));
+            }
         }
     }
 }
 
 impl ContactState {
     fn confirm(&mut self, link: &Identified) {
-        self.late_identifier.take_if(|(_, seq)| link.is_linked() || *seq <= link.covers);
+        let settled = self.late_identifier.take_if(|(_, seq)| link.is_linked() || *seq <= link.covers);
+        self.late_value = self.late_value.max(settled.map(|(_, seq)| seq));
         self.pending_tags.take_if(|tags| tags.seq <= link.covers);
-        self.late_name.take_if(|seq| *seq <= link.covers);
+        self.late_value.take_if(|seq| *seq <= link.covers);
         self.link = Some(Box::new(link.clone()));
     }
 

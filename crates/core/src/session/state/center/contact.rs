@@ -25,9 +25,10 @@ pub(crate) struct ContactState {
     pub(crate) late_identifier: Option<(Time, Seq)>,
     #[store(4)]
     pub(crate) pending_tags: Option<Box<PendingTags>>,
-    /// The event that named a channel's customer, until the directory has seen it.
+    /// The event that named a channel's customer or gave a linked conversation an identifier, until the
+    /// directory has seen it.
     #[store(150)]
-    pub(crate) late_name: Option<Seq>,
+    pub(crate) late_value: Option<Seq>,
 }
 
 /// Changes to the contact's tags that the directory has not confirmed.
@@ -51,7 +52,7 @@ impl Session {
         self.pending_link()
             .map(|(_, seq)| seq)
             .max(tags)
-            .max(self.contact.late_name)
+            .max(self.contact.late_value)
             .filter(|_| self.stopped.is_none())
     }
 

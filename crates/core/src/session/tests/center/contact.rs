@@ -125,6 +125,9 @@ fn userdata_identifies_a_conversation_until_it_has_a_link() {
     );
     identify(&mut play, false, 5);
     play.script("+1s customer sets customer.email eve@example.com");
+    assert_eq!(play.session.pending_link(), None);
+    assert_eq!(play.session.pending_identification(), Some(play.session.seq()));
+    identify(&mut play, false, 5);
     assert_eq!(play.session.pending_identification(), None);
 }
 
