@@ -1,4 +1,4 @@
-//! Recognizes messages that only thank or say goodbye, and so need no reply.
+//! Recognizes messages that only greet, thank or say goodbye.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -7,6 +7,7 @@ use super::matching::{COURTESIES, is_unspaced, search_key};
 
 /// A longer message says more than thanks.
 const BYTES_MAX: usize = 200;
+const QUESTION_MARKS: [char; 6] = ['?', '？', '؟', '¿', '❓', '❔'];
 
 /// Thanks and goodbyes besides those that may accompany a choice.
 const FAREWELLS: &str = "thank,thankyou,ty,cheers,appreciated,appreciate,ok,okay,alright,great,perfect,\
@@ -47,6 +48,25 @@ const CLOSING_FILLERS: &str = "needed,m,am,ll,will,try,fine,fixed,clear,answers,
     afternoon,week,one,then,on,soon,later,tomorrow,monday,tuesday,wednesday,thursday,friday,saturday,sunday,\
     as,well,to,know,assistance,patience,update,checking,helping,sorting,out,thats,ah,yeah,yep,ja,oui";
 
+/// Phrases with which either side opens a chat.
+const GREETINGS: &str = "hello,hi,hey,hello there,hi there,good morning,good afternoon,good evening,welcome,\
+    how can i help,how may i help,how can i assist,how may i assist,what can i do for you,thanks for waiting,\
+    thank you for waiting,thanks for contacting us,thank you for contacting us,sorry for the wait,my name is,\
+    hallo,guten tag,guten morgen,guten abend,willkommen,wie kann ich helfen,wie kann ich ihnen helfen,\
+    was kann ich für sie tun,bonjour,bonsoir,comment puis-je vous aider,hola,buenos días,buenas tardes,\
+    en qué puedo ayudarle,buongiorno,buonasera,salve,come posso aiutarla,olá,bom dia,boa tarde,\
+    como posso ajudar,goedemorgen,goedemiddag,hoe kan ik u helpen,dzień dobry,w czym mogę pomóc,merhaba,\
+    nasıl yardımcı olabilirim,مرحبا,أهلا,你好,您好,こんにちは";
+
+/// Words that may accompany a greeting.
+const INTRODUCTIONS: &str = "i am,i'm,this is,here,and,you,you today,ich bin,mein name ist,hier ist,je suis,\
+    je m'appelle,soy,me llamo,sono,sou,ik ben,jestem";
+
+static OPENINGS: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
+    let introductions = vocabulary(INTRODUCTIONS).into_iter().map(|(key, _)| (key, false));
+    vocabulary(GREETINGS).into_iter().chain(introductions).collect()
+});
+
 /// Phrases as search keys, the longest first, each with whether it is a courtesy by itself.
 static PHRASES: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
     let keys = |list: &'static str| list.split(',').map(search_key).filter(|key| !key.is_empty());
@@ -71,7 +91,7 @@ static GOODBYES: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
 /// Whether a text has a question mark, in any script.
 #[must_use]
 pub fn has_question_mark(text: &str) -> bool {
-    text.contains(['?', '？', '؟', '¿', '❓', '❔'])
+    text.contains(QUESTION_MARKS)
 }
 
 /// Whether a message consists only of thanks, a goodbye or emoji. It may address one of `names`. In doubt it
@@ -85,6 +105,13 @@ pub fn is_courtesy_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) 
 #[must_use]
 pub fn is_goodbye_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
     consists_of(&GOODBYES, text, names)
+}
+
+/// Whether a message only greets, introduces one of `names`, or offers help.
+pub(crate) fn is_greeting<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
+    text.len() <= BYTES_MAX
+        && text.contains(char::is_alphanumeric)
+        && consists_of(&OPENINGS, &text.replace(QUESTION_MARKS, " "), names)
 }
 
 /// The phrases of a list for [`consists_of`], each of which is enough by itself.

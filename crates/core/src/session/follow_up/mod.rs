@@ -19,7 +19,6 @@ use crate::session::event::{
     Verdict,
 };
 use crate::session::{Deferral, Phase, Session};
-use crate::text::cues::is_promise;
 use crate::types::{Audience, PartyId, Role, Seq, SessionId, Time};
 
 /// Form fields that hold a question, whatever their kind. Genesys clients send `subject`.
@@ -144,12 +143,15 @@ struct Exchange {
     /// Whether staff removed the first customer.
     #[store(9)]
     is_removed: bool,
-    /// Whether a person's latest message asks the customer to wait.
+    /// Whether a person's latest message postpones the answer.
     #[store(122)]
     is_on_hold: bool,
     /// The customer's latest file on a channel, until an agent replies.
     #[store(123)]
     file: Option<Seq>,
+    /// Whether the customer has written nothing but greetings.
+    #[store(124)]
+    has_only_greeted: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -351,11 +353,12 @@ impl Session {
             Author::Customer => self.track_customer_content(event, text),
             Author::Person if is_for_customer => {
                 let is_unseen = self.is_out_of_reach();
+                let is_on_hold = text.is_some_and(|text| self.postpones_answer(text));
                 let state = &mut self.follow_up;
                 // A reply to a mere goodbye need not be seen.
                 state.has_unseen_reply |= is_unseen && state.exchange.expects_answer();
                 state.exchange.reply(true);
-                state.exchange.is_on_hold = text.is_some_and(is_promise);
+                state.exchange.is_on_hold = is_on_hold;
                 state.first_reply.get_or_insert((event.at, event.seq));
                 if state.exchange.has_asked && !state.exchange.is_on_hold {
                     state.first_answer.get_or_insert((event.at, event.seq));
@@ -370,7 +373,11 @@ impl Session {
 
     fn track_customer_content(&mut self, event: &Event, text: Option<&str>) {
         let wording = text.map_or(Wording::Statement, |text| Wording::of(text, self));
+        let exchange = &self.follow_up.exchange;
+        let is_opening = !exchange.has_asked || exchange.has_only_greeted;
+        let has_only_greeted = is_opening && text.is_some_and(|text| self.is_greeting(text));
         let state = &mut self.follow_up;
+        state.exchange.has_only_greeted = has_only_greeted;
         state.exchange.ask(event.seq, wording);
         state.has_unseen_reply = false;
         if matches!(event.what, EventKind::AttachmentPending(_)) {

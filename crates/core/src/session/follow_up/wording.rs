@@ -2,8 +2,8 @@
 
 use crate::codec::Row;
 use crate::session::Session;
-use crate::text::courtesy::{has_question_mark, is_goodbye_to};
-use crate::text::cues::is_request;
+use crate::text::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
+use crate::text::cues::{is_promise, is_request};
 
 /// How clearly a message needs a reply, in ascending order.
 #[rustfmt::skip]
@@ -27,5 +27,19 @@ impl Wording {
         } else {
             Self::Statement
         }
+    }
+}
+
+impl Session {
+    pub(super) fn is_greeting(&self, text: &str) -> bool {
+        is_greeting(text, self.present.iter().map(|here| here.party.nick.as_str()))
+    }
+
+    /// Whether the answer is still due after a person's message: it asks the customer to wait, or only greets
+    /// one who has already said what they need.
+    pub(super) fn postpones_answer(&self, text: &str) -> bool {
+        let exchange = &self.follow_up.exchange;
+        let is_due = exchange.has_asked && !exchange.has_only_greeted && exchange.expects_answer();
+        is_promise(text) || is_due && self.is_greeting(text)
     }
 }

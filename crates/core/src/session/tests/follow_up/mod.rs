@@ -187,6 +187,20 @@ fn a_promised_answer_is_due_until_a_person_gives_it_or_closes_the_chat() {
 }
 
 #[test]
+fn a_greeting_does_not_answer_a_question() {
+    for (first, reply, expected) in [
+        ("my parcel is late", "Hello, I am Eve. How can I help you today?", UNANSWERED),
+        ("Wo ist mein Paket?", "Guten Tag!\n+1s customer closes", UNANSWERED),
+        ("my parcel is late", "Hello, it arrives today", None),
+        ("my parcel is late", "Hello\n+1s eve says It arrives today", None),
+        ("Hi there", "Hello, how can I help?", None),
+    ] {
+        let served = SERVED.replace("my parcel is late", first);
+        assert_eq!(ending(new(), &format!("{served}\n+1s eve says {reply}")), expected, "{reply}");
+    }
+}
+
+#[test]
 fn an_answer_that_an_absent_customer_never_saw_is_listed() {
     for (before, after, expected) in [
         ("clock", "clock", UNDELIVERED),
