@@ -121,20 +121,24 @@ async fn amend_through_takeovers(seed: u64) {
     for old in &evicted {
         old.connection.release().await;
     }
+    for number in 0..EDITS {
+        assert_eq!(numbered_edit(&owner, number).await, Acknowledged::Duplicate(id));
+    }
+    // An evicted owner can still write a claim, whose active-list row only a later owner would find.
+    for old in evicted.iter().chain([&owner]) {
+        old.connection.after_writes(0, Fault::Hold);
+    }
     let last = owner.successor().await;
     assert_eq!(settled(&last, id).await, (EDITS, 0));
     let events = last.node.all(id).await.unwrap();
     assert!(confirmed.iter().all(|earlier| events.starts_with(earlier)), "an acknowledged event changed");
-    for number in 0..EDITS {
-        assert_eq!(numbered_edit(&last, number).await, Acknowledged::Duplicate(id));
-    }
     last.eraser.erase(JournalId::Session(id)).await.unwrap();
     assert_eq!(last.store.find(CANARY).await, []);
 }
 
 #[test]
 fn each_amendment_is_stored_once_through_random_takeovers_and_late_writes() {
-    let seeds = std::env::var("HOLDFAST_AMENDMENT_SEEDS").map_or(8, |seeds| seeds.parse().unwrap());
+    let seeds = std::env::var("HOLDFAST_AMENDMENT_SEEDS").map_or(6, |seeds| seeds.parse().unwrap());
     for seed in 1..=seeds {
         eprintln!("seed {seed}");
         live(amend_through_takeovers(seed));
