@@ -85,6 +85,10 @@ impl DetectorTask {
         self.publish(&suspicion);
     }
 
+    pub(super) fn set_zones(&self, own_name: &str, zones: BTreeMap<String, String>) {
+        self.suspicion.lock().set_zones(own_name, zones);
+    }
+
     pub(super) fn beat(&self, peer: &PeerId) {
         self.counts.heard.fetch_add(1, Ordering::Relaxed);
         let mut suspicion = self.suspicion.lock();

@@ -6,6 +6,7 @@ mod hearing;
 mod judge;
 mod sending;
 
+use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
 use std::thread::JoinHandle;
@@ -65,6 +66,12 @@ impl Detector {
         let lives: Vec<PeerId> = peers.iter().map(Peer::id).collect();
         self.judge.watch(&lives);
         self.peers.send_replace(peers);
+    }
+
+    /// Sets the zone of every node by name, including this one's; an empty zone is unknown. When all nodes of
+    /// another zone fall silent together, they count as one against the eviction rate limit.
+    pub fn set_zones(&self, zones: BTreeMap<String, String>) {
+        self.judge.set_zones(&self.own, zones);
     }
 
     /// A link changed; may be called on any thread, and judges at once.

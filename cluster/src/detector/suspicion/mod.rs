@@ -1,18 +1,21 @@
-//! Who is suspected, and why: a pure function of beats, link changes and ticks. No clock, no IO, no chance. Never deposes:
-//! it names incarnations, and takes a name back when it hears from it.
+//! Decides which incarnations are suspected, as a pure function of heartbeats, link changes and ticks. It
+//! evicts no node itself, and withdraws a suspicion when heartbeats resume.
 //!
-//! *At once*: a link to this life was up, was lost, and the port now refuses or the host is unreachable. Beats that are read right
-//! after that were sent before it.
-//! *After a silence*: [`limits::SUSPECT_AFTER`], or [`limits::GAPS`] times the p99 of the gaps seen lately; doubled for each
-//! time that the node was suspected wrongly, which means that the longest timeout would have outlasted its silence.
-//! Only so many silent peers are named in half a minute: a load that silences all
-//! of them is no reason to move all their work to the rest. Time in which this node itself stood still does not count.
+//! A peer is suspected *immediately* if its link was up, and now its port is closed or its host unreachable.
+//!
+//! It is suspected *after a timeout* of [`limits::SUSPECT_AFTER`], or [`limits::GAPS`] times the p99 of its
+//! recent heartbeat gaps. Each false alarm, a silence that the longest timeout would have outlasted, doubles
+//! that. Time during which this node itself was stalled does not count.
+//!
+//! A token bucket limits suspicions by timeout, so that an overload does not move all work to a few nodes.
+//! The outage of a whole zone costs one token.
 
 mod gaps;
 mod subject;
 #[cfg(test)]
 mod tests;
 mod tokens;
+mod zones;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -23,25 +26,26 @@ use crate::link::{LinkState, PeerId};
 
 use subject::Subject;
 use tokens::Tokens;
+use zones::Zones;
 
 /// A point in time, as the duration since the detector began.
 pub type Moment = Duration;
 
-/// Why an incarnation should be deposed.
+/// Why an incarnation should be evicted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// Its link was lost and its port refuses.
+    /// Its link was lost and its port is closed.
     PortClosed,
     /// Its link was lost and its host is unreachable.
     Unreachable,
-    /// No beat for longer than is normal.
+    /// Its heartbeats timed out.
     Silent,
-    /// No beat at all since this node learned of it.
+    /// It has sent no heartbeat since this node learned of it.
     NeverHeard,
 }
 
 impl Reason {
-    /// The word for logs and metrics.
+    /// The label in logs and metrics.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
@@ -56,76 +60,77 @@ impl Reason {
 /// What the detector found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// This life should be deposed.
+    /// This incarnation should be evicted.
     Depose {
-        /// Which.
+        /// The suspect.
         peer: PeerId,
-        /// Why.
+        /// The evidence.
         reason: Reason,
     },
-    /// It is alive after all: if it is not deposed yet, it need not be.
+    /// The peer is alive, and no longer needs to be evicted.
     Withdraw {
-        /// Which.
+        /// The former suspect.
         peer: PeerId,
     },
 }
 
 /// How often a node was suspected wrongly, and when last.
 #[derive(Clone, Copy, Debug)]
-struct Wrong {
+struct FalseAlarms {
     times: u32,
     last: Moment,
 }
 
-/// The detector's whole memory.
+/// The detector's state.
 #[derive(Debug, Default)]
 pub struct Suspicion {
     subjects: BTreeMap<u64, Subject>,
-    /// Lives that were named and are no longer watched: a beat of one by this moment shows that it was named wrongly.
-    named: BTreeMap<u64, (Arc<str>, Moment)>,
-    /// Lives that are not watched yet and whose link is up already.
+    /// Suspects that are no longer watched, each with the time until which a heartbeat shows a false alarm.
+    evicted: BTreeMap<u64, (Arc<str>, Moment)>,
+    /// Unwatched incarnations whose link is already up.
     early: BTreeSet<u64>,
-    wrongs: BTreeMap<Arc<str>, Wrong>,
+    false_alarms: BTreeMap<Arc<str>, FalseAlarms>,
     tokens: Tokens,
-    last_look: Moment,
-    /// Time in which this node stood still itself, in all.
-    stood_still: Duration,
+    zones: Zones,
+    last_active: Moment,
+    /// The total time for which this node was stalled.
+    total_stall: Duration,
     longest_gap: Duration,
     longest_stall: Duration,
 }
 
 impl Suspicion {
-    /// A detector that watches nobody.
+    /// Creates a detector without peers.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// These lives are up in the map and are watched from now on; all others no longer. A life with the number 0 is none. A node
-    /// that is not up itself watches nobody.
+    /// Replaces the watched peers by those that are up in the map, ignoring incarnation 0. A node that is not
+    /// up itself passes an empty list.
     pub fn watch(&mut self, peers: &[PeerId], now: Moment) {
         let wanted = |incarnation: &u64| peers.iter().any(|peer| peer.incarnation == *incarnation);
         let gone: Vec<Subject> =
             self.subjects.extract_if(.., |key, _| !wanted(key)).map(|(_, gone)| gone).collect();
         for subject in gone {
             if subject.is_linked() {
-                // A node that was deposed and joins again watches the same lives anew, and their links have not changed.
+                // After an eviction, this node watches the same peers again, without a new link event.
                 self.linked(subject.peer.incarnation);
             }
-            match subject.named {
-                // Whoever is out itself was cut off: it heard nobody, and nobody was deposed for it.
-                Some(reason) if peers.is_empty() => self.tokens.give_back(reason),
+            match subject.suspected {
+                // This node was the isolated one, so its suspicions evicted no peer.
+                Some(_) if peers.is_empty() => self.tokens.refund(subject.token),
                 Some(_) => {
                     let until = subject.longest_wait_ends();
-                    self.named.insert(subject.peer.incarnation, (subject.peer.name, until));
+                    self.evicted.insert(subject.peer.incarnation, (subject.peer.name, until));
                 }
                 None => {}
             }
         }
-        while self.named.len() > limits::REMEMBERED {
-            self.named.pop_first();
+        while self.evicted.len() > limits::REMEMBERED {
+            self.evicted.pop_first();
         }
-        let since = self.own(now);
+        let since = self.running_time(now);
         for peer in peers.iter().filter(|peer| peer.incarnation != 0).take(limits::SUBJECTS) {
             let was_up = self.early.remove(&peer.incarnation);
             let fresh = || Subject::new(peer.clone(), since, was_up);
@@ -133,39 +138,44 @@ impl Suspicion {
         }
     }
 
-    /// A beat of `peer` was read.
+    /// Sets the zone of every node by name, including this one's.
+    pub(super) fn set_zones(&mut self, own_name: &str, zones: BTreeMap<String, String>) {
+        self.zones.set(own_name, zones);
+    }
+
+    /// Records a heartbeat.
     pub fn beat(&mut self, peer: &PeerId, now: Moment) -> Option<Finding> {
-        self.look(now);
-        let now = self.own(now);
+        self.record_stall(now);
+        let now = self.running_time(now);
         let Some(subject) = self.subjects.get_mut(&peer.incarnation) else {
-            // Deposed, and alive.
-            let (name, _) = self.named.remove(&peer.incarnation).filter(|(_, until)| now <= *until)?;
-            self.wrong(name, now);
+            // The peer was evicted, but is alive.
+            let (name, _) = self.evicted.remove(&peer.incarnation).filter(|(_, until)| now <= *until)?;
+            self.record_false_alarm(name, now);
             return None;
         };
-        let is_wrong = subject.named.is_some() && now <= subject.longest_wait_ends();
-        self.longest_gap = self.longest_gap.max(subject.hear(now));
+        let is_false_alarm = subject.suspected.is_some() && now <= subject.longest_wait_ends();
+        self.longest_gap = self.longest_gap.max(subject.record_beat(now));
         if subject.is_late(now) {
             return None;
         }
-        let reason = subject.named.take()?;
+        subject.suspected.take()?;
         let peer = subject.peer.clone();
-        self.tokens.give_back(reason);
-        if is_wrong {
-            self.wrong(Arc::clone(&peer.name), now);
+        self.tokens.refund(subject.token.take());
+        if is_false_alarm {
+            self.record_false_alarm(Arc::clone(&peer.name), now);
         }
         Some(Finding::Withdraw { peer })
     }
 
-    /// The link to `peer` changed.
+    /// Records a change of the link to a peer.
     pub fn link(&mut self, peer: &PeerId, state: LinkState, now: Moment) -> Option<Finding> {
-        let now = self.own(now);
+        let now = self.running_time(now);
         let Some(subject) = self.subjects.get_mut(&peer.incarnation) else {
             self.link_of_an_unwatched(peer.incarnation, state);
             return None;
         };
         let reason = subject.link(state, now)?;
-        subject.named.is_none().then(|| subject.name(reason))
+        subject.suspected.is_none().then(|| subject.suspect(reason))
     }
 
     fn link_of_an_unwatched(&mut self, incarnation: u64, state: LinkState) {
@@ -183,65 +193,79 @@ impl Suspicion {
         }
     }
 
-    /// Looks at all peers; call every [`limits::TICK`].
+    /// Checks all peers for timeouts; call it every [`limits::TICK`].
     pub fn tick(&mut self, now: Moment) -> Vec<Finding> {
-        self.look(now);
-        let now = self.own(now);
-        self.wrongs.retain(|_, wrong| now.saturating_sub(wrong.last) < limits::WRONG_FOR);
+        self.record_stall(now);
+        let now = self.running_time(now);
+        self.false_alarms.retain(|_, false_alarm| now.saturating_sub(false_alarm.last) < limits::WRONG_FOR);
         self.tokens.refill(self.subjects.len(), now);
-        let mut findings = Vec::new();
-        for subject in self.subjects.values_mut().filter(|subject| subject.named.is_none()) {
-            let wrongs = self.wrongs.get(&subject.peer.name).map_or(0, |wrong| wrong.times);
+        let mut overdue = Vec::new();
+        for subject in self.subjects.values().filter(|subject| subject.suspected.is_none()) {
+            let false_alarms =
+                self.false_alarms.get(&subject.peer.name).map_or(0, |false_alarm| false_alarm.times);
             self.longest_gap = self.longest_gap.max(subject.silence(now));
-            let Some(reason) = subject.suspicious(now, wrongs) else { continue };
-            if self.tokens.take() {
-                findings.push(subject.name(reason));
-            }
+            let Some(reason) = subject.suspicious(now, false_alarms) else { continue };
+            overdue.push((subject.peer.incarnation, reason));
         }
-        findings
+        overdue
+            .into_iter()
+            .filter_map(|(incarnation, reason)| self.suspect_within_budget(incarnation, reason, now))
+            .collect()
     }
 
-    /// Every life that is named now, and why.
+    fn suspect_within_budget(&mut self, incarnation: u64, reason: Reason, now: Moment) -> Option<Finding> {
+        let is_covered = self.zones.is_covered(self.subjects.get(&incarnation)?, &self.subjects);
+        let subject = self.subjects.get_mut(&incarnation)?;
+        if !is_covered {
+            subject.token = Some(self.tokens.take()?);
+            self.zones.charge(subject, now);
+        }
+        Some(subject.suspect(reason))
+    }
+
+    /// The current suspects, by incarnation.
     #[must_use]
     pub fn verdicts(&self) -> BTreeMap<u64, (PeerId, Reason)> {
-        let named = |subject: &Subject| Some((subject.peer.clone(), subject.named?));
-        self.subjects.iter().filter_map(|(key, subject)| Some((*key, named(subject)?))).collect()
+        let suspected = |subject: &Subject| Some((subject.peer.clone(), subject.suspected?));
+        self.subjects.iter().filter_map(|(key, subject)| Some((*key, suspected(subject)?))).collect()
     }
 
-    /// The longest time without a beat of some peer, and the longest in which this node stood still, since the last ask.
+    /// The longest heartbeat gap and the longest stall of this node since the last call.
     pub fn longest(&mut self) -> (Duration, Duration) {
         (std::mem::take(&mut self.longest_gap), std::mem::take(&mut self.longest_stall))
     }
 
-    /// The silence that is suspicious now, of the peer that is allowed the longest.
+    /// The longest current timeout of any peer.
     #[must_use]
     pub fn suspect_after(&self) -> Duration {
-        let wrongs = |name: &Arc<str>| self.wrongs.get(name).map_or(0, |wrong| wrong.times);
-        let each = self.subjects.values().map(|subject| subject.suspect_after(wrongs(&subject.peer.name)));
+        let false_alarms =
+            |name: &Arc<str>| self.false_alarms.get(name).map_or(0, |false_alarm| false_alarm.times);
+        let each =
+            self.subjects.values().map(|subject| subject.suspect_after(false_alarms(&subject.peer.name)));
         each.max().unwrap_or(limits::SUSPECT_AFTER)
     }
 
-    /// Notes how long this node stood still: whatever the detector's thread does, it does every tick.
-    fn look(&mut self, now: Moment) {
-        let late = now.saturating_sub(self.last_look);
-        self.last_look = self.last_look.max(now);
+    /// The detector's thread runs at every tick, so a longer pause means that this node was stalled.
+    fn record_stall(&mut self, now: Moment) {
+        let late = now.saturating_sub(self.last_active);
+        self.last_active = self.last_active.max(now);
         if late > limits::STALL {
             let stall = late.saturating_sub(limits::TICK);
-            self.stood_still += stall;
+            self.total_stall += stall;
             self.longest_stall = self.longest_stall.max(stall);
         }
     }
 
-    /// `now` on a clock that stands still with this node.
-    const fn own(&self, now: Moment) -> Moment {
-        now.saturating_sub(self.stood_still)
+    /// `now`, excluding this node's stalls.
+    const fn running_time(&self, now: Moment) -> Moment {
+        now.saturating_sub(self.total_stall)
     }
 
-    fn wrong(&mut self, name: Arc<str>, now: Moment) {
-        let wrong = self.wrongs.entry(name).or_insert(Wrong { times: 0, last: now });
-        *wrong = Wrong { times: (wrong.times + 1).min(limits::WRONGS), last: now };
-        while self.wrongs.len() > limits::REMEMBERED {
-            self.wrongs.pop_first();
+    fn record_false_alarm(&mut self, name: Arc<str>, now: Moment) {
+        let false_alarm = self.false_alarms.entry(name).or_insert(FalseAlarms { times: 0, last: now });
+        *false_alarm = FalseAlarms { times: (false_alarm.times + 1).min(limits::WRONGS), last: now };
+        while self.false_alarms.len() > limits::REMEMBERED {
+            self.false_alarms.pop_first();
         }
     }
 }

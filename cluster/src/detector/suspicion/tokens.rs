@@ -1,39 +1,43 @@
-//! How many silent peers may still be named: a bucket that fills again with time. Never stops what is proved otherwise.
+//! The token bucket that limits evictions by timeout. A failure that a link shows needs no token.
 
-use super::{Moment, Reason};
+use super::Moment;
 use crate::detector::limits;
 
-/// The bucket. It begins full.
+/// Permission for one eviction, or for those of one zone.
+#[derive(Debug)]
+pub(super) struct Token;
+
+/// The bucket, which starts full.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Tokens {
-    /// What is used up; drains with time.
+    /// Tokens in use; decreases with time.
     used: f64,
     filled: Moment,
-    most: usize,
+    capacity: usize,
 }
 
 impl Tokens {
-    /// Lets time pass, among so many peers.
+    /// Refills the bucket for the elapsed time, and sizes it for this many peers.
     pub(super) fn refill(&mut self, peers: usize, now: Moment) {
         let passed = now.saturating_sub(self.filled);
         self.filled = now;
-        self.most = (peers / limits::SILENT_SHARE).max(limits::SILENT_AT_ONCE);
+        self.capacity = (peers / limits::SILENT_SHARE).max(limits::SILENT_AT_ONCE);
         let share = passed.as_secs_f64() / limits::SILENT_PER.as_secs_f64();
-        self.used = (self.used - share * self.most as f64).max(0.0);
+        self.used = (self.used - share * self.capacity as f64).max(0.0);
     }
 
-    /// Takes one, if there is one.
-    pub(super) fn take(&mut self) -> bool {
-        let one_left = self.used + 1.0 <= self.most as f64;
+    /// Takes a token, if one is available.
+    pub(super) fn take(&mut self) -> Option<Token> {
+        let one_left = self.used + 1.0 <= self.capacity as f64;
         if one_left {
             self.used += 1.0;
         }
-        one_left
+        one_left.then_some(Token)
     }
 
-    /// Somebody was named for nothing; what is proved otherwise takes none.
-    pub(super) fn give_back(&mut self, reason: Reason) {
-        if matches!(reason, Reason::Silent | Reason::NeverHeard) {
+    /// Returns the token of a withdrawn suspicion, if it had one.
+    pub(super) fn refund(&mut self, token: Option<Token>) {
+        if token.is_some() {
             self.used = (self.used - 1.0).max(0.0);
         }
     }
@@ -48,11 +52,11 @@ mod tests {
     use super::*;
 
     fn taken(tokens: &mut Tokens) -> usize {
-        (0..100).filter(|_| tokens.take()).count()
+        (0..100).filter_map(|_| tokens.take()).count()
     }
 
     #[test]
-    fn a_bucket_is_emptied_once_and_fills_within_its_time() {
+    fn an_empty_bucket_refills_within_its_period() {
         let mut tokens = Tokens::default();
         tokens.refill(30, Duration::ZERO);
         assert_eq!(taken(&mut tokens), 10);
@@ -63,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn few_peers_have_a_few_tokens_all_the_same() {
+    fn a_small_cluster_has_the_minimum_number_of_tokens() {
         let mut tokens = Tokens::default();
         tokens.refill(2, Duration::ZERO);
         assert_eq!(taken(&mut tokens), limits::SILENT_AT_ONCE);

@@ -1,4 +1,6 @@
-//! Whom the detector names and whom it does not: stories with a clock of their own, and the properties behind them.
+//! Scenario and property tests of the detector, on a simulated clock.
+
+mod zones;
 
 use proptest::prelude::*;
 
@@ -20,7 +22,7 @@ struct World {
     suspicion: Suspicion,
     peers: Vec<PeerId>,
     now: u64,
-    named: Vec<(u64, u64, Reason)>,
+    suspected: Vec<(u64, u64, Reason)>,
     withdrawn: Vec<u64>,
 }
 
@@ -29,13 +31,13 @@ impl World {
         let peers: Vec<PeerId> = (1..=peers).map(peer).collect();
         let mut suspicion = Suspicion::new();
         suspicion.watch(&peers, ms(0));
-        Self { suspicion, peers, now: 0, named: Vec::new(), withdrawn: Vec::new() }
+        Self { suspicion, peers, now: 0, suspected: Vec::new(), withdrawn: Vec::new() }
     }
 
     fn note(&mut self, findings: impl IntoIterator<Item = Finding>) {
         for finding in findings {
             match finding {
-                Finding::Depose { peer, reason } => self.named.push((self.now, peer.incarnation, reason)),
+                Finding::Depose { peer, reason } => self.suspected.push((self.now, peer.incarnation, reason)),
                 Finding::Withdraw { peer } => self.withdrawn.push(peer.incarnation),
             }
         }
@@ -51,7 +53,7 @@ impl World {
         self.note(found);
     }
 
-    /// Lets time pass with ticks, and beats of all whom `beats` lets beat.
+    /// Advances the clock, with heartbeats from the peers that `beats` selects.
     fn run(&mut self, millis: u64, beats: impl Fn(u64) -> bool) {
         let end = self.now + millis;
         while self.now < end {
@@ -70,25 +72,25 @@ impl World {
 }
 
 #[test]
-fn nobody_who_beats_is_named() {
+fn peers_that_send_heartbeats_are_not_suspected() {
     let mut world = World::of(5);
     world.run(60_000, |_| true);
-    assert_eq!(world.named, []);
+    assert_eq!(world.suspected, []);
     assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER);
 }
 
 #[test]
-fn a_silent_peer_is_named_after_suspect_after_and_not_before() {
+fn a_silent_peer_is_suspected_at_the_timeout() {
     let mut world = World::of(3);
     world.run(10_000, |_| true);
     world.run(3_000, |number| number != 2);
-    let [(at, 2, Reason::Silent)] = world.named[..] else { panic!("{:?}", world.named) };
-    assert!((10_500..=10_540).contains(&at), "named at {at}, silent since 10000");
+    let [(at, 2, Reason::Silent)] = world.suspected[..] else { panic!("{:?}", world.suspected) };
+    assert!((10_500..=10_540).contains(&at), "suspected at {at}, silent since 10000");
     assert_eq!(world.suspicion.verdicts()[&2], (peer(2), Reason::Silent));
 }
 
 #[test]
-fn a_lost_link_and_a_closed_port_are_enough_at_once() {
+fn a_closed_port_after_a_lost_link_is_suspected_immediately() {
     for (state, reason) in
         [(LinkState::Refused, Reason::PortClosed), (LinkState::Unreachable, Reason::Unreachable)]
     {
@@ -96,17 +98,17 @@ fn a_lost_link_and_a_closed_port_are_enough_at_once() {
         world.link(2, LinkState::Connected);
         world.run(1_000, |_| true);
         world.link(2, LinkState::Resetting);
-        assert_eq!(world.named, [], "a reset alone proves nothing");
+        assert_eq!(world.suspected, [], "a reset alone proves nothing");
         world.link(2, state);
-        assert_eq!(world.named, [(1_000, 2, reason)]);
+        assert_eq!(world.suspected, [(1_000, 2, reason)]);
         world.link(2, state);
         world.run(5_000, |number| number != 2);
-        assert_eq!(world.named.len(), 1, "it is named once");
+        assert_eq!(world.suspected.len(), 1, "it is suspected once");
     }
 }
 
 #[test]
-fn the_last_beats_of_a_killed_process_do_not_raise_it() {
+fn buffered_heartbeats_of_a_killed_process_do_not_clear_it() {
     for silent_first in [false, true] {
         let mut world = World::of(3);
         world.link(2, LinkState::Connected);
@@ -119,49 +121,53 @@ fn the_last_beats_of_a_killed_process_do_not_raise_it() {
         // They were in the socket when it died.
         (0..3).for_each(|_| world.beat(&peer(2)));
         world.run(5_000, |number| number != 2);
-        assert_eq!((world.named.len(), &world.withdrawn[..]), (1, &[][..]));
+        assert_eq!((world.suspected.len(), &world.withdrawn[..]), (1, &[][..]));
         assert!(world.suspicion.verdicts().contains_key(&2));
-        // One that beats on lives, whatever its port says.
+        // Continued heartbeats override a closed port.
         world.run(100, |_| true);
         assert_eq!(world.withdrawn, [2]);
     }
 }
 
 #[test]
-fn whoever_was_named_for_nothing_costs_nobody_else_the_attention() {
+fn a_false_alarm_refunds_its_token() {
     let mut world = World::of(2);
-    // As often as may be named, and too soon for another one.
+    // Uses every token before the bucket can refill.
     for silence in [700, 1_300] {
         world.run(500, |_| true);
         world.run(silence, |number| number == 1);
     }
     world.run(500, |_| true);
-    let (before, silent_since) = (world.named.len(), world.now);
+    let (before, silent_since) = (world.suspected.len(), world.now);
     assert_eq!((before, world.withdrawn.len()), (2, 2));
     world.run(1_000, |number| number == 2);
-    assert_eq!(world.named.len(), 3, "{:?}", world.named);
-    assert!(world.named[2].0 < silent_since + 600);
+    assert_eq!(world.suspected.len(), 3, "{:?}", world.suspected);
+    assert!(world.suspected[2].0 < silent_since + 600);
 }
 
 #[test]
-fn a_node_that_was_cut_off_is_as_watchful_as_before_when_it_is_back() {
+fn an_isolated_node_rejoins_with_all_its_tokens() {
     let mut world = World::of(2);
     for _ in 0..3 {
         world.run(5_000, |_| true);
         world.run(2_000, |_| false);
-        // The others have deposed it, and it joins again.
+        // The others have evicted this node, and it rejoins.
         world.suspicion.watch(&[], ms(world.now));
         world.suspicion.watch(&world.peers.clone(), ms(world.now));
     }
     world.run(5_000, |_| true);
-    let (named, silent_since) = (world.named.len(), world.now);
-    assert_eq!(named, 6, "it heard nobody each time");
+    let (suspected, silent_since) = (world.suspected.len(), world.now);
+    assert_eq!(suspected, 6, "it suspected both peers each time");
     world.run(1_000, |number| number == 1);
-    assert!(world.named.get(named).is_some_and(|(at, ..)| *at < silent_since + 600), "{:?}", world.named);
+    assert!(
+        world.suspected.get(suspected).is_some_and(|(at, ..)| *at < silent_since + 600),
+        "{:?}",
+        world.suspected
+    );
 }
 
 #[test]
-fn what_proves_nothing_names_nobody() {
+fn inconclusive_link_states_cause_no_suspicion() {
     let mut world = World::of(3);
     world.link(1, LinkState::Refused);
     world.link(1, LinkState::Unreachable);
@@ -172,16 +178,16 @@ fn what_proves_nothing_names_nobody() {
     world.link(77, LinkState::Connected);
     world.link(77, LinkState::Refused);
     world.run(2_000, |_| true);
-    assert_eq!(world.named, []);
+    assert_eq!(world.suspected, []);
 }
 
 #[test]
-fn a_link_that_was_up_before_the_map_named_the_peer_counts() {
+fn a_link_that_was_up_before_the_map_listed_the_peer_counts() {
     let mut world = World::of(1);
     world.link(9, LinkState::Connected);
     world.suspicion.watch(&[peer(1), peer(9)], ms(0));
     world.link(9, LinkState::Refused);
-    assert_eq!(world.named, [(0, 9, Reason::PortClosed)]);
+    assert_eq!(world.suspected, [(0, 9, Reason::PortClosed)]);
 }
 
 #[test]
@@ -189,66 +195,66 @@ fn a_node_that_watches_again_remembers_whose_link_is_up() {
     let mut world = World::of(2);
     world.link(2, LinkState::Connected);
     world.run(1_000, |_| true);
-    // It was deposed itself, and joins again.
+    // This node was evicted, and rejoins.
     world.suspicion.watch(&[], ms(world.now));
     world.suspicion.watch(&[peer(1), peer(2)], ms(world.now));
     world.link(2, LinkState::Refused);
-    assert_eq!(world.named, [(1_000, 2, Reason::PortClosed)]);
+    assert_eq!(world.suspected, [(1_000, 2, Reason::PortClosed)]);
 }
 
 #[test]
-fn a_peer_that_never_beats_has_a_while_to_begin() {
+fn the_first_heartbeat_has_a_longer_timeout() {
     let mut world = World::of(2);
     world.run(10_000, |number| number == 1);
-    let [(at, 2, Reason::NeverHeard)] = world.named[..] else { panic!("{:?}", world.named) };
+    let [(at, 2, Reason::NeverHeard)] = world.suspected[..] else { panic!("{:?}", world.suspected) };
     assert!((3_000..=3_040).contains(&at), "{at}");
 }
 
 #[test]
-fn a_peer_that_comes_back_is_withdrawn_and_given_twice_the_time() {
+fn a_false_alarm_is_withdrawn_and_doubles_the_timeout() {
     let mut world = World::of(2);
     world.run(5_000, |_| true);
     world.run(1_000, |number| number == 1);
-    assert_eq!(world.named.len(), 1);
+    assert_eq!(world.suspected.len(), 1);
     world.run(20_000, |_| true);
     assert_eq!(world.withdrawn, [2]);
     assert!(world.suspicion.verdicts().is_empty());
     let silent_since = world.now;
     world.run(2_000, |number| number == 1);
-    let waited = world.named[1].0 - silent_since;
+    let waited = world.suspected[1].0 - silent_since;
     assert!((1_000..=1_040).contains(&waited), "{waited}");
 }
 
 #[test]
-fn a_silence_that_got_a_peer_named_is_no_example_of_its_gaps() {
+fn a_gap_that_caused_a_suspicion_is_not_sampled() {
     let mut world = World::of(2);
     world.run(300, |_| true);
     world.run(3_000, |number| number == 1);
     world.run(100, |_| true);
-    assert_eq!((world.named.len(), &world.withdrawn[..]), (1, &[2][..]));
+    assert_eq!((world.suspected.len(), &world.withdrawn[..]), (1, &[2][..]));
     assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER * 2);
 }
 
 #[test]
-fn a_deposed_life_that_still_beats_costs_its_next_life_nothing_but_haste() {
+fn heartbeats_after_an_eviction_double_the_next_incarnations_timeout() {
     let mut world = World::of(2);
     world.run(5_000, |_| true);
     world.run(1_000, |number| number == 1);
-    // The map deposed it; it beats on as the old life, then joins as a new one.
+    // The evicted incarnation keeps sending heartbeats, and then the node rejoins.
     world.suspicion.watch(&[peer(1)], ms(world.now));
     world.beat(&peer(2));
     world.beat(&peer(2));
-    let reborn = PeerId::new("node-2", 3);
-    world.suspicion.watch(&[peer(1), reborn.clone()], ms(world.now));
-    world.peers[1] = reborn;
+    let rejoined = PeerId::new("node-2", 3);
+    world.suspicion.watch(&[peer(1), rejoined.clone()], ms(world.now));
+    world.peers[1] = rejoined;
     world.run(20_000, |_| true);
     assert_eq!(
         world.suspicion.suspect_after(),
         limits::SUSPECT_AFTER * 2,
-        "once wrong, however often it beat"
+        "several heartbeats count as one false alarm"
     );
     world.run(limits::WRONG_FOR.as_millis() as u64, |_| true);
-    assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER, "it is forgiven");
+    assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER, "the false alarm has expired");
 }
 
 #[test]
@@ -265,55 +271,55 @@ fn a_hang_that_outlasts_the_longest_timeout_does_not_delay_the_next_eviction() {
         world.peers[1] = PeerId::new("node-2", 3);
         world.suspicion.watch(&world.peers, ms(world.now));
         world.run(1_000, |_| true);
-        assert_eq!(world.named.len(), 1);
+        assert_eq!(world.suspected.len(), 1);
         assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER, "evicted: {is_evicted}");
     }
 }
 
 #[test]
-fn a_restarted_process_is_a_new_subject_without_a_past() {
+fn a_restarted_process_starts_without_history() {
     let mut world = World::of(2);
     world.link(2, LinkState::Connected);
     world.run(5_000, |_| true);
     world.link(2, LinkState::Refused);
-    let reborn = PeerId::new("node-2", 3);
-    world.suspicion.watch(&[peer(1), reborn.clone()], ms(world.now));
-    world.peers[1] = reborn;
+    let rejoined = PeerId::new("node-2", 3);
+    world.suspicion.watch(&[peer(1), rejoined.clone()], ms(world.now));
+    world.peers[1] = rejoined;
     world.run(5_000, |_| true);
-    assert_eq!(world.named.len(), 1);
+    assert_eq!(world.suspected.len(), 1);
     assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER);
 }
 
 #[test]
-fn only_so_many_silent_peers_are_named_at_once() {
+fn suspicions_by_timeout_are_rate_limited() {
     let mut world = World::of(30);
     (1..=30).for_each(|number| world.link(number, LinkState::Connected));
     world.run(5_000, |_| true);
     world.run(2_000, |number| number > 25);
-    assert_eq!(world.named.len(), 10, "a third of thirty");
-    // What is proved otherwise is not limited.
+    assert_eq!(world.suspected.len(), 10, "a third of thirty");
+    // Failures that a link shows are not limited.
     (11..=20).for_each(|number| world.link(number, LinkState::Unreachable));
-    assert_eq!(world.named.len(), 20);
+    assert_eq!(world.suspected.len(), 20);
     world.run(30_000, |number| number > 25);
-    assert_eq!(world.named.len(), 25, "the rest follows with time");
+    assert_eq!(world.suspected.len(), 25, "the rest follows with time");
 }
 
 #[test]
-fn irregular_beats_stretch_the_time_that_a_peer_is_given() {
+fn irregular_heartbeats_lengthen_the_timeout() {
     let mut world = World::of(1);
     for _ in 0..300 {
         world.run(250, |_| false);
         world.beat(&peer(1));
     }
-    assert_eq!(world.named, []);
+    assert_eq!(world.suspected, []);
     let silent_since = world.now;
     world.run(5_000, |_| false);
-    let waited = world.named[0].0 - silent_since;
+    let waited = world.suspected[0].0 - silent_since;
     assert!((2_000..=2_040).contains(&waited), "eight times 250, not {waited}");
 }
 
 #[test]
-fn the_longest_gap_and_stall_are_told_once() {
+fn the_longest_gap_and_stall_are_reported_once() {
     let mut world = World::of(1);
     world.run(1_000, |_| true);
     world.run(300, |_| false);
@@ -327,10 +333,9 @@ fn the_longest_gap_and_stall_are_told_once() {
 }
 
 proptest! {
-    /// Whatever stood still was this node: its peers beat on, and what they sent meanwhile is read afterwards, before or
-    /// after the first look.
+    /// Heartbeats sent during this node's stall are read afterwards, before or after the first tick.
     #[test]
-    fn a_node_that_stood_still_itself_names_nobody(
+    fn a_stalled_node_suspects_no_peer(
         stalls in prop::collection::vec((0_u64..3_000, 41_u64..60_000, any::<bool>(), 0_usize..20), 1..20),
     ) {
         let mut world = World::of(4);
@@ -349,12 +354,11 @@ proptest! {
             world.now = world.now.next_multiple_of(10);
             world.run(100, |_| true);
         }
-        prop_assert_eq!(&world.named, &[]);
+        prop_assert_eq!(&world.suspected, &[]);
     }
 
-    /// Load makes beats late, for everybody alike and for as long as it likes.
     #[test]
-    fn load_that_makes_beats_late_names_nobody(
+    fn heartbeats_delayed_by_load_cause_no_suspicion(
         gaps in prop::collection::vec(1_u64..=49, 1..200),
     ) {
         let mut world = World::of(3);
@@ -364,12 +368,11 @@ proptest! {
                 world.beat(&peer);
             }
         }
-        prop_assert_eq!(&world.named, &[]);
+        prop_assert_eq!(&world.suspected, &[]);
     }
 
-    /// However beats were spaced before: a silence names at the latest when the bound says, and never before it.
     #[test]
-    fn a_silence_is_named_exactly_when_the_bound_is_passed(
+    fn the_reported_timeout_is_exact(
         gaps in prop::collection::vec(1_u64..=40, 1..300),
     ) {
         let mut world = World::of(1);
@@ -379,24 +382,23 @@ proptest! {
         }
         let (silent_since, bound) = (world.now, world.suspicion.suspect_after().as_millis() as u64);
         world.run(bound + 100, |_| false);
-        prop_assert_eq!(world.named.len(), 1);
-        let waited = world.named[0].0 - silent_since;
+        prop_assert_eq!(world.suspected.len(), 1);
+        let waited = world.suspected[0].0 - silent_since;
         prop_assert!(waited > bound && waited <= bound + 2 * STEP, "{} of {}", waited, bound);
     }
 
-    /// Of any number of peers that fall silent together, no more are named at once than the bound allows.
     #[test]
-    fn a_silence_of_all_does_not_name_all(peers in 1_u64..60) {
+    fn simultaneous_timeouts_stay_within_the_budget(peers in 1_u64..60) {
         let mut world = World::of(peers);
         world.run(1_000, |_| true);
         world.run(3_000, |_| false);
         let most = (peers as usize / limits::SILENT_SHARE).max(limits::SILENT_AT_ONCE).min(peers as usize);
-        prop_assert!(world.named.len() >= most && world.named.len() <= most + 1 + most / 20, "{}", world.named.len());
+        prop_assert!(world.suspected.len() >= most && world.suspected.len() <= most + 1 + most / 20, "{}", world.suspected.len());
     }
 
-    /// Nonsense in any order neither panics nor names a life that is not watched.
+    /// No sequence of inputs panics or suspects an unwatched incarnation.
     #[test]
-    fn any_order_of_inputs_is_survived(
+    fn inputs_may_arrive_in_any_order(
         inputs in prop::collection::vec((0_u8..6, 0_u64..6, 0_u64..2_000), 0..300),
     ) {
         let mut world = World::of(3);

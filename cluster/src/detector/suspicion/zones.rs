@@ -1,0 +1,48 @@
+//! Recognizes the outage of a whole zone, whose evictions share one token.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use super::Moment;
+use super::subject::Subject;
+use crate::detector::limits;
+
+/// How long all nodes of a zone must have been silent when its token is taken. This is less than the timeout,
+/// because their last heartbeats did not arrive at the same moment.
+const OUTAGE_SILENCE: Duration = limits::BEAT_EVERY.saturating_mul(5);
+
+/// The zones other than this node's, which evidently has not failed as a whole.
+#[derive(Debug, Default)]
+pub(super) struct Zones {
+    by_node: BTreeMap<String, String>,
+    /// When a token was last taken for a node of each zone.
+    charged_at: BTreeMap<String, Moment>,
+}
+
+impl Zones {
+    pub(super) fn set(&mut self, own_name: &str, mut by_node: BTreeMap<String, String>) {
+        let own_zone = by_node.remove(own_name).unwrap_or_default();
+        by_node.retain(|_, zone| !zone.is_empty() && *zone != own_zone);
+        self.charged_at.retain(|charged, _| by_node.values().any(|zone| zone == charged));
+        self.by_node = by_node;
+    }
+
+    fn of(&self, subject: &Subject) -> Option<&String> {
+        self.by_node.get(&*subject.peer.name)
+    }
+
+    /// Records that a token was taken for the subject.
+    pub(super) fn charge(&mut self, subject: &Subject, now: Moment) {
+        if let Some(zone) = self.of(subject).cloned() {
+            self.charged_at.insert(zone, now);
+        }
+    }
+
+    /// Whether the subject's whole zone is silent, and a token has been taken for this outage.
+    pub(super) fn is_covered(&self, subject: &Subject, all: &BTreeMap<u64, Subject>) -> bool {
+        let Some(zone) = self.of(subject) else { return false };
+        let Some(charged_at) = self.charged_at.get(zone) else { return false };
+        let mut in_zone = all.values().filter(|other| self.of(other) == Some(zone));
+        in_zone.all(|other| other.silent_since() + OUTAGE_SILENCE <= *charged_at)
+    }
+}
