@@ -1,13 +1,14 @@
-//! The member: openraft with its log, machine and network, and who it is. Never decides who should vote or when: the facade
-//! does.
+//! A Raft member: openraft with its log, state machine, network and identity. The facade chooses the voters.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use openraft::async_runtime::WatchReceiver;
-use openraft::{Config, SnapshotPolicy};
+use openraft::{Config, Instant as _, SnapshotPolicy};
 use parking_lot::Mutex;
+use tokio::time::{MissedTickBehavior, interval};
 
 use super::machine::{Machine, Shown};
 use super::pipes::{Ask, CallError, Factory, Greeting, Net, Purpose, Request, Response, Told};
@@ -18,17 +19,22 @@ use crate::limits;
 use crate::log::{Identity, Lock, OpenError, Wal, random_u64};
 use crate::transport::{Lane, Peer, Transport};
 
-/// A member of the group that agrees.
+/// How often a voter reopens its missing spare connections.
+const SPARES_EVERY: Duration = Duration::from_millis(500);
+
+/// A member of the Raft group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// Its number, drawn with its disk.
+    /// A random id, generated with its directory.
     pub id: u64,
     /// Its name and address.
     pub peer: Peer,
     /// Whether it votes.
     pub votes: bool,
-    /// How many entries it lacks, where the leader knows.
+    /// How many entries it is behind. Only the leader knows this.
     pub lag: Option<u64>,
+    /// The age of the last request that it acknowledged. Only the leader knows this.
+    pub silence: Option<Duration>,
 }
 
 /// This member.
@@ -40,7 +46,7 @@ pub struct Core {
     peer: Peer,
     dir: PathBuf,
     identity: Mutex<Identity>,
-    /// Changes of membership go one after the other.
+    /// Serializes membership changes.
     changing: tokio::sync::Mutex<()>,
 }
 
@@ -50,17 +56,17 @@ impl std::fmt::Debug for Core {
     }
 }
 
-/// How an ask at another member went.
+/// The result of a request to another member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Tried {
-    /// It answered.
+    /// It responded.
     Told(Told),
     /// Nothing was sent, for this reason.
     NotSent(String),
 }
 
 fn config(timing: &Timing) -> Result<Arc<Config>, OpenError> {
-    let millis = |wait: std::time::Duration| u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
+    let millis = |wait: Duration| u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
     let config = Config {
         cluster_name: "holdfast".to_owned(),
         heartbeat_interval: millis(timing.heartbeat),
@@ -81,7 +87,7 @@ fn config(timing: &Timing) -> Result<Arc<Config>, OpenError> {
 }
 
 impl Core {
-    /// Opens the member of a directory, or draws a new one for an empty directory.
+    /// Opens the member stored in a directory, or creates one if the directory is empty.
     pub async fn open(
         dir: PathBuf,
         peer: Peer,
@@ -99,25 +105,43 @@ impl Core {
         let factory = Factory(net.clone());
         let raft = Raft::new(identity.member, config(timing)?, factory, storage, machine).await;
         let raft = raft.map_err(|error| raft_error(&error))?;
-        // Before it has answered once, it says that it knows no members, whatever its log holds.
+        // Until openraft has handled one request, its metrics list no members, whatever the log holds.
         raft.is_initialized().await.map_err(|error| raft_error(&error))?;
         let failure = net.stop.clone().run_until_cancelled_owned(super::watching::log_failure(raft.clone()));
         net.tasks.spawn_on(failure, &net.home);
         let (me, identity, changing) = (identity.member, Mutex::new(identity), tokio::sync::Mutex::default());
-        Ok(Arc::new(Self { raft, net, shown, me, peer, dir, identity, changing }))
+        let core = Arc::new(Self { raft, net, shown, me, peer, dir, identity, changing });
+        let maintaining = core.net.stop.clone().run_until_cancelled_owned(core.clone().maintain_spares());
+        core.net.tasks.spawn_on(maintaining, &core.net.home);
+        Ok(core)
     }
 
-    /// openraft's handle, for this room.
+    /// Keeps connections open between voters, so that a change of leader waits for no handshake.
+    async fn maintain_spares(self: Arc<Self>) {
+        let mut ticks = interval(SPARES_EVERY);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        loop {
+            ticks.tick().await;
+            let members = self.members();
+            let is_voter = members.iter().any(|member| member.votes && member.id == self.me);
+            for other in members.iter().filter(|member| is_voter && member.votes && member.id != self.me) {
+                self.net.prepare_failover(other.id, &other.peer);
+            }
+            self.net.spares.close_idle();
+        }
+    }
+
+    /// openraft's handle, for use within `raft`.
     pub fn raft(&self) -> &Raft {
         &self.raft
     }
 
-    /// The ways to the others.
+    /// The connections to other members.
     pub fn net(&self) -> &Arc<Net> {
         &self.net
     }
 
-    /// Where the map is shown.
+    /// The published ownership map.
     pub fn shown(&self) -> &Shown {
         &self.shown
     }
@@ -127,13 +151,14 @@ impl Core {
         &self.dir
     }
 
-    /// This member's number.
+    /// This member's id.
     pub fn me(&self) -> u64 {
         self.me
     }
 
-    /// Whether a greeting means this member. Who leads it must name its drawn number, which is known from this member
-    /// alone; before its first join it learns from such a greeting which cluster it belongs to.
+    /// Whether a greeting is addressed to this member. A leader must name its random id, which it can only
+    /// have learned from this member. Before its first join, the member adopts the cluster of such a
+    /// greeting.
     pub fn is_meant_by(&self, greeting: &Greeting) -> bool {
         let ours = self.cluster();
         let named = greeting.to == Some(self.me);
@@ -149,7 +174,7 @@ impl Core {
         }
     }
 
-    /// Makes this member belong to a cluster, durably. False: it belongs to another.
+    /// Durably assigns this member to a cluster. Returns false if it belongs to another.
     pub fn belong(&self, cluster: u128) -> Result<bool, OpenError> {
         let mut identity = self.identity.lock();
         if let Some(ours) = identity.cluster {
@@ -163,7 +188,7 @@ impl Core {
         Ok(true)
     }
 
-    /// Begins a log with this member alone. False: there is one already.
+    /// Starts a log with this member as the only voter. Returns false if a log exists.
     pub async fn initialize(&self) -> Result<bool, OpenError> {
         let raft_error = |error: &dyn std::fmt::Display| OpenError::Raft(error.to_string());
         if self.raft.is_initialized().await.map_err(|error| raft_error(&error))? {
@@ -183,12 +208,12 @@ impl Core {
         self.identity.lock().cluster
     }
 
-    /// Changes of membership go one after the other: who holds this makes one.
+    /// The lock to hold during a membership change.
     pub async fn changing(&self) -> tokio::sync::MutexGuard<'_, ()> {
         self.changing.lock().await
     }
 
-    /// Asks another member.
+    /// Sends a request to another member.
     pub async fn there(&self, to: Option<u64>, peer: &Peer, ask: Ask) -> Tried {
         match self.net.caller(to, peer, Lane::Ask).call(Request::Ask(ask)).await {
             Ok(Response::Told(told)) => Tried::Told(told),
@@ -200,7 +225,7 @@ impl Core {
         }
     }
 
-    /// All members, by what this one knows.
+    /// All members that this one knows.
     pub fn members(&self) -> Vec<Member> {
         let metrics = self.raft.metrics().borrow_watched().clone();
         let membership = metrics.membership_config.clone();
@@ -210,16 +235,18 @@ impl Core {
             let matched = metrics.replication.as_ref()?.get(&id)?;
             Some(last.saturating_sub(matched.as_ref().map_or(0, |at| at.index)))
         };
+        let silence = |id: u64| Some(metrics.heartbeat.as_ref()?.get(&id)?.as_ref()?.elapsed());
         let member = |(id, peer): (&u64, &Peer)| Member {
             id: *id,
             peer: peer.clone(),
             votes: voters.contains(id),
             lag: lag(*id),
+            silence: silence(*id),
         };
         membership.nodes().map(member).collect()
     }
 
-    /// Who leads, as far as this member knows.
+    /// The leader, as far as this member knows.
     pub fn leader(&self) -> Option<(u64, Peer)> {
         let metrics = self.raft.metrics().borrow_watched().clone();
         let id = metrics.current_leader?;

@@ -88,5 +88,6 @@ impl Core {
         let _ = self.raft().shutdown().await;
         self.net().tasks.close();
         self.net().tasks.wait().await;
+        self.net().spares.close_all();
     }
 }

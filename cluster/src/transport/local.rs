@@ -1,5 +1,4 @@
-//! Members of one process, connected by channels, with switches for what can go wrong between them. Never loses a frame of
-//! a pipe that stays whole, as a real one never does.
+//! An in-process network with fault injection and link delay. As with TCP, an intact pipe loses no frame.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -8,14 +7,18 @@ use std::time::Duration;
 use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::sync::{mpsc, watch};
+use tokio::time::Instant;
 
 use super::{BoxFuture, Broken, Lane, Peer, Pipe, Transport, Unreachable};
 use crate::limits;
 
-/// What takes the accepted end of a pipe.
+/// The round trips of a TCP handshake and the peer handshake, without TLS.
+const HANDSHAKE_ROUND_TRIPS: u32 = 3;
+
+/// Receives the accepted end of a pipe.
 pub type Accept = Arc<dyn Fn(Box<dyn Pipe>, Lane) + Send + Sync>;
 
-/// A network of one process. Clones are the same network.
+/// An in-process network. Clones share it.
 #[derive(Clone, Default)]
 pub struct Network {
     state: Arc<Mutex<State>>,
@@ -26,18 +29,18 @@ struct State {
     listeners: BTreeMap<String, Accept>,
     cut: BTreeSet<(String, String)>,
     delay: Duration,
-    /// One per pair and direction of connecting: its value grows with every reset.
-    wires: BTreeMap<(String, String), watch::Sender<Weather>>,
+    /// Keyed by the connecting and the accepting address.
+    links: BTreeMap<(String, String), watch::Sender<Faults>>,
 }
 
-/// What befalls the pipes between two addresses.
+/// The faults of the pipes between two addresses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Weather {
+struct Faults {
     resets: u64,
-    /// Frames of the side that connected vanish, as on a cable that was pulled: nobody is told.
-    there: bool,
-    /// Frames of the side that accepted vanish.
-    back: bool,
+    /// Frames from the connecting side are silently dropped.
+    drops_outbound: bool,
+    /// Frames from the accepting side are silently dropped.
+    drops_inbound: bool,
 }
 
 impl std::fmt::Debug for Network {
@@ -52,7 +55,7 @@ impl Network {
         self.state.lock().listeners.insert(address.to_owned(), accept);
     }
 
-    /// Nobody listens at `address` any more, and all its pipes are reset: what a killed process looks like.
+    /// Closes the listener at `address` and resets its pipes, as if its process was killed.
     pub fn kill(&self, address: &str) {
         self.state.lock().listeners.remove(address);
         self.reset(address);
@@ -60,23 +63,23 @@ impl Network {
 
     /// All pipes of `address` are reset. New ones can be made.
     pub fn reset(&self, address: &str) {
-        self.change(|(a, b)| a == address || b == address, |weather| weather.resets += 1);
+        self.change(|(a, b)| a == address || b == address, |faults| faults.resets += 1);
     }
 
-    /// Cuts the cable between two addresses: what is sent vanishes, and nobody is told.
+    /// Silently drops all traffic between two addresses.
     pub fn cut(&self, one: &str, other: &str) {
         self.deafen(one, other);
         self.deafen(other, one);
     }
 
-    /// Nothing that `from` sends arrives at `to` any more; the other way is as it was. No pipe can be made between them.
+    /// Drops the frames from `from` to `to`, but not the reverse. Neither can open a new pipe to the other.
     pub fn deafen(&self, to: &str, from: &str) {
         let mut state = self.state.lock();
         state.cut.insert((from.to_owned(), to.to_owned()));
         state.cut.insert((to.to_owned(), from.to_owned()));
         drop(state);
-        self.change(|(a, b)| a == from && b == to, |weather| weather.there = true);
-        self.change(|(a, b)| a == to && b == from, |weather| weather.back = true);
+        self.change(|(a, b)| a == from && b == to, |faults| faults.drops_outbound = true);
+        self.change(|(a, b)| a == to && b == from, |faults| faults.drops_inbound = true);
     }
 
     /// Cuts `address` off from all others.
@@ -84,20 +87,20 @@ impl Network {
         others.iter().filter(|other| **other != address).for_each(|other| self.cut(address, other));
     }
 
-    /// Mends all cables. Pipes that were cut are reset, as those of a host that lost a connection's state.
+    /// Restores all links, and resets the pipes that were cut.
     pub fn heal(&self) {
         self.state.lock().cut.clear();
         self.change(
             |_| true,
-            |weather| {
-                if weather.there || weather.back {
-                    *weather = Weather { resets: weather.resets + 1, ..Weather::default() };
+            |faults| {
+                if faults.drops_outbound || faults.drops_inbound {
+                    *faults = Faults { resets: faults.resets + 1, ..Faults::default() };
                 }
             },
         );
     }
 
-    /// Every frame takes this long from now on.
+    /// Sets the one-way delay of every frame. Opening a pipe takes three round trips, as on the peer port.
     pub fn delay(&self, by: Duration) {
         self.state.lock().delay = by;
     }
@@ -108,10 +111,10 @@ impl Network {
         Arc::new(Port { network: self.clone(), address: address.to_owned() })
     }
 
-    fn change(&self, which: impl Fn(&(String, String)) -> bool, how: impl Fn(&mut Weather)) {
-        for (pair, wire) in &self.state.lock().wires {
+    fn change(&self, which: impl Fn(&(String, String)) -> bool, how: impl Fn(&mut Faults)) {
+        for (pair, link) in &self.state.lock().links {
             if which(pair) {
-                wire.send_modify(&how);
+                link.send_modify(&how);
             }
         }
     }
@@ -124,20 +127,21 @@ impl Network {
             return Err("silence");
         }
         let accept = state.listeners.get(to).cloned().ok_or("connection refused")?;
-        let weather =
-            state.wires.entry(pair).or_insert_with(|| watch::channel(Weather::default()).0).subscribe();
+        let faults =
+            state.links.entry(pair).or_insert_with(|| watch::channel(Faults::default()).0).subscribe();
         let (there, from_here) = mpsc::channel(limits::LOCAL_PIPE_FRAMES);
         let (back, from_there) = mpsc::channel(limits::LOCAL_PIPE_FRAMES);
-        let born = weather.borrow().resets;
-        let end = |connected, out, inbox, weather| End {
+        let resets_at_open = faults.borrow().resets;
+        let end = |connected, out, inbox, faults| End {
             connected,
             out,
             inbox,
-            weather,
-            born,
+            next: None,
+            faults,
+            resets_at_open,
             network: self.clone(),
         };
-        Ok((end(true, there, from_there, weather.clone()), end(false, back, from_here, weather), accept))
+        Ok((end(true, there, from_there, faults.clone()), end(false, back, from_here, faults), accept))
     }
 }
 
@@ -149,12 +153,14 @@ struct Port {
 impl Transport for Port {
     fn connect<'a>(&'a self, to: &'a Peer, lane: Lane) -> BoxFuture<'a, Result<Box<dyn Pipe>, Unreachable>> {
         Box::pin(async move {
+            let round_trip = self.network.state.lock().delay * 2;
+            wait_until(Instant::now() + round_trip * HANDSHAKE_ROUND_TRIPS).await;
             match self.network.pipe(&self.address, &to.address) {
                 Ok((here, there, accept)) => {
                     accept(Box::new(there), lane);
                     Ok(Box::new(here) as Box<dyn Pipe>)
                 }
-                // A packet into the void is answered by nobody: whoever waits gives up when they like.
+                // A cut link reports no error, so the caller has to time out.
                 Err("silence") => std::future::pending().await,
                 Err(why) => Err(Unreachable { to: to.address.clone(), why: why.to_owned() }),
             }
@@ -162,26 +168,31 @@ impl Transport for Port {
     }
 }
 
+/// A frame and its arrival time.
+type InFlight = (Instant, Bytes);
+
 /// One end of a pipe.
 struct End {
     /// Whether this is the side that connected.
     connected: bool,
-    out: mpsc::Sender<Bytes>,
-    inbox: mpsc::Receiver<Bytes>,
-    weather: watch::Receiver<Weather>,
-    born: u64,
+    out: mpsc::Sender<InFlight>,
+    inbox: mpsc::Receiver<InFlight>,
+    /// Taken from `inbox`, but not due yet. It is stored here so that `recv` is cancel safe.
+    next: Option<InFlight>,
+    faults: watch::Receiver<Faults>,
+    resets_at_open: u64,
     network: Network,
 }
 
 impl End {
     fn is_reset(&self) -> bool {
-        self.weather.borrow().resets != self.born
+        self.faults.borrow().resets != self.resets_at_open
     }
 
-    /// Whether what this end sends vanishes, or what it would receive.
+    /// Whether this end's outgoing frames (`sends`) or incoming frames are dropped.
     fn silent(&self, sends: bool) -> bool {
-        let weather = *self.weather.borrow();
-        if self.connected == sends { weather.there } else { weather.back }
+        let faults = *self.faults.borrow();
+        if self.connected == sends { faults.drops_outbound } else { faults.drops_inbound }
     }
 }
 
@@ -189,7 +200,22 @@ fn reset() -> Broken {
     Broken("connection reset".to_owned())
 }
 
-#[expect(clippy::disallowed_methods, reason = "delays of a test network are real time")]
+#[expect(clippy::disallowed_methods, reason = "a test network uses tokio's clock")]
+async fn wait_until(due: Instant) {
+    // A timer would round an undelayed frame up to the next millisecond.
+    if due > Instant::now() {
+        tokio::time::sleep_until(due).await;
+    }
+}
+
+async fn receive(inbox: &mut mpsc::Receiver<InFlight>, next: &mut Option<InFlight>) -> Option<Bytes> {
+    if next.is_none() {
+        *next = inbox.recv().await;
+    }
+    wait_until(next.as_ref()?.0).await;
+    next.take().map(|(_, frame)| frame)
+}
+
 impl Pipe for End {
     fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), Broken>> {
         Box::pin(async move {
@@ -200,10 +226,7 @@ impl Pipe for End {
                 return Ok(());
             }
             let delay = self.network.state.lock().delay;
-            if !delay.is_zero() {
-                tokio::time::sleep(delay).await;
-            }
-            self.out.send(frame).await.map_err(|_| reset())
+            self.out.send((Instant::now() + delay, frame)).await.map_err(|_| reset())
         })
     }
 
@@ -215,10 +238,12 @@ impl Pipe for End {
                 }
                 let silent = self.silent(false);
                 tokio::select! {
-                    changed = self.weather.changed() => {
+                    changed = self.faults.changed() => {
                         if changed.is_err() { return Err(reset()); }
                     }
-                    frame = self.inbox.recv(), if !silent => return frame.ok_or_else(reset),
+                    frame = receive(&mut self.inbox, &mut self.next), if !silent => {
+                        return frame.ok_or_else(reset);
+                    }
                 }
             }
         })

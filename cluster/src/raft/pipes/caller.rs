@@ -1,108 +1,95 @@
-//! Calls to one member over one pipe: sent as they come, answered in any order. Never repeats a call: whoever made it knows
-//! whether that is safe.
+//! Multiplexes calls to one member over one pipe; responses may arrive in any order. It does not retry,
+//! because only the sender knows whether that is safe.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use bytes::Bytes;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::timeout;
 
-use super::network::Net;
-use super::wire::{Purpose, Request, Response, decode, encode};
+use super::network::{Net, Route};
+use super::wire::{Request, Response, decode, encode};
 use crate::limits;
-use crate::transport::{Lane, Peer, Pipe};
+use crate::transport::Pipe;
 
-/// Why a call was not answered.
+/// Why a call got no response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CallError {
     /// Nothing was sent.
     #[error("not sent: {0}")]
     NotSent(String),
-    /// It was sent, or part of it: the member may have done what was asked.
+    /// The request was at least partly sent, so the member may have executed it.
     #[error("lost: {0}")]
     Lost(String),
 }
 
-/// Somebody's call.
 struct Call {
     request: Request,
-    answer: oneshot::Sender<Result<Response, CallError>>,
+    reply: oneshot::Sender<Result<Response, CallError>>,
 }
 
-/// The way to one member. Clones share the pipe.
+/// A handle for calls to one member. Clones share the pipe.
 #[derive(Clone, Debug)]
 pub struct Caller {
     calls: mpsc::Sender<Call>,
 }
 
 impl Caller {
-    /// A way to a member that connects with the first call, and ends when it was idle for long.
-    pub fn start(net: &Arc<Net>, to: Option<u64>, peer: &Peer, lane: Lane) -> Self {
+    /// Starts a task that takes a pipe at the first call, and ends after a long time without one.
+    pub(super) fn start(net: &Arc<Net>, route: Route) -> Self {
         let (calls, inbox) = mpsc::channel(limits::CALLS_WAITING);
-        let actor = Actor {
-            net: net.clone(),
-            to,
-            peer: peer.clone(),
-            lane,
-            pipe: None,
-            next: 0,
-            waiting: BTreeMap::new(),
-        };
-        let acting = net.stop.clone().run_until_cancelled_owned(actor.run(inbox));
-        net.tasks.spawn_on(acting, &net.home);
+        let actor = Actor { net: net.clone(), route, pipe: None, next: 0, waiting: BTreeMap::new() };
+        let running = net.stop.clone().run_until_cancelled_owned(actor.run(inbox));
+        net.tasks.spawn_on(running, &net.home);
         Self { calls }
     }
 
-    /// Whether it still takes calls.
+    /// Whether it still accepts calls.
     pub fn is_open(&self) -> bool {
         !self.calls.is_closed()
     }
 
-    /// Makes a call. Dropping the future gives up the answer, not the call.
+    /// Makes a call. Dropping the future discards the response, but does not cancel the request.
     pub async fn call(&self, request: Request) -> Result<Response, CallError> {
-        let (answer, answered) = oneshot::channel();
+        let (reply, replied) = oneshot::channel();
         let full = |_| CallError::NotSent("too many calls are queued for this member".to_owned());
-        self.calls.try_send(Call { request, answer }).map_err(full)?;
-        answered.await.unwrap_or_else(|_| Err(CallError::Lost("this member is stopping".to_owned())))
+        self.calls.try_send(Call { request, reply }).map_err(full)?;
+        replied.await.unwrap_or_else(|_| Err(CallError::Lost("this member is stopping".to_owned())))
     }
 }
 
 struct Actor {
     net: Arc<Net>,
-    to: Option<u64>,
-    peer: Peer,
-    lane: Lane,
+    route: Route,
     pipe: Option<Box<dyn Pipe>>,
     next: u64,
     waiting: BTreeMap<u64, oneshot::Sender<Result<Response, CallError>>>,
 }
 
-/// What happened first.
 enum Event {
     Call(Call),
     Frame(Bytes),
     Broken(String),
-    Over,
+    Finished,
 }
 
 impl Actor {
     async fn run(mut self, mut inbox: mpsc::Receiver<Call>) {
         loop {
             match self.event(&mut inbox).await {
-                Event::Call(call) => self.make(call).await,
-                Event::Frame(frame) => self.answer(&frame),
-                Event::Broken(why) => self.lose(&why),
-                Event::Over => return,
+                Event::Call(call) => self.send(call).await,
+                Event::Frame(frame) => self.receive(&frame),
+                Event::Broken(reason) => self.disconnect(&reason),
+                Event::Finished => return,
             }
         }
     }
 
     async fn event(&mut self, inbox: &mut mpsc::Receiver<Call>) -> Event {
-        let called = |call: Option<Call>| call.map_or(Event::Over, Event::Call);
+        let called = |call: Option<Call>| call.map_or(Event::Finished, Event::Call);
         let Some(pipe) = self.pipe.as_mut() else {
-            return timeout(limits::CALLER_IDLE, inbox.recv()).await.map_or(Event::Over, called);
+            return timeout(limits::CALLER_IDLE, inbox.recv()).await.map_or(Event::Finished, called);
         };
         tokio::select! {
             call = inbox.recv() => called(call),
@@ -110,63 +97,58 @@ impl Actor {
         }
     }
 
-    async fn make(&mut self, call: Call) {
+    async fn send(&mut self, call: Call) {
         let mut pipe = match self.connected().await {
             Ok(pipe) => pipe,
-            Err(error) => return drop(call.answer.send(Err(error))),
+            Err(error) => return drop(call.reply.send(Err(error))),
         };
-        self.make_room();
+        self.prune_waiting();
         self.next += 1;
         let frame = match encode(&(self.next, &call.request)) {
             Ok(frame) => frame,
-            Err(why) => return drop(call.answer.send(Err(CallError::NotSent(why.0)))),
+            Err(reason) => return drop(call.reply.send(Err(CallError::NotSent(reason.0)))),
         };
-        self.waiting.insert(self.next, call.answer);
+        self.waiting.insert(self.next, call.reply);
         match timeout(limits::SEND_WAIT, pipe.send(frame)).await {
             Ok(Ok(())) => self.pipe = Some(pipe),
-            Ok(Err(broken)) => self.lose(&broken.0),
-            Err(_) => self.lose("the member is not accepting data"),
+            Ok(Err(broken)) => self.disconnect(&broken.0),
+            Err(_) => self.disconnect("the member is not accepting data"),
         }
     }
 
-    /// Forgets calls whose makers have given up, when there are many.
-    fn make_room(&mut self) {
+    /// Bounds the pending calls, starting with the abandoned ones.
+    fn prune_waiting(&mut self) {
         if self.waiting.len() >= limits::CALLS_WAITING {
-            self.waiting.retain(|_, answer| !answer.is_closed());
+            self.waiting.retain(|_, reply| !reply.is_closed());
         }
         if self.waiting.len() >= 2 * limits::CALLS_WAITING {
-            self.lose("too many calls are unanswered");
+            self.disconnect("too many calls are unanswered");
         }
     }
 
     async fn connected(&mut self) -> Result<Box<dyn Pipe>, CallError> {
-        if let Some(pipe) = self.pipe.take() {
-            return Ok(pipe);
-        }
-        let wait: Duration = limits::CONNECT_WAIT;
-        let connecting = self.net.connect(self.to, &self.peer, self.lane, Purpose::Calls);
-        match timeout(wait, connecting).await {
-            Ok(connected) => connected.map_err(CallError::NotSent),
-            Err(_) => Err(CallError::NotSent(format!("no response from {}", self.peer.address))),
+        match self.pipe.take() {
+            Some(pipe) => Ok(pipe),
+            None => self.net.take_pipe(&self.route).await.map_err(CallError::NotSent),
         }
     }
 
-    fn answer(&mut self, frame: &[u8]) {
+    fn receive(&mut self, frame: &[u8]) {
         match decode::<(u64, Response)>(frame) {
             Ok((number, response)) => {
-                if let Some(answer) = self.waiting.remove(&number) {
-                    let _ = answer.send(Ok(response));
+                if let Some(reply) = self.waiting.remove(&number) {
+                    let _ = reply.send(Ok(response));
                 }
             }
-            Err(broken) => self.lose(&broken.0),
+            Err(broken) => self.disconnect(&broken.0),
         }
     }
 
-    /// The pipe is gone, and with it every answer.
-    fn lose(&mut self, why: &str) {
+    /// Drops the pipe and fails all pending calls.
+    fn disconnect(&mut self, reason: &str) {
         self.pipe = None;
-        for (_, answer) in std::mem::take(&mut self.waiting) {
-            let _ = answer.send(Err(CallError::Lost(why.to_owned())));
+        for (_, reply) in std::mem::take(&mut self.waiting) {
+            let _ = reply.send(Err(CallError::Lost(reason.to_owned())));
         }
     }
 }

@@ -1,15 +1,17 @@
-//! Members over pipes: what is sent, how, and how it is answered. Never knows what a command does.
+//! Raft's messages between members, carried by the pipes of a transport.
 //!
-//! | file | what it is |
+//! | Module | Purpose |
 //! |---|---|
-//! | `wire` | what goes through pipes |
-//! | `network`, `stream`, `caller` | the sending side: snapshots, entries and heartbeats, calls |
-//! | `serve`, `inbound` | the receiving side |
+//! | `wire` | The message format |
+//! | `spares` | Opens connections in the background |
+//! | `network`, `stream`, `caller` | The sending side: snapshots; entries and heartbeats; calls |
+//! | `serve`, `inbound` | The receiving side |
 
 mod caller;
 mod inbound;
 mod network;
 mod serve;
+mod spares;
 mod stream;
 pub(crate) mod wire;
 

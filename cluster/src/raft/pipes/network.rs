@@ -1,5 +1,5 @@
-//! How openraft reaches the other members: one pipe for entries, one for heartbeats, one for each snapshot, one for votes.
-//! Never connects to whoever happens to answer: every pipe begins by naming the member that is meant.
+//! openraft's network interface. Entries, heartbeats, votes and each snapshot use separate pipes. A pipe
+//! starts with a greeting that names the intended member, because its address may have been reassigned.
 
 use std::collections::BTreeMap;
 use std::future::Future;
@@ -22,28 +22,38 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::caller::{CallError, Caller};
+use super::spares::Spares;
 use super::stream::Appending;
 use super::wire::{Greeting, Purpose, Request, Response, SnapshotHead, decode, encode};
 use crate::limits;
 use crate::raft::types::{Snapshot, Types, Vote};
 use crate::transport::{Broken, Lane, Peer, Pipe, Transport};
 
-/// To which member, where, and for what.
-type Way = (Option<u64>, Peer, Lane);
+/// The destination and use of a pipe.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Route {
+    /// `None` accepts any member at the address.
+    pub to: Option<u64>,
+    pub peer: Peer,
+    pub lane: Lane,
+    pub purpose: Purpose,
+}
 
-/// What all ways to members share.
+/// The state that all outgoing connections share.
 pub struct Net {
-    /// Makes pipes.
+    /// Opens pipes.
     pub transport: Arc<dyn Transport>,
     /// The cluster that this member belongs to.
     pub cluster: RwLock<Option<u128>>,
     /// All tasks of the member.
     pub tasks: TaskTracker,
-    /// Runs them, whoever makes a call.
+    /// The runtime of those tasks, regardless of the caller's.
     pub home: Handle,
-    /// Ends them.
+    /// Cancels those tasks.
     pub stop: CancellationToken,
-    callers: Mutex<BTreeMap<Way, Caller>>,
+    /// Connections that are not in use yet.
+    pub spares: Spares,
+    callers: Mutex<BTreeMap<Route, Caller>>,
 }
 
 impl std::fmt::Debug for Net {
@@ -53,21 +63,24 @@ impl std::fmt::Debug for Net {
 }
 
 impl Net {
-    /// A network over a transport, at home in the runtime that this is called in.
+    /// Creates a network whose tasks run on the current runtime.
     pub fn new(transport: Arc<dyn Transport>, cluster: Option<u128>) -> Arc<Self> {
         let (tasks, stop) = (TaskTracker::new(), CancellationToken::new());
         let (cluster, callers) = (RwLock::new(cluster), Mutex::default());
-        Arc::new(Self { transport, cluster, tasks, home: Handle::current(), stop, callers })
+        Arc::new(Self {
+            transport,
+            cluster,
+            tasks,
+            home: Handle::current(),
+            stop,
+            spares: Spares::default(),
+            callers,
+        })
     }
 
-    /// A pipe to a member, greeted.
-    pub async fn connect(
-        &self,
-        to: Option<u64>,
-        peer: &Peer,
-        lane: Lane,
-        purpose: Purpose,
-    ) -> Result<Box<dyn Pipe>, String> {
+    /// Opens a pipe and sends its greeting.
+    pub(super) async fn connect(&self, route: &Route) -> Result<Box<dyn Pipe>, String> {
+        let &Route { to, ref peer, lane, purpose } = route;
         let mut pipe = self.transport.connect(peer, lane).await.map_err(|error| error.to_string())?;
         let cluster = *self.cluster.read();
         let greeting = encode(&Greeting { cluster, to, purpose }).map_err(|error| error.to_string())?;
@@ -75,16 +88,16 @@ impl Net {
         Ok(pipe)
     }
 
-    /// The way for calls to a member.
+    /// The shared caller for a member and lane.
     pub fn caller(self: &Arc<Self>, to: Option<u64>, peer: &Peer, lane: Lane) -> Caller {
         let mut callers = self.callers.lock();
         callers.retain(|_, caller| caller.is_open());
-        let start = || Caller::start(self, to, peer, lane);
-        callers.entry((to, peer.clone(), lane)).or_insert_with(start).clone()
+        let route = Route { to, peer: peer.clone(), lane, purpose: Purpose::Calls };
+        callers.entry(route).or_insert_with_key(|route| Caller::start(self, route.clone())).clone()
     }
 }
 
-/// Makes clients for openraft.
+/// Creates clients for openraft.
 #[derive(Clone, Debug)]
 pub struct Factory(pub Arc<Net>);
 
@@ -110,30 +123,34 @@ impl RaftNetworkFactory<Types> for Factory {
     }
 }
 
-/// openraft's way to one member.
+/// openraft's client for one member.
 pub struct Client {
     net: Arc<Net>,
     target: u64,
     peer: Peer,
     lane: Lane,
-    /// Kept between streams: openraft opens one for every burst, and one for every heartbeat. Never locked: the mutex makes
-    /// a pipe, which is for one task at a time, part of what openraft wants to share.
+    /// Reused across streams: openraft opens one for every burst of entries and every heartbeat. The mutex is
+    /// never locked; it only makes the client `Sync`.
     pipe: Mutex<Option<Box<dyn Pipe>>>,
-    /// Replies on the pipe that nobody waits for any more; they come before those of the next stream.
+    /// Outstanding replies to dropped streams. They arrive before those of the next stream.
     pub(super) owed: usize,
 }
 
-/// An error after which openraft waits longer and longer.
-pub fn unreachable(why: impl ToString) -> RPCError<Types> {
-    RPCError::Unreachable(Unreachable::from_string(why))
+/// An error that openraft retries with backoff.
+pub fn unreachable(reason: impl ToString) -> RPCError<Types> {
+    RPCError::Unreachable(Unreachable::from_string(reason))
 }
 
-/// An error after which openraft tries again at once.
-pub fn lost(why: impl ToString) -> RPCError<Types> {
-    RPCError::Network(NetworkError::from_string(why))
+/// An error that openraft retries immediately.
+pub fn lost(reason: impl ToString) -> RPCError<Types> {
+    RPCError::Network(NetworkError::from_string(reason))
 }
 
 impl Client {
+    fn route(&self, purpose: Purpose) -> Route {
+        Route { to: Some(self.target), peer: self.peer.clone(), lane: self.lane, purpose }
+    }
+
     async fn ensure_pipe(&mut self) -> Result<(), RPCError<Types>> {
         if self.owed > limits::REPLIES_OWED {
             *self.pipe() = None;
@@ -142,9 +159,8 @@ impl Client {
             return Ok(());
         }
         self.owed = 0;
-        let connecting = self.net.connect(Some(self.target), &self.peer, self.lane, Purpose::Appends);
-        let connected = timeout(limits::CONNECT_WAIT, connecting).await;
-        *self.pipe() = Some(connected.map_err(unreachable)?.map_err(unreachable)?);
+        let pipe = self.net.take_pipe(&self.route(Purpose::Appends)).await.map_err(unreachable)?;
+        *self.pipe() = Some(pipe);
         Ok(())
     }
 
@@ -156,12 +172,12 @@ impl Client {
     async fn call(&self, request: Request) -> Result<Response, RPCError<Types>> {
         let caller = self.net.caller(Some(self.target), &self.peer, Lane::Heartbeat);
         caller.call(request).await.map_err(|error| match error {
-            CallError::NotSent(why) => unreachable(why),
-            CallError::Lost(why) => lost(why),
+            CallError::NotSent(reason) => unreachable(reason),
+            CallError::Lost(reason) => lost(reason),
         })
     }
 
-    async fn voted(&self, request: Request) -> Result<VoteResponse<Types>, RPCError<Types>> {
+    async fn request_vote(&self, request: Request) -> Result<VoteResponse<Types>, RPCError<Types>> {
         match self.call(request).await? {
             Response::Vote(response) => Ok(response),
             other => Err(lost(format!("{other:?} instead of a vote"))),
@@ -209,7 +225,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         _option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.voted(Request::Vote(rpc)).await
+        self.request_vote(Request::Vote(rpc)).await
     }
 
     async fn pre_vote(
@@ -217,7 +233,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         _option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.voted(Request::PreVote(rpc)).await
+        self.request_vote(Request::PreVote(rpc)).await
     }
 
     async fn full_snapshot(
@@ -232,7 +248,7 @@ impl RaftNetworkV2<Types> for Client {
             closed = cancel => Err(StreamingError::Closed(closed)),
             sent = sending => match sent {
                 Ok(Ok(response)) => Ok(response),
-                Ok(Err(why)) => Err(StreamingError::Unreachable(Unreachable::from_string(why))),
+                Ok(Err(reason)) => Err(StreamingError::Unreachable(Unreachable::from_string(reason))),
                 Err(_) => Err(StreamingError::Unreachable(Unreachable::from_string("a snapshot transfer timed out"))),
             },
         }
@@ -252,15 +268,15 @@ impl RaftNetworkV2<Types> for Client {
 
 impl Client {
     async fn send_snapshot(&self, vote: Vote, snapshot: Snapshot) -> Result<SnapshotResponse<Types>, String> {
-        let mut pipe = self.net.connect(Some(self.target), &self.peer, self.lane, Purpose::Snapshot).await?;
-        let told = |broken: Broken| broken.to_string();
+        let mut pipe = self.net.connect(&self.route(Purpose::Snapshot)).await?;
+        let describe = |broken: Broken| broken.to_string();
         let bytes = snapshot.snapshot.len() as u64;
-        let head = encode(&SnapshotHead { vote, meta: snapshot.meta, bytes }).map_err(told)?;
-        pipe.send(head).await.map_err(told)?;
+        let head = encode(&SnapshotHead { vote, meta: snapshot.meta, bytes }).map_err(describe)?;
+        pipe.send(head).await.map_err(describe)?;
         for chunk in snapshot.snapshot.chunks(limits::SNAPSHOT_CHUNK) {
-            pipe.send(Bytes::copy_from_slice(chunk)).await.map_err(told)?;
+            pipe.send(Bytes::copy_from_slice(chunk)).await.map_err(describe)?;
         }
-        let reply = pipe.recv().await.map_err(told)?;
-        decode(&reply).map_err(told)
+        let reply = pipe.recv().await.map_err(describe)?;
+        decode(&reply).map_err(describe)
     }
 }

@@ -1,4 +1,6 @@
-//! Streams of entries over a scripted pipe: in order, ended when all is answered, and never mistaken for one another.
+//! Connections and append streams against a scripted peer.
+
+#![expect(clippy::disallowed_methods, reason = "the tests sleep on a paused clock")]
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -10,23 +12,26 @@ use openraft::network::{RPCOption, RaftNetworkFactory, RaftNetworkV2};
 use openraft::raft::{AppendEntriesRequest, StreamAppendError, StreamAppendResult};
 use openraft::vote::RaftLeaderId;
 use parking_lot::Mutex;
+use tokio::time::{sleep, timeout};
 
 use super::network::{Client, Factory, Net};
+use super::spares::SPARE_IDLE;
 use super::wire::{decode, encode};
 use crate::raft::types::{LogId, Types, Vote};
 use crate::transport::{BoxFuture, Broken, Lane, Peer, Pipe, Transport, Unreachable};
 
-/// A peer that keeps what it is sent and replies what the test lets it.
+/// A peer that records requests and sends the replies that the test provides.
 #[derive(Clone, Default)]
 struct Script(Arc<Mutex<State>>);
 
 #[derive(Default)]
 struct State {
     connected: usize,
-    /// Requests that arrived, greetings not counted: the index that each commits.
+    handshake: Duration,
+    /// The commit index of each received request.
     arrived: Vec<u64>,
     replies: VecDeque<StreamAppendResult<Types>>,
-    /// Replies are given as requests come, each saying what the request did.
+    /// Whether each request is acknowledged immediately, with its commit index.
     echo: bool,
 }
 
@@ -39,7 +44,11 @@ impl Transport for Script {
     fn connect<'a>(&'a self, _: &'a Peer, _: Lane) -> BoxFuture<'a, Result<Box<dyn Pipe>, Unreachable>> {
         self.0.lock().connected += 1;
         let pipe: Box<dyn Pipe> = Box::new(Scripted { script: self.clone(), greeted: false });
-        Box::pin(async { Ok(pipe) })
+        let handshake = self.0.lock().handshake;
+        Box::pin(async move {
+            sleep(handshake).await;
+            Ok(pipe)
+        })
     }
 }
 
@@ -95,7 +104,7 @@ fn option() -> RPCOption {
 }
 
 #[tokio::test]
-async fn a_stream_ends_when_its_requests_are_answered_in_order_and_its_pipe_is_kept() {
+async fn replies_arrive_in_order_and_streams_reuse_the_pipe() {
     let script = Script::default();
     script.0.lock().echo = true;
     let mut client = client(&script).await;
@@ -109,7 +118,7 @@ async fn a_stream_ends_when_its_requests_are_answered_in_order_and_its_pipe_is_k
 }
 
 #[tokio::test]
-async fn no_more_requests_are_under_way_than_may_be() {
+async fn requests_in_flight_are_bounded() {
     let script = Script::default();
     let mut client = client(&script).await;
     let input = stream::iter((0..100).map(request));
@@ -119,7 +128,7 @@ async fn no_more_requests_are_under_way_than_may_be() {
 }
 
 #[tokio::test]
-async fn a_reply_to_a_dropped_stream_is_not_taken_for_one_to_the_next() {
+async fn a_reply_to_a_dropped_stream_is_discarded() {
     let script = Script::default();
     let mut client = client(&script).await;
     let mut dropped =
@@ -134,7 +143,7 @@ async fn a_reply_to_a_dropped_stream_is_not_taken_for_one_to_the_next() {
 }
 
 #[tokio::test]
-async fn a_pipe_that_owes_too_many_replies_is_given_up() {
+async fn a_pipe_with_too_many_outstanding_replies_is_replaced() {
     let script = Script::default();
     let mut client = client(&script).await;
     for at in 0..=crate::limits::REPLIES_OWED as u64 {
@@ -148,7 +157,7 @@ async fn a_pipe_that_owes_too_many_replies_is_given_up() {
 }
 
 #[tokio::test]
-async fn after_a_conflict_the_stream_ends_and_the_next_begins_on_a_new_pipe() {
+async fn a_conflict_ends_the_stream_and_its_pipe() {
     let script = Script::default();
     script.0.lock().replies.push_back(Err(StreamAppendError::Conflict(id(7))));
     let mut client = client(&script).await;
@@ -158,4 +167,33 @@ async fn after_a_conflict_the_stream_ends_and_the_next_begins_on_a_new_pipe() {
     assert_eq!(replies, [Err(StreamAppendError::Conflict(id(7)))]);
     drop(RaftNetworkV2::stream_append(&mut client, stream::iter([request(2)]), option()).await.unwrap());
     assert_eq!(script.0.lock().connected, 2);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_handshake_outlives_canceled_heartbeats() {
+    let state = State { handshake: Duration::from_millis(120), echo: true, ..State::default() };
+    let script = Script(Arc::new(Mutex::new(state)));
+    let mut client = client(&script).await;
+    for index in 1..=3 {
+        let heartbeat = RaftNetworkV2::append_entries(&mut client, request(index), option());
+        assert_eq!(timeout(Duration::from_millis(50), heartbeat).await.is_ok(), index == 3);
+    }
+    assert_eq!(script.0.lock().connected, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn spares_stay_open_only_while_they_are_requested() {
+    let script = Script::default();
+    let net = Net::new(Arc::new(script.clone()), Some(1));
+    // Every open pipe holds a clone of the script.
+    let without_pipes = Arc::strong_count(&script.0);
+    for _ in 0..4 {
+        net.prepare_failover(2, &Peer::default());
+        sleep(SPARE_IDLE / 2).await;
+        net.spares.close_idle();
+    }
+    assert_eq!((script.0.lock().connected, Arc::strong_count(&script.0)), (4, without_pipes + 4));
+    sleep(SPARE_IDLE).await;
+    net.spares.close_idle();
+    assert_eq!(Arc::strong_count(&script.0), without_pipes);
 }

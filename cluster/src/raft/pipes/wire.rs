@@ -26,7 +26,7 @@ pub struct Greeting {
 }
 
 /// What follows a greeting.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Purpose {
     /// Entries and heartbeats, each answered in its turn.
     Appends,
