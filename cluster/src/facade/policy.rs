@@ -1,186 +1,264 @@
-//! Who should vote: three or five, none of them gone for good, those that were chosen for it before others, in different zones
-//! where there are several. Pure functions, and the task of the leader that follows them, one change at a time. Never lets a
-//! vote lapse without another in its place.
+//! Chooses the voters and the next leader: pure functions, and the leader's task that applies their results one
+//! at a time.
+//!
+//! The electorate takes precedence, and then an even spread over zones. A voter outside the electorate is a
+//! *substitute*. A voter is only ever removed in exchange for another, and the leader never removes itself.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use tokio::time::{Instant, MissedTickBehavior, interval};
 
-use super::Cluster;
+use super::{Cluster, Config, MemberError};
 use crate::limits;
-use crate::ownership::{Map, NodeName, State};
+use crate::ownership::{Map, Node, NodeName, State};
 use crate::raft::{Member, Told};
 
-/// A change of who votes.
+/// A change of the voters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// Exactly these vote then.
+    /// All voters after the change.
     pub voters: BTreeSet<u64>,
-    /// Who no longer votes is dropped; else it listens.
+    /// Whether a former voter leaves the membership, instead of becoming a learner.
     pub drop_others: bool,
 }
 
-/// What the policy knows.
+/// The leader's view of the cluster.
 #[derive(Debug)]
 pub struct Facts<'a> {
-    /// All members.
     pub members: &'a [Member],
-    /// The map.
     pub map: &'a Map,
-    /// Voters that have been down for longer than they may.
+    /// Voters that have been down for [`Config::replace_after`].
     pub lost: &'a BTreeSet<u64>,
-    /// How many should vote.
-    pub wanted: usize,
-    /// Who votes when they are up; empty: whoever comes first.
-    pub electorate: &'a BTreeSet<NodeName>,
+    pub config: &'a Config,
     /// The leader.
     pub me: u64,
 }
 
-/// The next change, if one is due.
+fn node<'a>(map: &'a Map, member: &Member) -> Option<&'a Node> {
+    map.nodes().get(member.peer.name.as_ref()?)
+}
+
+fn is_down(map: &Map, member: &Member) -> bool {
+    node(map, member).is_some_and(|node| !map.state(node.incarnation).is_some_and(State::owns))
+}
+
+fn is_caught_up(member: &Member) -> bool {
+    member.lag.is_some_and(|lag| lag <= limits::VOTER_LAG)
+}
+
+impl<'a> Facts<'a> {
+    fn voters(&self) -> BTreeSet<u64> {
+        self.members.iter().filter(|member| member.votes).map(|member| member.id).collect()
+    }
+
+    /// The voters except the leader.
+    fn followers(&self) -> impl Iterator<Item = &'a Member> {
+        self.members.iter().filter(|member| member.votes && member.id != self.me)
+    }
+
+    /// The learners that may become voters.
+    fn candidates(&self) -> impl Iterator<Item = &'a Member> {
+        self.members.iter().filter(|member| !member.votes && is_caught_up(member) && self.is_up(member))
+    }
+
+    fn zone(&self, member: &Member) -> Option<&'a str> {
+        node(self.map, member).map(|node| node.zone.as_str()).filter(|zone| !zone.is_empty())
+    }
+
+    fn is_up(&self, member: &Member) -> bool {
+        node(self.map, member).is_some_and(|node| self.map.state(node.incarnation) == Some(State::Up))
+    }
+
+    /// Judged by Raft's own traffic, because the map shows a failed node as up until it is evicted.
+    fn is_in_sync(&self, member: &Member) -> bool {
+        is_caught_up(member)
+            && member.silence.is_some_and(|silence| silence <= self.config.timing.election_max)
+    }
+
+    fn is_preferred(&self, member: &Member) -> bool {
+        let electorate = &self.config.electorate;
+        electorate.is_empty() || member.peer.name.as_ref().is_some_and(|name| electorate.contains(name))
+    }
+
+    /// Whether the voter's node has rejoined with an empty disk, so that this member will never respond again.
+    fn is_superseded(&self, voter: &Member) -> bool {
+        let name = &voter.peer.name;
+        name.is_some() && self.members.iter().any(|member| !member.votes && member.peer.name == *name)
+    }
+
+    /// The number of pairs of these voters that share a zone, which is lowest for an even spread.
+    fn crowding(&self, voters: &BTreeSet<u64>) -> usize {
+        let mut counts = BTreeMap::<_, usize>::new();
+        let is_counted = |member: &&Member| voters.contains(&member.id) && !self.lost.contains(&member.id);
+        for member in self.members.iter().filter(is_counted) {
+            *counts.entry(self.zone(member)).or_default() += 1;
+        }
+        counts.values().map(|count| count * (count - 1) / 2).sum()
+    }
+
+    /// Picks one option, which is a candidate and the voters that it would join. Returns their union.
+    fn best(&self, options: impl Iterator<Item = (&'a Member, BTreeSet<u64>)>) -> Option<BTreeSet<u64>> {
+        let ranked = options.map(|(new, mut voters)| {
+            voters.insert(new.id);
+            let rank =
+                (!self.is_preferred(new), self.crowding(&voters), self.zone(new).is_none(), &new.peer.name);
+            (rank, voters)
+        });
+        ranked.min_by_key(|(rank, _)| *rank).map(|(_, voters)| voters)
+    }
+
+    /// The voters after the best allowed exchange of a follower for a candidate.
+    fn swap(&self, is_allowed: impl Fn(&Member, &Member) -> bool) -> Option<BTreeSet<u64>> {
+        let pairs = self.followers().flat_map(|old| self.candidates().map(move |new| (old, new)));
+        self.best(pairs.filter(|(old, new)| is_allowed(old, new)).map(|(old, new)| {
+            let mut remaining = self.voters();
+            remaining.remove(&old.id);
+            (new, remaining)
+        }))
+    }
+
+    /// Grows to the next odd number, because an even one tolerates no additional failure.
+    fn grow(&self) -> Option<BTreeSet<u64>> {
+        let mut voters = self.voters();
+        let missing = if voters.len().is_multiple_of(2) { 1 } else { 2 };
+        if voters.len() + missing > self.config.voters {
+            return None;
+        }
+        for _ in 0..missing {
+            let unused = self.candidates().filter(|new| !voters.contains(&new.id));
+            voters = self.best(unused.map(|new| (new, voters.clone())))?;
+        }
+        Some(voters)
+    }
+
+    /// Moves a vote to a zone with fewer voters. This is not urgent, so it waits until all voters respond.
+    fn rebalance(&self) -> Option<BTreeSet<u64>> {
+        let voters = self.voters();
+        let has_manual_voters = voters.len() > self.config.voters;
+        if has_manual_voters || !self.followers().all(|follower| self.is_in_sync(follower)) {
+            return None;
+        }
+        let swapped = self.swap(|old, new| {
+            self.zone(old).is_some()
+                && self.zone(new).is_some()
+                && self.is_preferred(old) == self.is_preferred(new)
+                && self.is_in_sync(new)
+        })?;
+        (self.crowding(&swapped) < self.crowding(&voters)).then_some(swapped)
+    }
+
+    fn best_leader(&self, is_eligible: impl Fn(&Member) -> bool) -> Option<&'a NodeName> {
+        let best = self.followers().filter(|voter| is_eligible(voter)).min_by_key(|&voter| {
+            // A node that is draining is probably about to stop.
+            let health = (!self.is_in_sync(voter), is_down(self.map, voter), !self.is_up(voter));
+            let (lag, silence) = (voter.lag.unwrap_or(u64::MAX), voter.silence.unwrap_or(Duration::MAX));
+            (health, lag, !self.is_preferred(voter), silence)
+        });
+        best?.peer.name.as_ref()
+    }
+}
+
+/// The next change of the voters, if one is due.
 #[must_use]
 pub fn next(facts: &Facts<'_>) -> Option<Change> {
-    let voters: BTreeSet<u64> = facts.members.iter().filter(|at| at.votes).map(|at| at.id).collect();
-    let mut candidates = candidates(facts);
-    if let Some(former) = superseded(facts) {
-        return swap(&voters, former, candidates.first().copied()?, true);
+    if let Some(voters) = facts.swap(|old, _| facts.is_superseded(old)) {
+        return Some(Change { voters, drop_others: true });
     }
-    if let Some(lost) = voters.iter().find(|id| facts.lost.contains(id) && **id != facts.me) {
-        return swap(&voters, *lost, candidates.first().copied()?, false);
-    }
-    if let Some(guest) = voting_guests(facts).find(|at| at.id != facts.me)
-        && let Some(comes) =
-            candidates.iter().find(|id| facts.members.iter().any(|at| at.id == **id && is_chosen(facts, at)))
-    {
-        return swap(&voters, guest.id, *comes, false);
-    }
-    // Two voters bear no more losses than one, and four no more than three: grow from odd to odd.
-    let missing = if voters.len().is_multiple_of(2) { 1 } else { 2 };
-    if voters.len() + missing > facts.wanted || candidates.len() < missing {
-        return None;
-    }
-    candidates.truncate(missing);
-    Some(Change { voters: voters.into_iter().chain(candidates).collect(), drop_others: false })
+    let voters = facts
+        .swap(|old, _| facts.lost.contains(&old.id))
+        .or_else(|| facts.swap(|old, new| !facts.is_preferred(old) && facts.is_preferred(new)))
+        .or_else(|| facts.grow())
+        .or_else(|| facts.rebalance())?;
+    Some(Change { voters, drop_others: false })
 }
 
-/// Who should lead instead of this member: one that was chosen, where this one votes as a guest and could not be relieved of it
-/// otherwise.
+/// The next leader, if the current one is a substitute: it cannot be replaced while it leads.
 #[must_use]
-pub fn successor<'a>(facts: &Facts<'a>) -> Option<&'a NodeName> {
-    voting_guests(facts).find(|at| at.id == facts.me)?;
-    let fit = |at: &&Member| at.votes && is_chosen(facts, at) && is_up(facts.map, at.peer.name.as_ref());
-    facts.members.iter().find(fit)?.peer.name.as_ref()
-}
-
-fn is_chosen(facts: &Facts<'_>, at: &Member) -> bool {
-    facts.electorate.is_empty() || at.peer.name.as_ref().is_some_and(|name| facts.electorate.contains(name))
-}
-
-/// Voters that stand in for somebody who was chosen.
-fn voting_guests<'a>(facts: &Facts<'a>) -> impl Iterator<Item = &'a Member> {
-    facts.members.iter().filter(|at| at.votes && !is_chosen(facts, at))
-}
-
-fn swap(voters: &BTreeSet<u64>, gone: u64, comes: u64, drop_others: bool) -> Option<Change> {
-    let mut voters = voters.clone();
-    voters.remove(&gone);
-    voters.insert(comes);
-    Some(Change { voters, drop_others })
-}
-
-/// A voter whose node came back with another disk: the old member will never answer again.
-fn superseded(facts: &Facts<'_>) -> Option<u64> {
-    let listens = |name: &Option<NodeName>| facts.members.iter().any(|at| !at.votes && at.peer.name == *name);
-    let of = |at: &&Member| at.votes && at.id != facts.me && at.peer.name.is_some() && listens(&at.peer.name);
-    facts.members.iter().find(of).map(|at| at.id)
-}
-
-/// Members that could vote: up, not far behind; those that were chosen first, then those of zones without a voter, then by name.
-fn candidates(facts: &Facts<'_>) -> Vec<u64> {
-    let zone_of = |name: &Option<NodeName>| Some(&facts.map.nodes().get(name.as_ref()?)?.zone);
-    let used: BTreeSet<_> = facts
+pub fn successor_of_substitute<'a>(facts: &Facts<'a>) -> Option<&'a NodeName> {
+    facts
         .members
         .iter()
-        .filter(|at| at.votes && !facts.lost.contains(&at.id))
-        .filter_map(|at| zone_of(&at.peer.name))
-        .collect();
-    let near = |at: &&Member| !at.votes && at.lag.is_some_and(|lag| lag <= limits::VOTER_LAG);
-    let up = |at: &&Member| is_up(facts.map, at.peer.name.as_ref());
-    let mut found: Vec<&Member> = facts.members.iter().filter(near).filter(up).collect();
-    let crowded = |at: &Member| zone_of(&at.peer.name).is_none_or(|zone| used.contains(zone));
-    found.sort_by_key(|at| (!is_chosen(facts, at), crowded(at), &at.peer.name));
-    found.into_iter().map(|at| at.id).collect()
+        .find(|member| member.id == facts.me && member.votes && !facts.is_preferred(member))?;
+    facts.best_leader(|voter| facts.is_preferred(voter) && facts.is_up(voter) && facts.is_in_sync(voter))
 }
 
-fn is_up(map: &Map, name: Option<&NodeName>) -> bool {
-    let node = name.and_then(|name| map.nodes().get(name));
-    node.is_some_and(|node| map.state(node.incarnation) == Some(State::Up))
+/// The next leader when the current one stops. Any voter that may be alive is better than an election timeout.
+#[must_use]
+pub fn successor_at_stop<'a>(facts: &Facts<'a>) -> Option<&'a NodeName> {
+    facts.best_leader(|voter| facts.is_in_sync(voter) || !is_down(facts.map, voter))
 }
 
-/// Since when each voter is down, by the leader's clock.
+/// When the leader first saw each voter down.
 #[derive(Debug, Default)]
-struct Down(BTreeMap<u64, Instant>);
+struct DownSince(BTreeMap<u64, Instant>);
 
-impl Down {
-    /// Takes note of who is down now; says who has been for longer than `allowed`.
+impl DownSince {
+    /// Records the voters that are down now, and returns those that have been down for `allowed`.
     fn lost(&mut self, members: &[Member], map: &Map, allowed: Duration) -> BTreeSet<u64> {
         let now = Instant::now();
-        let owns = |at: &Member| {
-            let node = at.peer.name.as_ref().and_then(|name| map.nodes().get(name));
-            node.is_none_or(|node| map.state(node.incarnation).is_some_and(State::owns))
-        };
-        let down: BTreeSet<u64> = members.iter().filter(|at| at.votes && !owns(at)).map(|at| at.id).collect();
-        self.0.retain(|id, _| down.contains(id));
-        for id in down {
-            self.0.entry(id).or_insert(now);
-        }
-        let long = self.0.iter().filter(|(_, since)| now.duration_since(**since) >= allowed);
-        long.map(|(id, _)| *id).collect()
+        let down = members.iter().filter(|member| member.votes && is_down(map, member));
+        self.0 = down.map(|voter| (voter.id, self.0.get(&voter.id).copied().unwrap_or(now))).collect();
+        let overdue = self.0.iter().filter(|(_, since)| now.duration_since(**since) >= allowed);
+        overdue.map(|(id, _)| *id).collect()
     }
 }
 
 impl Cluster {
-    /// Follows the policy as long as the member runs, whenever it leads.
-    pub(super) fn run_policy(&self) {
-        let cluster = self.clone();
-        let stop = self.core.net().stop.clone();
-        self.core
-            .net()
-            .tasks
-            .spawn(stop.run_until_cancelled_owned(async move { cluster.follow_policy().await }));
+    /// Transfers leadership to a live, up-to-date voter. Call it before [`Cluster::stop`], so that the others
+    /// need not wait for an election timeout. Does nothing on a follower, or if all other voters are down.
+    ///
+    /// # Errors
+    /// The chosen voter did not become the leader within `wait`.
+    pub async fn hand_over_leadership(&self, wait: Duration) -> Result<(), MemberError> {
+        let (members, view, lost) = (self.core.members(), self.map(), BTreeSet::new());
+        match successor_at_stop(&self.facts(&members, &view.map, &lost)) {
+            Some(node) if self.is_leader() => self.transfer_leader(node, wait).await,
+            Some(_) | None => Ok(()),
+        }
     }
 
-    async fn follow_policy(&self) {
+    /// Starts the task that applies the policy whenever this member is the leader.
+    pub(super) fn run_policy(&self) {
+        let (cluster, net) = (self.clone(), self.core.net());
+        let applying = async move { cluster.policy_loop().await };
+        net.tasks.spawn(net.stop.clone().run_until_cancelled_owned(applying));
+    }
+
+    fn is_leader(&self) -> bool {
+        self.core.leader().is_some_and(|(id, _)| id == self.core.me())
+    }
+
+    fn facts<'a>(&'a self, members: &'a [Member], map: &'a Map, lost: &'a BTreeSet<u64>) -> Facts<'a> {
+        Facts { members, map, lost, config: &self.config, me: self.core.me() }
+    }
+
+    async fn policy_loop(&self) {
         let mut ticks = interval(limits::POLICY_EVERY);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut down = Down::default();
+        let mut down = DownSince::default();
         loop {
             ticks.tick().await;
-            if self.core.leader().is_none_or(|(id, _)| id != self.core.me()) {
-                down = Down::default();
-                continue;
+            if self.is_leader() {
+                self.apply_policy(&mut down).await;
+            } else {
+                down = DownSince::default();
             }
-            self.follow_once(&mut down).await;
         }
     }
 
-    async fn follow_once(&self, down: &mut Down) {
+    async fn apply_policy(&self, down: &mut DownSince) {
         let (members, view) = (self.core.members(), self.map());
         let lost = down.lost(&members, &view.map, self.config.replace_after);
-        let (wanted, me) = (self.config.voters, self.core.me());
-        let electorate = &self.config.electorate;
-        let facts = Facts { members: &members, map: &view.map, lost: &lost, wanted, electorate, me };
-        let Some(change) = next(&facts) else { return self.hand_on(successor(&facts)).await };
-        let told = self.core.set_voters(change.voters.clone(), change.drop_others).await;
-        if told != Told::Done {
-            tracing::warn!(?told, voters = ?change.voters, "the voters could not be changed; retrying");
-        }
-    }
-
-    async fn hand_on(&self, to: Option<&NodeName>) {
-        let Some(node) = to else { return };
-        if let Err(error) = self.transfer_leader(node, limits::POLICY_EVERY).await {
+        let facts = self.facts(&members, &view.map, &lost);
+        if let Some(change) = next(&facts) {
+            let told = self.core.set_voters(change.voters.clone(), change.drop_others).await;
+            if told != Told::Done {
+                tracing::warn!(?told, voters = ?change.voters, "the voters could not be changed; retrying");
+            }
+        } else if let Some(node) = successor_of_substitute(&facts)
+            && let Err(error) = self.transfer_leader(node, limits::POLICY_EVERY).await
+        {
             tracing::warn!(%error, %node, "the leadership transfer failed; retrying");
         }
     }

@@ -6,11 +6,15 @@
 #[cfg(test)]
 mod ground;
 #[cfg(test)]
+mod latency;
+#[cfg(test)]
 mod members;
 #[cfg(test)]
 mod rate;
 #[cfg(test)]
 mod strangers;
+#[cfg(test)]
+mod zones;
 
 use std::time::Duration;
 

@@ -1,23 +1,26 @@
-//! Who should vote, one sentence per test.
+//! The choice of voters and of the next leader.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
-use super::super::policy::{Change, Facts, next, successor};
+use proptest::prelude::*;
+
+use super::super::policy::{Change, Facts, next, successor_at_stop, successor_of_substitute};
+use crate::Config;
 use crate::ownership::{Addresses, Command, Join, Map, NodeName, Nonce, Reason, apply};
 use crate::raft::Member;
 use crate::transport::Peer;
 
-/// Members and a map in which those that are named as up are.
-struct Scene {
+/// A cluster whose leader is member 1.
+struct Fixture {
     members: Vec<Member>,
     map: Map,
     index: u64,
     lost: BTreeSet<u64>,
-    wanted: usize,
-    electorate: BTreeSet<NodeName>,
+    config: Config,
 }
 
-impl Scene {
+impl Fixture {
     fn new(wanted: usize) -> Self {
         let mut map = Map::default();
         apply(&mut map, &Command::Found { generation: 1, shards: 4 }, 1).unwrap();
@@ -26,19 +29,18 @@ impl Scene {
             map,
             index: 1,
             lost: BTreeSet::new(),
-            wanted,
-            electorate: BTreeSet::new(),
+            config: Config { voters: wanted, ..Config::new("", "") },
         }
     }
 
-    /// A member that is up in the map.
+    /// Adds a member that is up and in sync.
     fn with(mut self, id: u64, name: &str, votes: bool, zone: &str) -> Self {
         self.index += 1;
         let (node, addresses, nonce) = (NodeName::from(name), Addresses::default(), Nonce(self.index.into()));
         let join = Join { node, addresses, zone: zone.to_owned(), level: 1, nonce };
         apply(&mut self.map, &Command::Join(join), self.index).unwrap();
         let peer = Peer { name: Some(NodeName::from(name)), address: name.to_owned() };
-        self.members.push(Member { id, peer, votes, lag: Some(0) });
+        self.members.push(Member { id, peer, votes, lag: Some(0), silence: Some(Duration::ZERO) });
         self
     }
 
@@ -56,7 +58,7 @@ impl Scene {
     }
 
     fn lag(mut self, id: u64, lag: Option<u64>) -> Self {
-        self.members.iter_mut().filter(|at| at.id == id).for_each(|at| at.lag = lag);
+        self.members.iter_mut().filter(|member| member.id == id).for_each(|member| member.lag = lag);
         self
     }
 
@@ -67,14 +69,27 @@ impl Scene {
         self
     }
 
+    fn silent(mut self, id: u64) -> Self {
+        self.members.iter_mut().find(|member| member.id == id).unwrap().silence =
+            Some(Duration::from_secs(1));
+        self
+    }
+
+    fn draining(mut self, name: &str) -> Self {
+        let incarnation = self.map.nodes()[&NodeName::from(name)].incarnation;
+        self.index += 1;
+        apply(&mut self.map, &Command::Drain { incarnation }, self.index).unwrap();
+        self
+    }
+
     fn electorate(mut self, names: &[&str]) -> Self {
-        self.electorate = names.iter().map(|name| NodeName::from(*name)).collect();
+        self.config.electorate = names.iter().map(|name| NodeName::from(*name)).collect();
         self
     }
 
     fn facts(&self) -> Facts<'_> {
-        let Self { members, map, lost, wanted, electorate, .. } = self;
-        Facts { members, map, lost, wanted: *wanted, electorate, me: 1 }
+        let Self { members, map, lost, config, .. } = self;
+        Facts { members, map, lost, config, me: 1 }
     }
 
     fn next(&self) -> Option<Change> {
@@ -88,15 +103,15 @@ fn change(voters: &[u64], drop_others: bool) -> Option<Change> {
 
 #[test]
 fn one_voter_stays_alone_until_two_can_join_it() {
-    let scene = Scene::new(3).voter(1, "a").learner(2, "b");
-    assert_eq!(scene.next(), None);
-    assert_eq!(scene.learner(3, "c").next(), change(&[1, 2, 3], false));
+    let cluster = Fixture::new(3).voter(1, "a").learner(2, "b");
+    assert_eq!(cluster.next(), None);
+    assert_eq!(cluster.learner(3, "c").next(), change(&[1, 2, 3], false));
 }
 
 #[test]
-fn three_are_enough_where_three_are_wanted_and_become_five_where_five_are() {
+fn voters_grow_to_the_configured_number() {
     let full = |wanted| {
-        let voters = Scene::new(wanted).voter(1, "a").voter(2, "b").voter(3, "c");
+        let voters = Fixture::new(wanted).voter(1, "a").voter(2, "b").voter(3, "c");
         voters.learner(4, "d").learner(5, "e").learner(6, "f")
     };
     assert_eq!(full(3).next(), None);
@@ -105,79 +120,157 @@ fn three_are_enough_where_three_are_wanted_and_become_five_where_five_are() {
 
 #[test]
 fn two_voters_are_joined_by_one() {
-    let scene = Scene::new(3).voter(1, "a").voter(2, "b").learner(3, "c").learner(4, "d");
-    assert_eq!(scene.next(), change(&[1, 2, 3], false));
+    let cluster = Fixture::new(3).voter(1, "a").voter(2, "b").learner(3, "c").learner(4, "d");
+    assert_eq!(cluster.next(), change(&[1, 2, 3], false));
 }
 
 #[test]
-fn a_lost_voter_is_replaced_and_listens_on() {
-    let scene = Scene::new(3).voter(1, "a").voter(2, "b").voter(3, "c").learner(4, "d").lost(3);
-    assert_eq!(scene.next(), change(&[1, 2, 4], false));
+fn a_lost_voter_is_replaced_and_becomes_a_learner() {
+    let cluster = Fixture::new(3).voter(1, "a").voter(2, "b").voter(3, "c").learner(4, "d").lost(3);
+    assert_eq!(cluster.next(), change(&[1, 2, 4], false));
 }
 
 #[test]
-fn no_vote_lapses_without_another_in_its_place() {
-    let scene = Scene::new(3).voter(1, "a").voter(2, "b").voter(3, "c").lost(3);
-    assert_eq!(scene.next(), None);
+fn a_lost_voter_stays_without_a_replacement() {
+    let cluster = Fixture::new(3).voter(1, "a").voter(2, "b").voter(3, "c").lost(3);
+    assert_eq!(cluster.next(), None);
 }
 
 #[test]
 fn one_vote_moves_at_a_time() {
-    let scene = Scene::new(5).voter(1, "a").voter(2, "b").voter(3, "c").voter(4, "d").voter(5, "e");
-    let scene = scene.learner(6, "f").learner(7, "g").lost(4).lost(5);
-    assert_eq!(scene.next(), change(&[1, 2, 3, 5, 6], false));
+    let cluster = Fixture::new(5).voter(1, "a").voter(2, "b").voter(3, "c").voter(4, "d").voter(5, "e");
+    let cluster = cluster.learner(6, "f").learner(7, "g").lost(4).lost(5);
+    assert_eq!(cluster.next(), change(&[1, 2, 3, 5, 6], false));
 }
 
 #[test]
-fn the_leader_never_takes_its_own_vote() {
-    let scene = Scene::new(3).voter(1, "a").voter(2, "b").voter(3, "c").learner(4, "d").lost(1);
-    assert_eq!(scene.next(), None);
+fn the_leader_never_removes_itself() {
+    let cluster = Fixture::new(3).voter(1, "a").voter(2, "b").voter(3, "c").learner(4, "d").lost(1);
+    assert_eq!(cluster.next(), None);
 }
 
 #[test]
-fn a_voter_whose_node_came_back_with_another_disk_is_dropped_for_it() {
-    let scene = Scene::new(3).voter(1, "a").voter(2, "b").voter(3, "c").learner(9, "c");
-    assert_eq!(scene.next(), change(&[1, 2, 9], true));
+fn a_voter_that_rejoins_with_an_empty_disk_replaces_its_old_member() {
+    let cluster = Fixture::new(3).voter(1, "a").voter(2, "b").voter(3, "c").learner(9, "c");
+    assert_eq!(cluster.next(), change(&[1, 2, 9], true));
 }
 
 #[test]
-fn who_is_down_far_behind_or_unheard_of_gets_no_vote() {
-    let scene = || Scene::new(3).voter(1, "a").voter(2, "b").learner(3, "c");
-    assert_eq!(scene().next(), change(&[1, 2, 3], false));
-    assert_eq!(scene().down("c").next(), None);
-    assert_eq!(scene().lag(3, Some(crate::limits::VOTER_LAG + 1)).next(), None);
-    assert_eq!(scene().lag(3, None).next(), None);
+fn a_learner_that_is_down_or_behind_is_not_promoted() {
+    let cluster = || Fixture::new(3).voter(1, "a").voter(2, "b").learner(3, "c");
+    assert_eq!(cluster().next(), change(&[1, 2, 3], false));
+    assert_eq!(cluster().down("c").next(), None);
+    assert_eq!(cluster().lag(3, Some(crate::limits::VOTER_LAG + 1)).next(), None);
+    assert_eq!(cluster().lag(3, None).next(), None);
 }
 
 #[test]
 fn zones_without_a_voter_come_first() {
-    let scene = Scene::new(3).with(1, "a", true, "east").with(2, "b", true, "west");
-    let scene = scene.with(3, "c", false, "east").with(4, "d", false, "north");
-    assert_eq!(scene.next(), change(&[1, 2, 4], false));
+    let cluster = Fixture::new(3).with(1, "a", true, "east").with(2, "b", true, "west");
+    let cluster = cluster.with(3, "c", false, "east").with(4, "d", false, "north");
+    assert_eq!(cluster.next(), change(&[1, 2, 4], false));
 }
 
 #[test]
-fn who_was_chosen_votes_before_others() {
-    let scene = Scene::new(3).voter(1, "n0").learner(2, "a").learner(3, "n1").learner(4, "n2");
-    assert_eq!(scene.next(), change(&[1, 2, 3], false), "without an electorate by name");
-    assert_eq!(scene.electorate(&["n0", "n1", "n2"]).next(), change(&[1, 3, 4], false));
+fn the_electorate_is_promoted_first() {
+    let cluster = Fixture::new(3).voter(1, "n0").learner(2, "a").learner(3, "n1").learner(4, "n2");
+    assert_eq!(cluster.next(), change(&[1, 2, 3], false), "without an electorate by name");
+    assert_eq!(cluster.electorate(&["n0", "n1", "n2"]).next(), change(&[1, 3, 4], false));
 }
 
 #[test]
-fn a_guest_votes_in_the_place_of_one_that_is_lost_and_gives_the_vote_back() {
-    let scene = || Scene::new(3).voter(1, "n0").voter(2, "n1").electorate(&["n0", "n1", "n2"]);
-    assert_eq!(scene().voter(3, "n2").learner(4, "a").lost(3).next(), change(&[1, 2, 4], false));
-    let back = scene().learner(3, "n2").voter(4, "a");
+fn a_substitute_votes_until_the_preferred_voter_returns() {
+    let cluster = || Fixture::new(3).voter(1, "n0").voter(2, "n1").electorate(&["n0", "n1", "n2"]);
+    assert_eq!(cluster().voter(3, "n2").learner(4, "a").lost(3).next(), change(&[1, 2, 4], false));
+    let back = cluster().learner(3, "n2").voter(4, "a");
     assert_eq!(back.next(), change(&[1, 2, 3], false));
     assert_eq!(back.down("n2").next(), None, "not to one that is down");
 }
 
 #[test]
-fn a_guest_that_leads_hands_the_lead_to_one_that_was_chosen() {
-    let scene = || Scene::new(3).voter(1, "a").voter(2, "n0").voter(3, "n1").learner(4, "n2");
-    let chosen = scene().electorate(&["n0", "n1", "n2"]);
-    assert_eq!(chosen.next(), None, "it does not take its own vote");
-    assert_eq!(successor(&chosen.facts()), Some(&NodeName::from("n0")));
-    assert_eq!(successor(&chosen.down("n0").facts()), Some(&NodeName::from("n1")));
-    assert_eq!(successor(&scene().facts()), None);
+fn a_substitute_transfers_leadership_to_a_preferred_voter() {
+    let cluster = || Fixture::new(3).voter(1, "a").voter(2, "n0").voter(3, "n1").learner(4, "n2");
+    let chosen = cluster().electorate(&["n0", "n1", "n2"]);
+    assert_eq!(chosen.next(), None, "it does not remove itself");
+    assert_eq!(successor_of_substitute(&chosen.facts()), Some(&NodeName::from("n0")));
+    assert_eq!(successor_of_substitute(&chosen.down("n0").facts()), Some(&NodeName::from("n1")));
+    assert_eq!(successor_of_substitute(&cluster().facts()), None);
+}
+
+/// Members `n1`, `n2` and so on, voters first. Each character is a member's zone, or `-` for none.
+fn zoned(wanted: usize, voters: &str, learners: &str) -> Fixture {
+    let members = voters.chars().map(|zone| (zone, true)).chain(learners.chars().map(|zone| (zone, false)));
+    members.zip(1..).fold(Fixture::new(wanted), |cluster, ((zone, votes), id)| {
+        cluster.with(id, &format!("n{id}"), votes, zone.to_string().trim_matches('-'))
+    })
+}
+
+#[test]
+fn two_new_voters_come_from_different_zones() {
+    assert_eq!(zoned(3, "a", "bbc").next(), change(&[1, 2, 4], false));
+    assert_eq!(zoned(5, "abc", "aab").next(), change(&[1, 2, 3, 4, 6], false));
+    assert_eq!(zoned(3, "a", "bb").next(), change(&[1, 2, 3], false), "there is no third zone");
+}
+
+#[test]
+fn a_replacement_keeps_the_spread() {
+    assert_eq!(zoned(3, "abc", "ac").lost(3).next(), change(&[1, 2, 5], false));
+    assert_eq!(
+        zoned(3, "abc", "").with(4, "m", false, "a").with(9, "n3", false, "c").next(),
+        change(&[1, 2, 9], true)
+    );
+    assert_eq!(zoned(3, "abc", "c").electorate(&["n1", "n4"]).next(), change(&[1, 2, 4], false));
+}
+
+#[test]
+fn rebalancing_waits_until_all_participants_respond() {
+    assert_eq!(zoned(3, "aab", "c").next(), change(&[1, 3, 4], false));
+    assert_eq!(zoned(3, "aab", "c").silent(3).next(), None);
+    assert_eq!(zoned(3, "aab", "c").silent(4).next(), None);
+}
+
+#[test]
+fn rebalancing_respects_the_electorate_manual_voters_and_unknown_zones() {
+    assert_eq!(zoned(3, "aab", "c").electorate(&["n1", "n2", "n3"]).next(), None);
+    assert_eq!(zoned(3, "aabb", "c").next(), None);
+    assert_eq!(zoned(3, "aab", "-").next(), None);
+    assert_eq!(zoned(3, "---", "c").next(), None);
+}
+
+#[test]
+fn a_stopping_leader_chooses_a_live_and_up_to_date_voter() {
+    let three = || zoned(3, "---", "-");
+    let chosen = |cluster: Fixture| successor_at_stop(&cluster.facts()).map(ToString::to_string);
+    assert_eq!(chosen(three()).unwrap(), "n2");
+    assert_eq!(chosen(three().down("n2")).unwrap(), "n3");
+    assert_eq!(chosen(three().silent(2)).unwrap(), "n3");
+    assert_eq!(chosen(three().lag(2, Some(1))).unwrap(), "n3");
+    assert_eq!(chosen(three().draining("n2").lag(3, Some(1))).unwrap(), "n3");
+    assert_eq!(chosen(three().silent(2).draining("n3")).unwrap(), "n3");
+    assert_eq!(chosen(three().silent(2).down("n2").silent(3).down("n3")), None);
+}
+
+#[test]
+fn a_substitute_keeps_leading_while_no_preferred_voter_responds() {
+    let cluster = zoned(3, "---", "").electorate(&["n2"]).silent(2);
+    assert_eq!(successor_of_substitute(&cluster.facts()), None);
+}
+
+proptest! {
+    #[test]
+    fn the_voters_converge_on_an_even_spread(voters in "[a-d]{1,3}", learners in "[a-d]{4,6}", five: bool) {
+        let mut cluster = zoned(if five { 5 } else { 3 }, &voters, &learners);
+        for _ in 0..6 {
+            let Some(change) = cluster.next() else { break };
+            prop_assert!(change.voters.contains(&1));
+            cluster.members.iter_mut().for_each(|member| member.votes = change.voters.contains(&member.id));
+        }
+        prop_assert_eq!(cluster.next(), None);
+        let zones = voters.chars().chain(learners.chars()).zip(&cluster.members);
+        let (voters, learners): (Vec<_>, Vec<_>) = zones.partition(|(_, member)| member.votes);
+        prop_assert_eq!(voters.len(), cluster.config.voters);
+        let votes = |zone: char| voters.iter().filter(|(other, _)| *other == zone).count();
+        let most = ('a'..='d').map(votes).max().unwrap();
+        prop_assert!(learners.iter().all(|(zone, _)| votes(*zone) + 1 >= most));
+    }
 }

@@ -228,7 +228,7 @@ fn me(settings: &Settings, peer: String) -> Join {
 /// Gives everything away, then leaves the wires.
 async fn stop(many: Many, wires: Wires, cluster: Cluster, deadline: Duration) {
     many.stop(deadline).await;
-    watching::hand_on_the_lead(&cluster).await;
+    watching::hand_over_leadership(&cluster).await;
     wires.detector.stop();
     wires.links.stop().await;
     wires.port.stop().await;

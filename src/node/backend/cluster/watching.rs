@@ -96,6 +96,8 @@ impl Watching {
         let peers: Vec<Peer> =
             up.map(|(name, node)| Peer::new(&name.0, node.incarnation.0, &node.addresses.peer)).collect();
         self.links.set_peers(&peers);
+        let zones = map.nodes().iter().map(|(name, node)| (name.0.clone(), node.zone.clone()));
+        self.detector.set_zones(zones.collect());
         // Nobody beats to a node that is not up, so it can say of nobody that they are silent.
         self.detector.set_peers(if self.is_up(map) { &peers } else { &[] });
         // A verdict may be older than the map that names its incarnation.
@@ -210,13 +212,9 @@ fn is_missed(map: &Map, me: &PeerId, peer: &PeerId, leader: Option<&NodeName>) -
     is_staying && is_up && leader.is_some_and(|leader| leader.0 == *peer.name)
 }
 
-/// A leader that stops names the next one first, so that nobody waits for an election.
-pub(super) async fn hand_on_the_lead(cluster: &Cluster) {
-    let status = cluster.status();
-    let next = status.voters.iter().find(|voter| *voter != cluster.name());
-    if let (true, Some(next)) = (status.leads, next)
-        && let Err(error) = cluster.transfer_leader(next, Duration::from_millis(limits::FAREWELL)).await
-    {
+/// Spares the other nodes an election timeout when the leader stops.
+pub(super) async fn hand_over_leadership(cluster: &Cluster) {
+    if let Err(error) = cluster.hand_over_leadership(Duration::from_millis(limits::FAREWELL)).await {
         tracing::warn!(%error, "could not transfer Raft leadership; the other nodes will hold an election");
     }
 }

@@ -1,0 +1,130 @@
+//! Raft on slow links. No result depends on the speed of the machine: phases that write to disk wait for
+//! conditions, and the others run on a paused clock.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering::SeqCst};
+use std::time::Duration;
+
+use holdfast_cluster::contract::{WAIT, bootstrapped, insist, join_of, name_of};
+use holdfast_cluster::ownership::Command;
+use holdfast_cluster::transport::local::{Accept, Network};
+use holdfast_cluster::{Config, Status};
+
+use crate::ground::{Members, Wire};
+
+/// With these timeouts, only the test changes the leader.
+fn without_spontaneous_elections(mut config: Config) -> Config {
+    config.timing.heartbeat = Duration::from_secs(1);
+    config.timing.election_min = WAIT * 2;
+    config.timing.election_max = WAIT * 3;
+    config
+}
+
+async fn three_voters(network: &Network, configure: fn(Config) -> Config) -> Members {
+    Members::new(Wire::Local(network.clone()), 3).configured(configure).founded(16).await.all_vote().await
+}
+
+fn statuses(members: &Members) -> [Status; 3] {
+    [0, 1, 2].map(|index| members.cluster(index).status())
+}
+
+/// Waits until no election or disk write is pending, because a paused clock does not wait for the disk.
+async fn idle_leader(members: &Members) -> usize {
+    let is_idle = || {
+        let all = statuses(members);
+        all.iter().any(|leader| {
+            leader.leads
+                && leader.quorum_silent_ms.is_some_and(|millis| millis < 100)
+                && leader.lag.values().all(|lag| *lag == 0)
+                && all.iter().all(|other| (other.term, other.applied) == (leader.term, leader.last_log))
+        })
+    };
+    members.until("the cluster is idle", is_idle).await;
+    statuses(members).iter().position(|status| status.leads).unwrap()
+}
+
+async fn simulate(seconds: u64) {
+    tokio::time::pause();
+    tokio::time::sleep(Duration::from_secs(seconds)).await;
+    tokio::time::resume();
+}
+
+fn count_connections(network: &Network, members: &Members) -> Arc<AtomicUsize> {
+    let count = Arc::new(AtomicUsize::new(0));
+    for index in 0..3 {
+        let (cluster, count) = (members.cluster(index), count.clone());
+        let accept: Accept = Arc::new(move |pipe, _| {
+            count.fetch_add(1, SeqCst);
+            tokio::spawn(cluster.serve(None, pipe));
+        });
+        network.listen(&members.peer(index).address, accept);
+    }
+    count
+}
+
+#[tokio::test]
+async fn a_connection_reset_on_a_slow_link_causes_no_election() {
+    let network = Network::default();
+    let members = three_voters(&network, |config| config).await;
+    let connections = count_connections(&network, &members);
+    let leader = idle_leader(&members).await;
+    tokio::time::pause();
+    let term = members.cluster(leader).status().term;
+    // Lets heartbeats that a busy machine has delayed catch up.
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    for round_trip in [10, 20, 40].map(Duration::from_millis) {
+        network.delay(round_trip / 2);
+        network.reset(&members.peer(leader).address);
+        tokio::time::sleep(Duration::from_secs(2)).await;
+        connections.store(0, SeqCst);
+        tokio::time::sleep(Duration::from_secs(6)).await;
+        let all = statuses(&members);
+        assert!(all.iter().all(|status| status.term == term), "{round_trip:?}: {all:?}");
+        assert!(all[leader].quorum_silent_ms.is_some_and(|millis| millis < 150), "{round_trip:?}: {all:?}");
+        assert_eq!(connections.load(SeqCst), 0, "{round_trip:?}: an idle cluster keeps connecting");
+    }
+    tokio::time::resume();
+    members.end().await;
+}
+
+#[tokio::test]
+async fn a_failover_needs_no_new_connection_even_after_a_reset() {
+    let network = Network::default();
+    let members = three_voters(&network, without_spontaneous_elections).await;
+    assert_eq!(idle_leader(&members).await, 0);
+    network.delay(Duration::from_millis(20));
+    simulate(2).await;
+    network.reset(&members.peer(1).address);
+    simulate(10).await;
+    for survivor in [1, 2] {
+        network.listen(&members.peer(survivor).address, Arc::new(|pipe, _| drop(pipe)));
+    }
+    members.close(0).await;
+    members.cluster(1).hurry_election().await;
+    insist(&members, 2, &join_of(2, 1)).await;
+    simulate(60).await;
+    let status = members.cluster(1).status();
+    assert!(status.quorum_silent_ms.is_some_and(|millis| millis < 30_000), "no heartbeats: {status:?}");
+    members.end().await;
+}
+
+#[tokio::test]
+async fn leadership_is_not_handed_to_a_dead_voter_that_is_not_evicted_yet() {
+    let members = three_voters(&Network::default(), without_spontaneous_elections).await;
+    bootstrapped(&members).await;
+    let leader = members.cluster(0);
+    let first = leader.status().voters.into_iter().find(|voter| voter != leader.name());
+    let (dead, alive) = if first == Some(name_of(1)) { (1, 2) } else { (2, 1) };
+    members.cluster(alive).hand_over_leadership(WAIT).await.unwrap();
+    assert!(leader.status().leads, "a follower has nothing to hand over");
+    members.close(dead).await;
+    insist(&members, 0, &Command::SetLevel { level: 1 }).await;
+    members
+        .until("the dead voter lags", || {
+            leader.status().lag[&name_of(dead)] > leader.status().lag[&name_of(alive)]
+        })
+        .await;
+    leader.hand_over_leadership(WAIT).await.unwrap();
+    assert_eq!(leader.status().leader, Some(name_of(alive)));
+    members.end().await;
+}
