@@ -1,6 +1,8 @@
 //! The birth of a generation (protocol trace F8): each start of a single node, and each new Raft log, takes a number that
 //! was never used, fences all that came before it, and only then reads or grants anything.
 
+use std::ops::Range;
+
 use bytes::Bytes;
 
 use crate::store::codec::cluster::{Cluster, KEY};
@@ -112,16 +114,23 @@ pub async fn is_in_force(rows: &dyn Rows, generation: u32) -> Result<bool, Gener
 
 /// The other half of what [`begin`] does.
 async fn fence(rows: &dyn Rows, taken: Cluster) -> Result<Cluster, GenerationError> {
-    for generation in taken.fenced_below.max(1)..taken.generation {
+    fence_all(rows, taken.fenced_below.max(1)..taken.generation).await?;
+    Ok(taken)
+}
+
+async fn fence_all(rows: &dyn Rows, generations: Range<u32>) -> Result<(), GenerationError> {
+    for generation in generations {
         // Number 0 stands for the whole generation, in every bucket.
         let fence = rows.fence(FenceKey { generation, number: 0 }).await;
         fence.map_err(|e| GenerationError::Store(e.to_string()))?;
     }
-    Ok(taken)
+    Ok(())
 }
 
 /// Lets the nodes found anew after a generation whose Raft logs are all lost: skips a number, so that everybody sees a birth
 /// that was only begun. Changes nothing if that generation is not the newest, or was never founded. Gives the row as it is then.
+///
+/// It also rewrites the fences of all earlier generations, which a restored backup may lack.
 ///
 /// # Errors
 /// When the store gives no certain answer; asking again is harmless.
@@ -129,6 +138,9 @@ pub async fn abandon(rows: &dyn Rows, generation: u32) -> Result<Option<Cluster>
     let mut known = read(rows).await?;
     loop {
         let Some((stored, _)) = &known else { return Ok(None) };
+        if stored.fenced_below == generation {
+            fence_all(rows, 1..generation).await?;
+        }
         if (stored.generation, stored.fenced_below) != (generation, generation) {
             return Ok(Some(stored.clone()));
         }
