@@ -21,8 +21,13 @@ use super::transport::{Linked, Pipes};
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::shard::generation::{self, GenerationError};
+use crate::shard::{Many, NodeIdentity, Ports, StartError, start_many};
 use crate::store::codec::cluster::Cluster as Row;
 use crate::store::rows::Rows;
+
+/// Retries of the configuration read at startup, which take about a minute. They are bounded because a
+/// configuration that cannot be decoded gives the same error as an unavailable store.
+const CONFIG_RETRIES: u32 = 15;
 
 /// What the store knows of the cluster.
 pub(super) struct Stored {
@@ -98,6 +103,27 @@ impl Founding<'_> {
             pipes.rests();
             cluster.forget().await?;
             self.pause().await;
+        }
+    }
+
+    /// Starts the shards, and retries with backoff while the configuration cannot be read.
+    pub async fn start_shards(&self, ports: Ports, identity: NodeIdentity) -> Result<Many, StartError> {
+        let (mut backoff, longest) = limits::START_AGAIN_MS;
+        let mut retries = 0;
+        loop {
+            match start_many((self.runtime.clone(), self.rows.clone()), ports.clone(), identity.clone()).await
+            {
+                Err(error @ StartError::Config(_)) if retries < CONFIG_RETRIES => {
+                    self.wait_for(error.to_string())
+                }
+                started => {
+                    self.life.wait_for(None);
+                    return started;
+                }
+            }
+            self.runtime.sleep(Duration::from_millis(backoff)).await;
+            backoff = (backoff * 2).min(longest);
+            retries += 1;
         }
     }
 

@@ -235,6 +235,33 @@ async fn nodes_that_lost_their_directories_found_anew_when_they_are_told_to() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn refound_rewrites_the_fences_that_a_restored_backup_lacks() {
+    use crate::store::codec::cluster::{Cluster as Row, KEY};
+    let rows = store();
+    let row = Row { generation: 3, fenced_below: 3, shards: 4, secret: [7; 32], replication: None };
+    let key = (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1));
+    rows.compare_and_set(Table::Cluster, key, None, row.bytes()).await.unwrap();
+    let fence = async |generation| rows.check_fence(FenceKey { generation, number: 5 }).await.unwrap();
+    generation::abandon(&*rows, 9).await.unwrap();
+    assert_eq!(fence(2).await, FenceState::Clean, "a wrong number changes nothing");
+    generation::abandon(&*rows, 3).await.unwrap();
+    assert_eq!((fence(1).await, fence(2).await), (FenceState::Fenced, FenceState::Fenced));
+    assert_eq!(fence(3).await, FenceState::Clean, "a running cluster is not affected");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_failed_configuration_read_at_startup_is_retried() {
+    let (rows, seats) = (store(), seats());
+    let faulty = Held::up(&rows, usize::MAX, false);
+    faulty.fails_config_reads.store(true, Ordering::SeqCst);
+    let node = seats[0].start(&faulty.rows(), &seats[..1], PATIENT).await;
+    until("it reports the error", || node.what.waits_for("injected timeout")).await;
+    faulty.fails_config_reads.store(false, Ordering::SeqCst);
+    assert_eq!(one([&node], &rows).await, 1);
+    assert_eq!(node.what.life.waits_for(), None);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_founder_that_dies_half_way_is_replaced_and_joins_when_it_is_back() {
     // Its number is taken and it has not heard so; or its log is begun and the store does not know.
     for (claim, is_done) in [(1, true), (2, false)] {
@@ -298,6 +325,7 @@ struct Held {
     claims: AtomicUsize,
     reached: Arc<AtomicBool>,
     free: Arc<AtomicBool>,
+    fails_config_reads: AtomicBool,
 }
 
 impl Held {
@@ -309,6 +337,7 @@ impl Held {
             claims: AtomicUsize::new(0),
             reached: Arc::default(),
             free: Arc::default(),
+            fails_config_reads: AtomicBool::new(false),
         })
     }
 }
@@ -329,6 +358,9 @@ impl Rows for Held {
     }
 
     fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        if slice.table == Table::Config && self.fails_config_reads.load(Ordering::SeqCst) {
+            return Box::pin(async { Err(ReadError("injected timeout".into())) });
+        }
         self.rows.read(slice)
     }
 

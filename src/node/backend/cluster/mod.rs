@@ -51,7 +51,7 @@ use crate::shard::api::StaffRouter;
 use crate::shard::fence::CheckPace;
 use crate::shard::membership::Isolated;
 use crate::shard::takeovers::TakeoverLog;
-use crate::shard::{Many, NodeIdentity, Ports, start_many};
+use crate::shard::{Many, NodeIdentity, Ports};
 use crate::store::rows::Rows;
 
 /// What a member is built from.
@@ -136,7 +136,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         shards: limits::SHARDS,
         secret,
         customers: customers_key(&secret),
-        me: me(settings, now_at(settings.cluster.ip, address)),
+        me: me(settings, now_at(settings.cluster.ip, address.clone())),
         fence_checks: ground.fence_checks,
     };
     let admin = Arc::new(RaftAdmin {
@@ -150,7 +150,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     let outside = Arc::new(Outbound::new(ground.runtime.clone(), crate::edge::auth::links::seal));
     let ports =
         Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
-    let many = start_many((ground.runtime.clone(), ground.rows), ports, member).await?;
+    let many = founding.start_shards(ports, member).await?;
     wires.served.serves(many.serve.clone(), None);
     let edge_feed = many.edge_feed.clone().with_vapid_key(crate::outbound::push::vapid_key);
     wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));
