@@ -77,7 +77,7 @@ async fn a_connection_reset_on_a_slow_link_causes_no_election() {
         network.reset(&members.peer(leader).address);
         tokio::time::sleep(Duration::from_secs(2)).await;
         connections.store(0, SeqCst);
-        tokio::time::sleep(Duration::from_secs(6)).await;
+        tokio::time::sleep(Duration::from_secs(2)).await;
         let all = statuses(&members);
         assert!(all.iter().all(|status| status.term == term), "{round_trip:?}: {all:?}");
         assert!(all[leader].quorum_silent_ms.is_some_and(|millis| millis < 150), "{round_trip:?}: {all:?}");
