@@ -260,7 +260,7 @@ async fn an_answer_in_a_new_chat_resolves_only_what_the_same_verified_customer_a
     );
 }
 
-const OTHER_UNIT: &str = "[unit.other]\n[queue.other]\nunit = 'other'\n";
+const OTHER_UNIT: &str = "[unit.other]\ntitle = 'Other'\n[queue.other]\nunit = 'other'\n";
 
 /// Applies a configuration, and returns the warnings.
 async fn apply(node: &Node, text: &str) -> String {

@@ -58,7 +58,7 @@ fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
 
         // Two nodes race to resolve each entry, and another owner crashes as soon as one is resolved.
         let race = async |(id, replied_in): (&SessionId, Option<SessionId>)| {
-            let resolved = FollowUpResolved { replied_in };
+            let resolved = FollowUpResolved { replied_in, is_other_thread: false };
             join(resolve(&first, *id, "one", resolved), resolve(&second, *id, "two", resolved)).await;
         };
         let races = || join_all(open.iter().zip([None, Some(session(1_000))].into_iter().cycle()).map(&race));
