@@ -105,7 +105,6 @@ impl Answered {
         let body =
             json!({"service": "night", "text": "Where is it?", "contact": {"email": "cleo@example.com"}});
         let customer = Customer::create_with(&node, &body).await;
-        customer.events().await;
         wait_for(&node, &customer.session, "away", 1).await;
         let ann = Agent::sign_in(&node, "ann").await;
         let mut desk = ann.ready().await;
