@@ -1,5 +1,5 @@
-//! Chooses the voters and the next leader: pure functions, and the leader's task that applies their results one
-//! at a time.
+//! Chooses the voters and the next leader: pure functions, and the leader's task that applies their results
+//! one at a time.
 //!
 //! The electorate takes precedence, and then an even spread over zones. A voter outside the electorate is a
 //! *substitute*. A voter is only ever removed in exchange for another, and the leader never removes itself.
@@ -248,18 +248,25 @@ impl Cluster {
     }
 
     async fn apply_policy(&self, down: &mut DownSince) {
+        if let Some((voters, told)) = self.core.finish_voter_change().await {
+            return log_failed_change(&voters, &told);
+        }
         let (members, view) = (self.core.members(), self.map());
         let lost = down.lost(&members, &view.map, self.config.replace_after);
         let facts = self.facts(&members, &view.map, &lost);
         if let Some(change) = next(&facts) {
             let told = self.core.set_voters(change.voters.clone(), change.drop_others).await;
-            if told != Told::Done {
-                tracing::warn!(?told, voters = ?change.voters, "the voters could not be changed; retrying");
-            }
+            log_failed_change(&change.voters, &told);
         } else if let Some(node) = successor_of_substitute(&facts)
             && let Err(error) = self.transfer_leader(node, limits::POLICY_EVERY).await
         {
             tracing::warn!(%error, %node, "the leadership transfer failed; retrying");
         }
+    }
+}
+
+fn log_failed_change(voters: &BTreeSet<u64>, told: &Told) {
+    if *told != Told::Done {
+        tracing::warn!(?told, ?voters, "the voters could not be changed; retrying");
     }
 }

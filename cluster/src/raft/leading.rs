@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use openraft::ChangeMembers;
+use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, ForwardToLeader, RaftError};
 use tokio::time::timeout;
 
@@ -115,6 +116,25 @@ impl Core {
             return Told::Done;
         }
         self.raft().trigger().transfer_leader(voter.id).await.map_or(Told::Unknown, |()| Told::Done)
+    }
+
+    /// Completes an interrupted change of the voters, and returns the new voters and the result, if there is one.
+    ///
+    /// A change takes two entries. If the leader or its lease is lost between them, openraft stays in the joint
+    /// configuration, which also needs a quorum of the old voters.
+    pub async fn finish_voter_change(&self) -> Option<(BTreeSet<u64>, Told)> {
+        let _one = self.changing().await;
+        let stored = self.raft().metrics().borrow_watched().membership_config.clone();
+        let [old, new] = &stored.membership().get_joint_config()[..] else { return None };
+        // A member whose node has rejoined with an empty disk must not remain as a learner.
+        let is_superseded = |id: &u64| {
+            let name = stored.get_node(id).map(|peer| &peer.name);
+            stored.nodes().any(|(other, peer)| other != id && Some(&peer.name) == name)
+        };
+        let retain = !old.difference(new).any(is_superseded);
+        let finished =
+            self.raft().change_membership(ChangeMembers::AddVoterIds(BTreeSet::new()), retain).await;
+        Some((new.clone(), finished.map_or_else(told, |_| Told::Done)))
     }
 
     /// Makes exactly these members vote. Who no longer does listens on, or is dropped.

@@ -128,3 +128,20 @@ async fn leadership_is_not_handed_to_a_dead_voter_that_is_not_evicted_yet() {
     assert_eq!(leader.status().leader, Some(name_of(alive)));
     members.end().await;
 }
+
+#[tokio::test]
+async fn an_interrupted_change_of_voters_is_completed() {
+    let members = Members::new(Wire::Local(Network::default()), 2);
+    let members = members.configured(without_spontaneous_elections).founded(16).await;
+    let (leader, learner) = (members.cluster(0), name_of(1));
+    members.close(1).await;
+    // Dropping the request abandons the change after its first entry.
+    tokio::select! {
+        result = leader.promote(&learner, WAIT) => panic!("the change has no quorum: {result:?}"),
+        () = members.until("the change has begun", || leader.status().changing) => {}
+    }
+    members.open(1).await;
+    members.until("the change is complete", || !leader.status().changing).await;
+    assert_eq!(leader.status().voters.len(), 2);
+    members.end().await;
+}

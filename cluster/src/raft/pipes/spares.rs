@@ -1,6 +1,6 @@
 //! Opens connections in background tasks, and holds each one until it is needed.
 //!
-//! A handshake takes at least three round trips, and openraft cancels a heartbeat after one heartbeat interval.
+//! A handshake takes at least three round trips, and openraft cancels a heartbeat when the next one is due.
 //! A handshake that was canceled with it would never complete on a slow link.
 //!
 //! A spare has carried only its greeting, and is never put back, so no client can read another one's replies.
@@ -73,7 +73,7 @@ fn timed_out(route: &Route) -> String {
 }
 
 impl Net {
-    /// Takes the route's spare, or connects. If the future is dropped, the attempt continues for the next call.
+    /// Takes the route's spare, or connects. The attempt continues even if the future is dropped.
     pub(super) async fn take_pipe(self: &Arc<Self>, route: &Route) -> Result<Box<dyn Pipe>, String> {
         let taking = async {
             let mut spare = self.spares.request(route).lock_owned().await;
