@@ -10,7 +10,7 @@ use crate::support::customer::texts;
 use crate::support::http::ask;
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Node};
+use crate::support::{Agent, Customer, Node, Socket};
 
 const TABLES: &str = r#"
 [service_defaults]
@@ -93,6 +93,8 @@ struct Answered {
     smtp: SmtpServer,
     ann: Agent,
     customer: Customer,
+    /// Without it, the agent would leave the chat by absence.
+    _desk: Socket,
 }
 
 impl Answered {
@@ -110,7 +112,7 @@ impl Answered {
         let mut desk = ann.ready().await;
         ann.accept(&mut desk, &customer.session).await;
         ann.say(&mut desk, &customer.session, ("m1", "First answer")).await;
-        Self { node, smtp, ann, customer }
+        Self { node, smtp, ann, customer, _desk: desk }
     }
 
     async fn post(&self, act: &str, body: serde_json::Value) {
