@@ -61,8 +61,6 @@ export class Chat {
   private readonly service: ReadonlySignal<ServiceShown | null>;
   private readonly pages = new PageReporter(store);
   private isReopening = false;
-  /** The session whose survey has ended. */
-  private surveyed = "";
   private visits: Visits;
   private visit: Visit | null;
   private connection: CustomerConnection | null = null;
@@ -149,7 +147,7 @@ export class Chat {
     this.text.value = text;
     if (this.isReopening) return;
     this.isReopening = true;
-    const isGoodbye = this.surveyed === closed.session && (await sayGoodbye(closed, text));
+    const isGoodbye = await sayGoodbye(closed, this.model.value?.events.peek() ?? [], text);
     const next = isGoodbye ? closed : await reopen(closed, () => (this.line.value = "reconnecting")).catch(() => null);
     this.isReopening = false;
     if (this.visit !== closed) return;
@@ -246,7 +244,6 @@ export class Chat {
     if (model && calms(event, model)) this.idle.over();
     // Of its flow a customer is shown the questions alone.
     if (event.type === "flow") this.step.value = event.state === "begun" ? event.step : "";
-    if (event.type === "flow" && event.step === "survey.comment" && !this.step.value) this.surveyed = visit.session;
     if (event.type === "closed" || (event.type === "left" && event.party === visit.party)) this.over("over");
     if (event.type === "message_deleted") this.peek.value = null;
     const text = messageText(event);

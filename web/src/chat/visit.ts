@@ -3,7 +3,7 @@
  * share it, so that they show the same conversation.
  */
 
-import type { Entered } from "../api/index.ts";
+import type { Entered, Event } from "../api/index.ts";
 import { errorText } from "../i18n/index.ts";
 import { call, Problem, type Store, uid, withRetry } from "../transport/index.ts";
 import { t } from "./i18n.ts";
@@ -68,7 +68,8 @@ export async function reopen(closed: Created, onRetry: () => void): Promise<Crea
 }
 
 /** Whether a closed conversation stores this text. After its survey it takes a goodbye, and rejects anything else. */
-export async function sayGoodbye({ session, token }: Created, text: string): Promise<boolean> {
+export async function sayGoodbye({ session, token }: Created, events: readonly Event[], text: string): Promise<boolean> {
+  if (!events.some((event) => event.type === "flow" && event.step === "survey.comment" && event.state !== "begun")) return false;
   const request = { token, path: { session }, header: { "Idempotency-Key": uid() }, body: { text } };
   return !!(await call("POST /v1/sessions/{session}/messages", request).catch(() => null));
 }
