@@ -3289,13 +3289,13 @@ async function th(e, t) {
 		...i
 	};
 }
-async function nh({ session: e, token: t }, n) {
-	return !!await J("POST /v1/sessions/{session}/messages", {
+async function nh({ session: e, token: t }, n, r) {
+	return n.some((e) => e.type === "flow" && e.step === "survey.comment" && e.state !== "begun") ? !!await J("POST /v1/sessions/{session}/messages", {
 		token: t,
 		path: { session: e },
 		header: { "Idempotency-Key": K() },
-		body: { text: n }
-	}).catch(() => null);
+		body: { text: r }
+	}).catch(() => null) : !1;
 }
 var rh = {
 	live: 3,
@@ -3577,7 +3577,7 @@ function pg(e, t) {
 // src/chat/chat.ts
 var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "stars"], ["survey.comment", "comment"]]), gg = class {
 	constructor(e) {
-		this.view = R("form"), this.model = R(null), this.line = R(""), this.ended = R(""), this.step = R(""), this.survey = pn(() => this.ended.value ? hg.get(this.step.value) : void 0), this.asks = pn(() => this.step.value !== "" && !this.survey.value), this.trouble = R(""), this.unread = R(0), this.peek = R(null), this.place = new ug(), this.idle = new dg(), this.question = nl(mg, `question.${Y.service}`), this.text = nl(mg, `draft.${Y.service}`), this.partner = pn(() => this.model.value ? _h(this.model.value) : null), this.canReopen = pn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new ig(mg), this.isReopening = !1, this.surveyed = "", this.connection = null, this.service = e, this.push = new dh(mg, e);
+		this.view = R("form"), this.model = R(null), this.line = R(""), this.ended = R(""), this.step = R(""), this.survey = pn(() => this.ended.value ? hg.get(this.step.value) : void 0), this.asks = pn(() => this.step.value !== "" && !this.survey.value), this.trouble = R(""), this.unread = R(0), this.peek = R(null), this.place = new ug(), this.idle = new dg(), this.question = nl(mg, `question.${Y.service}`), this.text = nl(mg, `draft.${Y.service}`), this.partner = pn(() => this.model.value ? _h(this.model.value) : null), this.canReopen = pn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new ig(mg), this.isReopening = !1, this.connection = null, this.service = e, this.push = new dh(mg, e);
 		let t = new ah(mg, Y.service), n = t.get(), r = mm(n) && n.session === Y.resume?.session ? null : Y.resume, i = Y.invited ?? r;
 		this.isInvited = !!i, this.visits = i ? new ah(mg, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !mm(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
@@ -3626,7 +3626,7 @@ var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "st
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = this.surveyed === e.session && await nh(e, t), r = n ? e : await th(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = await nh(e, this.model.value?.events.peek() ?? [], t), r = n ? e : await th(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
 			if (!r) return this.again();
 			n || (this.visits.keep(r), this.open(r)), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), n || this.say(t));
@@ -3687,7 +3687,7 @@ var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "st
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && pg(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), e.type === "flow" && e.step === "survey.comment" && !this.step.value && (this.surveyed = t.session), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && pg(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
 		let r = fd(e);
 		r === null || e.by === t.party || ia.now() - Date.parse(e.at) > 6e4 || (_g() || (this.unread.value += 1, om.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
