@@ -70,7 +70,7 @@ export async function reopen(closed: Created, onRetry: () => void): Promise<Crea
 /** Whether a closed conversation stores this text. After its survey it takes a goodbye, and rejects anything else. */
 export async function sayGoodbye({ session, token }: Created, events: readonly Event[], text: string): Promise<boolean> {
   if (!events.some((event) => event.type === "flow" && event.step === "survey.comment" && event.state !== "begun")) return false;
-  const request = { token, path: { session }, header: { "Idempotency-Key": uid() }, body: { text } };
+  const request = { token, path: { session }, body: { id: uid(), text } };
   return !!(await call("POST /v1/sessions/{session}/messages", request).catch(() => null));
 }
 
