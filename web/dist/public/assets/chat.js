@@ -3293,8 +3293,10 @@ async function nh({ session: e, token: t }, n, r) {
 	return n.some((e) => e.type === "flow" && e.step === "survey.comment" && e.state !== "begun") ? !!await J("POST /v1/sessions/{session}/messages", {
 		token: t,
 		path: { session: e },
-		header: { "Idempotency-Key": K() },
-		body: { text: r }
+		body: {
+			id: K(),
+			text: r
+		}
 	}).catch(() => null) : !1;
 }
 var rh = {
