@@ -269,6 +269,7 @@ const en = {
   "workbin.unread": "New",
   "workbin.resume": "Resume",
   "workbin.resumeWhom": "Resume {name}",
+  "workbin.attention": "This parked conversation has a new message or a failed reply.",
   "workbin.wrote": "{name} wrote in a parked conversation.",
   "workbin.gone": "This conversation is no longer in the workbin.",
   "workbin.colleague": "Show an agent's workbin",

@@ -2,7 +2,7 @@
 
 import type { WorkbinItem } from "../../api/index.ts";
 import { ChannelBadge } from "../../channels/index.ts";
-import { dayAndTime, isolate } from "../../i18n/index.ts";
+import { dayAndTime } from "../../i18n/index.ts";
 import { serviceTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { Button } from "../../ui/index.tsx";
@@ -14,7 +14,7 @@ export function Preview({ desk, entry }: { desk: Desk; entry: WorkbinItem }) {
   const latest = desk.workbins.find(entry.session);
   const { session, nick, service, due, unread, head } = latest ?? entry;
   const name = customerName(nick, session);
-  const status = unread ? tDesk("workbin.wrote", { name: isolate(name) }) : tDesk("done.parked", { due: dayAndTime(due) });
+  const status = unread ? tDesk("workbin.attention") : tDesk("done.parked", { due: dayAndTime(due) });
   return (
     <section class="sheet wide preview-sheet" aria-label={tDesk("sheet.title", { name })}>
       <header>
