@@ -138,7 +138,7 @@ async fn amend_through_takeovers(seed: u64) {
 
 #[test]
 fn each_amendment_is_stored_once_through_random_takeovers_and_late_writes() {
-    let seeds = std::env::var("HOLDFAST_AMENDMENT_SEEDS").map_or(6, |seeds| seeds.parse().unwrap());
+    let seeds = std::env::var("HOLDFAST_SIM_SEEDS").map_or(6, |seeds| seeds.parse().unwrap());
     for seed in 1..=seeds {
         eprintln!("seed {seed}");
         live(amend_through_takeovers(seed));
