@@ -264,6 +264,7 @@ var e = {
 	"workbin.unread": "Neu",
 	"workbin.resume": "Fortsetzen",
 	"workbin.resumeWhom": "Gespräch mit {name} fortsetzen",
+	"workbin.attention": "Dieses zurückgestellte Gespräch hat eine neue Nachricht oder eine nicht zugestellte Antwort.",
 	"workbin.wrote": "{name} hat in einem zurückgestellten Gespräch geschrieben.",
 	"workbin.gone": "Dieses Gespräch liegt nicht mehr in der Ablage.",
 	"workbin.colleague": "Ablage eines Agenten anzeigen",

@@ -269,6 +269,7 @@ var q = m({
 	"workbin.unread": "New",
 	"workbin.resume": "Resume",
 	"workbin.resumeWhom": "Resume {name}",
+	"workbin.attention": "This parked conversation has a new message or a failed reply.",
 	"workbin.wrote": "{name} wrote in a parked conversation.",
 	"workbin.gone": "This conversation is no longer in the workbin.",
 	"workbin.colleague": "Show an agent's workbin",
@@ -3623,7 +3624,7 @@ function ng({ desk: e }) {
 }
 // src/desk/parking/Preview.tsx
 function rg({ desk: e, entry: t }) {
-	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: l } = n ?? t, u = H(i, r), d = s ? q("workbin.wrote", { name: C(u) }) : q("done.parked", { due: c(o) });
+	let n = e.workbins.find(t.session), { session: r, nick: i, service: a, due: o, unread: s, head: l } = n ?? t, u = H(i, r), d = s ? q("workbin.attention") : q("done.parked", { due: c(o) });
 	return w("section", {
 		class: "sheet wide preview-sheet",
 		"aria-label": q("sheet.title", { name: u }),
