@@ -264,10 +264,10 @@ const OTHER_UNIT: &str = "[unit.other]\ntitle = 'Other'\n[queue.other]\nunit = '
 
 /// Applies a configuration, and returns the warnings.
 async fn apply(node: &Node, text: &str) -> String {
-    std::fs::write(node.scratch().join("next.toml"), text).unwrap();
+    std::fs::write(node.scratch().join("next.toml"), text).expect("written");
     let output = node.command_line(&["apply", "next.toml"]).await;
     assert!(output.status.success(), "{output:?}");
-    String::from_utf8(output.stderr).unwrap()
+    String::from_utf8(output.stderr).expect("UTF-8")
 }
 
 #[tokio::test]
