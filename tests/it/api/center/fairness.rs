@@ -69,7 +69,7 @@ async fn offered(node: &Node) -> (Customer, Value) {
 async fn chats_are_spread_in_a_burst_and_after_a_restart_at_any_level() {
     let names = ["ann", "bob", "kim"];
     let mut node = Plan::new().center(&center(&names.map(|name| (name, 4)), "")).at_level_3().start().await;
-    let _team = join_all(names.map(|name| ready(&node, name))).await;
+    let team = join_all(names.map(|name| ready(&node, name))).await;
     let burst = async |node: &Node, chats: usize| {
         let offers = join_all((0..chats).map(|_| offered(node))).await;
         offers.into_iter().map(|(_, offer)| offer["agent"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
@@ -83,9 +83,19 @@ async fn chats_are_spread_in_a_burst_and_after_a_restart_at_any_level() {
         (get(&key, "/v1/board").await.good()["queues"][0]["ready"] == 3).then_some(())
     })
     .await;
-    got.extend(burst(&node, 4).await);
+    got.extend(burst(&node, 1).await);
     got.sort();
-    assert_eq!(got, ["ann", "ann", "bob", "bob", "kim", "kim"]);
+    assert_eq!(got, names);
+    let _desks = join_all(team.iter().map(async |(agent, _)| {
+        let mut desk = agent.socket().await.expect("a socket");
+        desk.find(|frame| frame.get("offer").cloned()).await;
+        desk
+    }))
+    .await;
+    // One chat per agent: the order of the next round depends on which agent's journal stores its offer first.
+    let mut next = burst(&node, 3).await;
+    next.sort();
+    assert_eq!(next, names);
 }
 
 #[tokio::test]
