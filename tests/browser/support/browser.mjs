@@ -9,7 +9,19 @@ import { chromium } from "playwright-core";
 export const PICTURES = fileURLToPath(new URL("../../../target/browser", import.meta.url));
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-export const LAUNCH_OPTIONS = { executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--disable-gpu"] };
+const DISABLED_FEATURES = [
+  // Even without a window, Chromium renders the address bar's popups for each context, in seconds of CPU time.
+  "WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI",
+  // This list replaces Playwright's, so it repeats the features that disturb automation or use the network.
+  "AvoidUnnecessaryBeforeUnloadCheckSync,AvoidCorsURLLoaderRestartOnRedirect,DestroyProfileOnBrowserClose",
+  "HttpsUpgrades,HttpsFirstBalancedModeAutoEnable,PaintHolding,ThirdPartyStoragePartitioning",
+  "AimEnabled,LensOverlay,MediaRouter,NetworkTimeServiceQuerying,OptimizationHints,PreconnectToSearch",
+];
+
+export const LAUNCH_OPTIONS = {
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join(",")}`],
+};
 
 /** Opens a page in a new context. `options` are those of Playwright, such as `locale`. */
 export async function openPage(browser, viewport = { width: 1280, height: 860 }, options = {}) {
