@@ -35,6 +35,9 @@ pub(in crate::outbound) async fn send(
     let (Some(mail), Some(service)) = (&center.mail, center.services.get(&attempt.service)) else {
         return Outcome::failed(DeliveryReason::Unconfigured);
     };
+    if center.public_url().is_none() && is_resume_only(center, service) {
+        return Outcome::failed(DeliveryReason::Unconfigured);
+    }
     let transcript = entries(center, service, notification);
     let (Some(first), Some(last)) = (transcript.first(), transcript.last()) else {
         return Outcome::Skipped(DeliveryReason::Cancelled);
@@ -57,6 +60,11 @@ pub(in crate::outbound) async fn send(
     }
 }
 
+/// Without `leave_message`, a resume email requires its links and lists all unread messages.
+fn is_resume_only(center: &Center, service: &Service) -> bool {
+    service.asynchronous.resume_email && !center.features(service).leave_message
+}
+
 /// The messages of the next email; empty if none is needed.
 fn entries(center: &Center, service: &Service, notification: &Notification) -> Vec<TranscriptEntry> {
     let (mut entries, emailed) = (unread::entries(notification), notification.conversation.last_emailed());
@@ -64,8 +72,7 @@ fn entries(center: &Center, service: &Service, notification: &Notification) -> V
     if center.public_url().is_none() || entries.iter().any(|entry| entry.seq <= emailed) {
         entries.retain(|entry| entry.role != Role::Flow || !is_in_survey(notification, entry.seq));
     }
-    let lists_all_unread = service.asynchronous.resume_email && !center.features(service).leave_message;
-    if !lists_all_unread || entries.iter().all(|entry| entry.seq <= emailed) {
+    if !is_resume_only(center, service) || entries.iter().all(|entry| entry.seq <= emailed) {
         entries.retain(|entry| entry.seq > emailed);
     }
     entries

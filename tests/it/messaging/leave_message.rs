@@ -99,13 +99,17 @@ struct Answered {
 
 impl Answered {
     async fn start(tables: &str, recipient_replies: &[&'static str]) -> Self {
+        Self::start_in("night", tables, recipient_replies).await
+    }
+
+    async fn start_in(service: &str, tables: &str, recipient_replies: &[&'static str]) -> Self {
         let smtp = SmtpServer::start(Behavior::PlainOnly).await;
         smtp.record.lock().recipient_replies = recipient_replies.to_vec();
         let mail =
             format!("[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n", smtp.port);
         let node = Plan::new().center(&format!("{}{TABLES}{mail}{tables}", center())).start().await;
         let body =
-            json!({"service": "night", "text": "Where is it?", "contact": {"email": "cleo@example.com"}});
+            json!({"service": service, "text": "Where is it?", "contact": {"email": "cleo@example.com"}});
         let customer = Customer::create_with(&node, &body).await;
         wait_for(&node, &customer.session, "away", 1).await;
         let ann = Agent::sign_in(&node, "ann").await;
@@ -130,6 +134,17 @@ impl Answered {
         let records = events.iter().filter(|event| event["type"] == "delivery_recorded");
         assert_eq!(records.filter_map(|event| event["outcome"].as_str()).collect::<Vec<_>>(), expected);
     }
+}
+
+#[tokio::test]
+async fn resume_email_alone_sends_nothing_without_a_public_url() {
+    let service = "[service.old]\nunit = 'demo'\nqueue = 'support'\nasync = true\nresume_email = true\n\
+                   leave_message = false\ntimers.absent_after = '1s'\n";
+    let chat = Answered::start_in("old", service, &[]).await;
+    let events = wait_for(&chat.node, &chat.customer.session, "delivery_recorded", 1).await;
+    let record = events.iter().find(|event| event["type"] == "delivery_recorded").unwrap();
+    assert_eq!([&record["outcome"], &record["reason"]], ["failed", "unconfigured"]);
+    assert!(chat.smtp.record.lock().messages.is_empty());
 }
 
 #[tokio::test]
