@@ -1,0 +1,1 @@
+//! Holdfast's help articles: import, retrieval and the checks of generated answers.

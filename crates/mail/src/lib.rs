@@ -1,0 +1,1 @@
+//! Parses and classifies the email that Holdfast receives.
