@@ -66,6 +66,14 @@ const codeSplitting = {
     },
     { name: "talk", test: /src\/(conversation|staff)\//, minShareCount: 2 },
     { name: "board", test: /src\/watch\/(board|i18n)/, minShareCount: 2 },
+    // Otherwise each module that a deferred component also imports would become a file of its own.
+    ...Object.entries({
+      channels: /src\/channels\//,
+      labels: /src\/contacts\/(labels|i18n)/,
+      contacts: /src\/contacts\//,
+      figures: /src\/reports\/(?!main)/,
+      work: /src\/desk\/(?!main)/,
+    }).map(([name, test]) => ({ name, test, tags: ["$initial" as const] })),
   ],
 };
 

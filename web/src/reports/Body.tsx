@@ -2,8 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { Breakdown } from "./charts/Breakdown.tsx";
-import { HeatMap } from "./charts/HeatMap.tsx";
-import { Trend, Volume } from "./charts/Trends.tsx";
+import { HeatMap, Trend, Volume } from "./charts/deferred.ts";
 import { t } from "./i18n.ts";
 import type { Loaded } from "./load.ts";
 import { formatBounds, formatInstant } from "./logic/format.ts";

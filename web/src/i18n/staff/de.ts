@@ -47,6 +47,7 @@ const de: StaffTexts = {
   "workbin.personal": "Ablage von {name}",
   "tags.find": "Tag suchen",
   "tags.remove": "Tag {tag} entfernen",
+  "part.failed": "Dieser Teil der Seite wurde nicht geladen. Bitte laden Sie die Seite neu.",
   "form.cancel": "Abbrechen",
   "form.close": "Schließen",
 

@@ -45,6 +45,7 @@ const en = {
   "workbin.personal": "{name}'s workbin",
   "tags.find": "Find a tag",
   "tags.remove": "Remove tag {tag}",
+  "part.failed": "This part of the page did not load. Please reload the page.",
   "form.cancel": "Cancel",
   "form.close": "Close",
 

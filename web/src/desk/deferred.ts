@@ -1,0 +1,10 @@
+/** The parts of the desk that load after the first view. */
+
+import { deferred } from "../staff/parts/deferred.tsx";
+
+export const InviteDialog = deferred(async () => (await import("./collaboration/InviteDialog.tsx")).InviteDialog);
+export const KeyList = deferred(async () => (await import("./commands/KeyList.tsx")).KeyList);
+export const Palette = deferred(async () => (await import("./commands/Palette.tsx")).Palette);
+export const FollowUpSheet = deferred(async () => (await import("./followUps/FollowUpSheet.tsx")).FollowUpSheet);
+export const ParkDialog = deferred(async () => (await import("./parking/ParkDialog.tsx")).ParkDialog);
+export const Preview = deferred(async () => (await import("./parking/Preview.tsx")).Preview);
