@@ -262,7 +262,14 @@ impl<'a> Coverage<'a> {
         if self.covers_contact(session.into()).await? {
             return Ok(true);
         }
-        let linked = match self.privacy.contacts().link(session).await? {
+        let link = self.privacy.contacts().link(session).await?;
+        // A customer's correction moves a conversation without regard to holds.
+        if let Some(first) = link.as_ref().filter(|link| !link.verified).and_then(|link| link.first)
+            && self.covers_contact(first).await?
+        {
+            return Ok(true);
+        }
+        let linked = match link {
             Some(link) => Some(link.contact),
             None => self.unlinked_contact(session, head).await?,
         };

@@ -264,7 +264,7 @@ pub struct Link {
     /// The values that the conversation supplied; `None` if it was linked below level 4.
     #[store(6, level = 4)]
     pub supplied: Option<Supplied>,
-    /// The profile from which staff first moved the conversation.
+    /// The profile from which the conversation was first moved.
     #[store(7, level = 4)]
     pub first: Option<ContactId>,
 }

@@ -134,6 +134,17 @@ impl Profile {
         self.receive_blocks(withdrawn);
     }
 
+    /// Like [`Self::receive`], for a conversation that a typed identifier led here.
+    pub(crate) fn receive_unverified(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
+        self.contribute(visit);
+        for source in std::mem::take(&mut withdrawn.tags) {
+            self.add_tag(source);
+        }
+        // Anyone can type this contact's address, so nothing that it holds is replaced.
+        withdrawn.attributes.retain(|key, _| !self.attributes.contains_key(key));
+        self.receive_attributes(visit.session, withdrawn.attributes);
+    }
+
     /// Adds only the blocks, which concern the conversation's unit alone.
     pub(crate) fn receive_blocks(&mut self, withdrawn: Withdrawn) {
         for block in withdrawn.blocks {

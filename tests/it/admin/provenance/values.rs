@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Chat, admin, chat, erase, exported, find, get, import, link, post, released_plan, tag};
+use super::{Chat, admin, chat, erase, exported, find, get, history, import, link, post, released_plan, tag};
 use crate::support::Node;
 use crate::support::wait::until;
 
@@ -177,7 +177,33 @@ async fn an_address_given_after_the_link_finds_the_contact_and_leaves_with_its_c
     let relative = chat(&node, "Cora", Value::Null, json!({"phone": PHONE})).await;
     assert_eq!(relative.contact, first.contact);
     give_address(&node, &relative, "junior@example.com").await;
-    assert_eq!(find(&node, "email=junior@example.com").await, NOBODY);
+    let junior = find(&node, "email=junior@example.com").await;
+    assert_eq!(history(&node, &junior[0]).await, [relative.session.as_str()]);
     erase(&node, json!({"session": first.session})).await;
     assert!(!exported(&node, &first.contact, &[]).await.contains("cora@"));
+}
+
+#[tokio::test]
+async fn a_corrected_address_moves_the_conversation_to_its_customer() {
+    let node = super::plan().start().await;
+    let (own, mistyped) = (cora(&node).await, stranger(&node).await);
+    let earlier = chat(&node, "Stanley", Value::Null, json!({"email": "stan@example.com"})).await;
+    for (address, to, from) in [("stan", &earlier, &own), ("cora", &own, &earlier), ("stan", &earlier, &own)]
+    {
+        give_address(&node, &mistyped, &format!("{address}@example.com")).await;
+        assert!(history(&node, &to.contact).await.contains(&mistyped.session));
+        assert_eq!(history(&node, &from.contact).await, [from.session.as_str()]);
+    }
+    let export = exported(&node, &own.contact, &[]).await;
+    assert!(["Stanley", "stan@", PHONE].iter().all(|value| !export.contains(value)), "{export}");
+    assert!(find(&node, "email=cora@example.com").await.contains(&earlier.contact));
+
+    let hold = post(&node, "/v1/admin/holds", json!({"contact_id": own.contact, "reference": "case"})).await;
+    let preview = json!({"contact_id": earlier.contact});
+    let listed = post(&node, "/v1/admin/erasures?dry_run=true", preview.clone()).await;
+    assert_eq!([&listed["conversations"][0]["held"], &listed["conversations"][1]["held"]], [false, true]);
+    admin(&node, "DELETE", &format!("/v1/admin/holds/{}", super::string(&hold["hold"]["id"]))).send().await;
+    erase(&node, preview).await;
+    assert_eq!(find(&node, "email=stan@example.com").await, NOBODY);
+    assert_eq!(find(&node, "email=cora@example.com").await, [own.contact.as_str()]);
 }

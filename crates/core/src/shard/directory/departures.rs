@@ -215,7 +215,7 @@ impl Directory {
 
     /// Deletes the notes that were written through a conversation, after copying them to `target`. A copy gets an
     /// id from the request, because a deleted id can never be stored again.
-    async fn move_notes(
+    pub(super) async fn move_notes(
         &self,
         from: &Contact,
         session: SessionId,
@@ -240,7 +240,7 @@ impl Directory {
     }
 
     /// A locked contact without what the conversation added to it, and those values.
-    async fn without(
+    pub(super) async fn without(
         &self,
         contact: &Contact,
         conversation: &Conversation,

@@ -22,7 +22,7 @@ impl Directory {
         let conversation = &request.conversation;
         let sessions = [conversation.session.0, request.inherits.unwrap_or(conversation.session).0];
         let guard = self.lock_subjects(&sessions, &conversation.identifiers).await;
-        let Some((link, mut contact)) =
+        let Some(linked) =
             self.ensure_link(conversation, request.inherits, request.author.as_deref()).await?
         else {
             let contact = conversation.session.into();
@@ -36,6 +36,7 @@ impl Directory {
                 disclosure: None,
             });
         };
+        let (link, mut contact) = self.follow_correction(request, linked).await?;
         let link = self.add_late_values(conversation, link, &mut contact).await?;
         let visit = link.visit(conversation);
         let may_change =
@@ -90,18 +91,21 @@ impl Directory {
             let fill = |profile: &mut Profile, _: bool| {
                 profile.add_history(&conversation.unit, conversation.started)
             };
-            let scope = match author {
-                Some(author) => {
-                    Scope::of_author(&self.services.centers.current(), author, &conversation.unit)
-                }
-                None => Scope::of_customer(&self.services.centers.current(), &conversation.unit),
-            };
+            let scope = self.scope_of(conversation, author);
             let Selection { contact, profile, decision } =
                 self.select_for(&scope, Some(conversation), &conversation.identifiers, request, fill).await?;
             (contact, Link::new(profile, decision.verified, decision.position))
         };
         let link = Link { supplied: Some(Supplied::by(conversation)), ..link };
         Ok(Some((self.store_link(conversation, link).await?, contact)))
+    }
+
+    pub(super) fn scope_of<'a>(&self, conversation: &'a Conversation, author: Option<&str>) -> Scope<'a> {
+        let center = self.services.centers.current();
+        match author {
+            Some(author) => Scope::of_author(&center, author, &conversation.unit),
+            None => Scope::of_customer(&center, &conversation.unit),
+        }
     }
 
     /// A conversation's link, unless its contact was erased while the conversation was held.

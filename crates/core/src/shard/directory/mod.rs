@@ -8,7 +8,7 @@
 //! | `writing` | Stamps, and the order in which rows are stored |
 //! | `selection` | Finds or creates the contact for a set of identifiers |
 //! | `links` | Identifies a conversation |
-//! | `names` | Adds a name that a conversation learned after it was linked |
+//! | `late_values`, `corrections` | What a conversation learned after it was linked, and the move that this can cause |
 //! | `departures` | Moves a conversation to another contact, or withdraws its values |
 //! | `tags` | Tags and edits, with their sources |
 //! | `changes` | Edits, notes, merges, splits and items |
@@ -22,6 +22,7 @@
 mod backfill;
 mod blocks;
 mod changes;
+mod corrections;
 mod departures;
 mod erasure;
 mod import;
