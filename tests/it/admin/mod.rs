@@ -2,6 +2,7 @@
 
 mod access;
 mod access_export;
+mod appearance;
 mod audit;
 mod config;
 mod coverage;

@@ -22,7 +22,7 @@ pub struct Bot {
     #[key(flatten)]
     pub protocol: BotProtocol,
     /// The name that customers see. By default the name of the table.
-    #[key(Text(limits::NICK_CHARS), fallback = table.input.name.to_owned())]
+    #[key(Text(limits::NICK_CHARS), fallback = table.input.name.to_owned(), group = Basics)]
     pub nick: String,
     /// Deadline for each turn, including retries. After it, the step ends with `failed`.
     #[key(Duration(SECOND..=HOUR), default = 10 * SECOND, always)]
@@ -58,7 +58,7 @@ pub struct Llm {
     #[key(Text(limits::SAID_MAX), required)]
     pub prompt: String,
     /// The API key, if the server needs one.
-    #[key(secret(KEY_BYTES, check_line).then(api_key))]
+    #[key(secret(KEY_BYTES, check_line).then(api_key), group = Basics)]
     pub key: Secret,
     /// The header that carries the key. By default `Authorization: Bearer`, or `api-key` if the URL has an
     /// `api-version` parameter.

@@ -28,7 +28,7 @@ pub struct Channel {
     #[key(Reference("service"), required)]
     pub service: String,
     /// The name that staff see. By default the name of the table.
-    #[key(TITLE)]
+    #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
     /// The base URL of the provider's API, for a proxy or a simulator. By default the provider's own.
     #[key(base_url())]
@@ -60,7 +60,7 @@ pub struct Channel {
     #[key(TITLE.then(date))]
     pub token_expires: Option<String>,
     /// A message that the provider has approved for use outside the reply window.
-    #[key(named(), name = "template")]
+    #[key(named(), name = "template", group = Messages)]
     pub templates: BTreeMap<String, ChannelTemplate>,
 }
 

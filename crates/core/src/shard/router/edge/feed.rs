@@ -100,6 +100,7 @@ fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
         anonymous: service.anonymous,
         identity_key: service.identity_key.as_deref().map(Into::into),
         title: service.title.clone(),
+        appearance: service.appearance.clone(),
         greeting: service.greeting.clone(),
         hours: service.hours.as_ref().and_then(|hours| center.hours.get(hours)).cloned(),
         fields: service.fields.clone(),

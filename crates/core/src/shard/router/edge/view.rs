@@ -285,6 +285,7 @@ fn center(public: &PublicCenter) -> Center {
         });
         let service = Service {
             title: known.title.clone(),
+            appearance: known.appearance.clone(),
             greeting: known.greeting.clone(),
             hours,
             anonymous: known.anonymous,
