@@ -20,7 +20,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 /** The pages of each part, and how many bytes each may take. */
 const PARTS: Record<string, Budgets> = {
-  public: { chat: 50_000 },
+  public: { chat: 55_000 },
   staff: { desk: 120_000, watch: 120_000, history: 120_000, reports: 60_000, responses: 60_000, admin: 120_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
@@ -104,8 +104,9 @@ const loader: ViteUserConfig = {
     ...build,
     outDir: "dist/public",
     emptyOutDir: false,
+    // As a library, so that Vite does not add its preload helper to the dynamic import.
+    lib: { entry: { chat: file("src/loader/main.ts") }, name: "Holdfast", formats: ["iife"] },
     rolldownOptions: {
-      input: { chat: file("src/loader/main.ts") },
       output: { ...output, format: "iife", entryFileNames: "[name].js" },
     },
   },

@@ -2,7 +2,10 @@
 
 export default {
   "change.title": "What will change",
-  "change.none": "Nothing yet. Your edits collect here, and take effect together when you apply them.",
+  "change.pending": { one: "Review {count} change", other: "Review {count} changes" },
+  "change.incomplete": "Some required fields are still empty",
+  "change.showText": "Show as text",
+  "change.line": "Line {line}",
   "change.diff": "The change as text",
   "change.truncated": "Further lines are not shown.",
   "change.undo": "Undo: {entry}",
@@ -24,7 +27,7 @@ export default {
   "change.same": "Nothing changes. Version {version} stays active.",
   "change.review": "Review or roll back",
   "change.stale": "Someone else applied a version first, so nothing was applied. Review the change and try again.",
-  "change.intervening": "Version {version} was applied while you were editing. Your change now builds on it:",
+  "change.intervening": "Version {version} was applied while you were editing. Your change now builds on it.",
   "change.lostSecrets": "Passwords, keys and other secrets in your edits were not kept when the page reloaded. Enter them again.",
   "change.ownAccess": "This removes your own admin access. You will not be able to undo it yourself.",
   "change.regained": { one: "This entry regains access:", other: "These entries regain access:" },
@@ -41,7 +44,7 @@ export default {
   "words.set": "{label}: {to}",
   "words.removed": "{label}: no longer set",
   "words.replaced": "{label}: changed",
-  "words.steps": "Steps: see the text below",
+  "words.steps": "Steps: changed",
   "words.more": "and {count} more",
 
   "versions.number": "Version {version}",
@@ -77,6 +80,7 @@ export default {
   "retention.contacts": "From {time}, contacts without conversations are deleted after {keep}.",
   "retention.agent_days": "From {time}, agents' journals are deleted after {keep}.",
   "retention.audit": "From {time}, audit entries are deleted after {keep}.",
+  "retention.other": "Other data",
   "retention.review": "Change the period",
   "retention.paused": "Retention is paused because the server's clock jumped. Confirm the date under",
 
@@ -97,15 +101,6 @@ export default {
   "agent.signOutExplain": "{name} is signed out on every device, and can sign in again with the same password.",
   "agent.signOutNow": "Sign out now",
   "agent.signOutDone": "{name} is signed out.",
-
-  "widget.title": "Chat widget",
-  "widget.explain": "Paste this line into each page of your website that should offer the chat.",
-  "widget.noPublicUrl": "Set the public URL to get the widget snippet for your website",
-  "widget.snippet": "Widget snippet",
-  "widget.preview": "Live preview",
-  "widget.open": "Open in a new tab",
-  "widget.real": "The preview uses the active version. A chat that you start in it reaches your agents.",
-  "widget.blocked": "The browser blocked the preview. If the public URL has changed, reload this page.",
 
   "flow.text": "Steps as TOML",
   "flow.diagram": "Diagram of the steps",
@@ -150,7 +145,4 @@ export default {
   "failed.newest": "These are the newest {count}.",
   "failed.none": "No conversation of your units has a failed delivery.",
   "failed.forbidden": "Listing conversations requires the role supervisor.",
-  "help.password": "Only a hash of it is stored. It is required unless the agent uses single sign-on.",
-  "help.key": "Programs send it as a bearer token.",
-  "help.open": "A day may have several time ranges, and a range may end after midnight.",
 } as const;

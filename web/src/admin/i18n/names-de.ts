@@ -1,4 +1,7 @@
-/** Labels of sections (`[queue]`), of one of their entries (`[queue.]`), and of choices (`=off`). */
+/**
+ * Labels of sections (`[queue]`), of one of their entries (`[queue.]`), of groups of fields (`#routing`) and of
+ * choices (`=off`). `oneUnit:` marks the label for a center with one unit.
+ */
 
 export default {
   "[unit]": "Einheiten",
@@ -43,6 +46,28 @@ export default {
   "[storage]": "Speicher",
   "[privacy]": "Aufbewahrung",
 
+  "oneUnit:[unit]": "Unternehmen",
+  "oneUnit:[unit.]": "Unternehmen",
+  "oneUnit:unit": "Unternehmen",
+  "oneUnit:units": "Sieht Gespräche von",
+  "[mask.card]": "Kartennummern",
+  "[mask.iban]": "IBAN",
+
+  "#appearance": "Aussehen",
+  "#form": "Formular vor dem Chat",
+  "#availability": "Erreichbarkeit",
+  "#after_chat": "Umfrage und Abschluss",
+  "#automation": "Automatisierung",
+  "#routing": "Verteilung",
+  "#deadlines": "Fristen und Zeitlimits",
+  "#asynchronous": "Asynchroner Chat",
+  "#messages": "Nachrichten und Dateien",
+  "#identity": "Identität",
+  "#privacy": "Aufbewahrung und Maskierung",
+  "#advanced": "Erweitert",
+
+  "=end": "Unten rechts",
+  "=start": "Unten links",
   "=agent": "Agent",
   "=supervisor": "Supervisor",
   "=admin": "Admin",

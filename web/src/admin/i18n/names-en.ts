@@ -1,4 +1,7 @@
-/** Labels of sections (`[queue]`), of one of their entries (`[queue.]`), and of choices (`=off`). */
+/**
+ * Labels of sections (`[queue]`), of one of their entries (`[queue.]`), of groups of fields (`#routing`) and of
+ * choices (`=off`). `oneUnit:` marks the label for a center with one unit.
+ */
 
 export default {
   "[unit]": "Units",
@@ -43,6 +46,28 @@ export default {
   "[storage]": "Storage",
   "[privacy]": "Retention",
 
+  "oneUnit:[unit]": "Company",
+  "oneUnit:[unit.]": "Company",
+  "oneUnit:unit": "Company",
+  "oneUnit:units": "Sees conversations of",
+  "[mask.card]": "Card numbers",
+  "[mask.iban]": "IBAN",
+
+  "#appearance": "Appearance",
+  "#form": "Pre-chat form",
+  "#availability": "Hours and availability",
+  "#after_chat": "Survey and wrap-up",
+  "#automation": "Automation",
+  "#routing": "Routing",
+  "#deadlines": "Deadlines and timers",
+  "#asynchronous": "Asynchronous chat",
+  "#messages": "Messages and files",
+  "#identity": "Identity",
+  "#privacy": "Retention and masking",
+  "#advanced": "Advanced",
+
+  "=end": "Bottom right",
+  "=start": "Bottom left",
   "=agent": "Agent",
   "=supervisor": "Supervisor",
   "=admin": "Admin",

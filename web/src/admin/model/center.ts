@@ -9,6 +9,7 @@ import type { Conflict, Graph } from "./api.ts";
 import type { EntryId, StoredEntry } from "./edits.ts";
 import { entryOf, type Schema } from "./schema.ts";
 import type { Values } from "./values.ts";
+import { isTechnical } from "./view.ts";
 
 /** How often the console asks whether someone else has applied a version. */
 const POLL_MS = 5000;
@@ -65,6 +66,17 @@ export async function readEntry({ section, name }: EntryId): Promise<StoredEntry
     throw problem;
   }
 }
+
+/** Like `readEntry` for a name that may not exist. It searches first, because browsers log every 404 as an error. */
+export async function findEntry(id: EntryId): Promise<StoredEntry> {
+  const { version, entries, cursor } = await listEntries(id.section, { q: id.name });
+  return cursor || entries.some(({ name }) => name === id.name) ? readEntry(id) : { section: id.section, name: id.name, version };
+}
+
+/** Whether the pending change adds a unit. */
+export const addsUnit = signal(false);
+/** While this holds, forms fill in the unit by themselves and do not mention it. */
+export const hasOneUnit = computed(() => countOf("unit") === 1 && !addsUnit.value && !isTechnical.value);
 
 export const countOf = (section: string): number =>
   overview.data.value?.sections.find(({ name }) => name === section)?.count ?? 0;

@@ -1,6 +1,6 @@
 /** Unapplied changes to entries: how they become the server's edits, and how they move to a newer version. Pure. */
 
-import type { Edit } from "./api.ts";
+import type { Edit, Finding } from "./api.ts";
 import { hasSecret, type Schema, schemaAt } from "./schema.ts";
 import {
   asTable,
@@ -44,6 +44,14 @@ export const PASSWORD = "password_hash";
 export const isSameEntry = (one: EntryId, other: EntryId): boolean => one.section === other.section && one.name === other.name;
 
 export const pathsOf = ({ base, values }: EntryDraft): Path[] => (values ? changedPaths(base ?? {}, values) : []);
+
+/** Whether an error is only about a field that the admin has not reached yet. */
+export function isUnfilled({ key, message }: Finding, { section, base, values }: EntryDraft): boolean {
+  if (!key || section === "flow") return false;
+  const path = (section === "agent" && key === "password" ? PASSWORD : key).split(".");
+  if (valueAt(base, path) !== undefined) return false;
+  return message.startsWith("is missing") || (!base && valueAt(values, path.slice(0, 1)) === undefined);
+}
 
 export function toEdit(draft: EntryDraft): Edit {
   const { section, name, base, values } = draft;

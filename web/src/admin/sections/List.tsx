@@ -1,6 +1,8 @@
 /** The entries of a section, searched and paged on the server. */
 
 import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { ask, asked } from "../../staff/address.ts";
 import { useResource } from "../../staff/requests.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { toggled } from "../form/Collections.tsx";
@@ -11,9 +13,10 @@ import { useDraft } from "../model/draft.ts";
 import type { EntryDraft } from "../model/edits.ts";
 import { defaultOf, keysOf } from "../model/schema.ts";
 import { child, type Values } from "../model/values.ts";
-import { keyLabel, sectionTitle, valueText } from "../model/words.ts";
+import { entryName, isImplied, keyLabel, sectionTitle, valueText } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
+import { Notice } from "../parts/Notice.tsx";
 import { Pager, usePages } from "../parts/Pager.tsx";
 import { Help } from "../parts/Prose.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
@@ -23,8 +26,7 @@ import { NewEntry } from "./NewEntry.tsx";
 
 import "./sections.css";
 
-export const draftState = ({ base, values }: EntryDraft): string =>
-  t(!values ? "state.deleted" : base ? "state.changed" : "state.new");
+const draftState = ({ base, values }: EntryDraft): string => t(!values ? "state.deleted" : base ? "state.changed" : "state.new");
 
 export function List({ section }: { section: string }) {
   const draft = useDraft();
@@ -38,6 +40,11 @@ export function List({ section }: { section: string }) {
     JSON.stringify([activeVersion.value, query.value, pages.cursor]),
   );
   const created = draft.entries.value.filter((entry) => entry.section === section && !entry.base);
+  const { field } = asked.value;
+  const only = page.data.value?.total === 1 && created.length === 0 && !query.value && page.data.value.entries[0]?.name;
+  useEffect(() => {
+    if (field && only) ask({ name: only });
+  }, [field, only]);
   const canSelect = section === "agent" && !isReadOnly.value;
   const search = (text: string) => {
     pages.cursors.value = [];
@@ -51,6 +58,7 @@ export function List({ section }: { section: string }) {
   return (
     <Sheet title={sectionTitle(section)} actions={create}>
       <Help section={section} path={[]} schema={sectionSchema(section)} />
+      {field && <Notice>{t("list.choose", { label: keyLabel(section, field.split(".")) })}</Notice>}
       <div class="row wrap admin-search">
         <SearchField label={t("list.search")} onSearch={search} />
         <span class="soft grow" role="status">
@@ -78,7 +86,9 @@ interface Row {
 
 function Table({ section, rows, selected }: { section: string; rows: Row[]; selected?: { value: string[] } }) {
   const draft = useDraft();
-  const keys = section === "flow" ? [] : columns(section, keysOf(entrySchema(section), undefined));
+  const table = entrySchema(section);
+  const keys = columns(table, keysOf(table, undefined)).filter(({ name }) => !isImplied(section, [name]));
+  const { field } = asked.value;
   const names = rows.map(({ name }) => name);
   const chosen = new Set(selected?.value);
   const isAllSelected = names.every((name) => chosen.has(name));
@@ -117,7 +127,9 @@ function Table({ section, rows, selected }: { section: string; rows: Row[]; sele
                 </td>
               )}
               <th scope="row">
-                <Link to={{ section, name }}>{name}</Link> {pending && <span class="chip">{draftState(pending)}</span>}
+                <Link to={{ section, name, ...(field && { field }) }}>{entryName(pending ?? { section, name, values })}</Link>{" "}
+                {pending && <span class="chip">{draftState(pending)}</span>}
+                {section === "agent" && <p class="soft small-text">{name}</p>}
               </th>
               {keys.map(({ name: key, schema }) => {
                 const value = child(pending?.values ?? values, key) ?? defaultOf(schema);

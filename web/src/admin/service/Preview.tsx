@@ -1,0 +1,92 @@
+/** The real widget in a frame, drawn with unapplied values, and the snippet that puts it on a website. */
+
+import { useSignal } from "@preact/signals";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { PREVIEW_SERVICE } from "../../chat/site/preview.ts";
+import { language } from "../../i18n/index.ts";
+import { parseColor, textColorOn } from "../../ui/color.ts";
+import { BubbleIcon } from "../../ui/index.tsx";
+import { Checkbox } from "../form/Collections.tsx";
+import { countOf, overview } from "../model/center.ts";
+import { type Values, valueAt } from "../model/values.ts";
+import { Copyable } from "../parts/Copy.tsx";
+import { Link } from "../parts/Link.tsx";
+import { Notice } from "../parts/Notice.tsx";
+import { tService as t } from "./i18n.ts";
+import { serviceShown } from "./shown.ts";
+
+import "./service.css";
+
+/** The customer's page of a service, if the public URL is known. */
+export function chatAddress(service: string): string | undefined {
+  const publicUrl = overview.data.value?.public_url;
+  return publicUrl && `${publicUrl}/chat?${new URLSearchParams({ service, language: language.value })}`;
+}
+
+export const NoPublicUrl = () => (
+  <Notice>
+    <Link to={{ section: "messaging", field: "public_url" }}>{t("noPublicUrl")}</Link>
+  </Notice>
+);
+
+export function Snippet({ service }: { service: string }) {
+  const publicUrl = overview.data.value?.public_url;
+  if (!publicUrl) return null;
+  return (
+    <div class="admin-rows">
+      <p class="soft">
+        {t("snippet.explain")}{" "}
+        <a href={chatAddress(service)} target="_blank" rel="noreferrer">
+          {t("snippet.open")}
+        </a>
+      </p>
+      <Copyable label={t("snippet")} text={`<script src="${publicUrl}/chat.js" data-service="${service}" async></script>`} />
+    </div>
+  );
+}
+
+export function Preview({ name, values }: { name: string; values: Values }) {
+  const frame = useRef<HTMLIFrameElement>(null);
+  const loads = useSignal(0);
+  const isClosed = useSignal(false);
+  const address = chatAddress(PREVIEW_SERVICE);
+  const hasHours = values["hours"] !== undefined;
+  const shown = serviceShown(name, values, language.value);
+  const service = { ...shown, open: !(hasHours && isClosed.value), reply_by_email: shown.leave_message && countOf("mail") > 0 };
+  useLayoutEffect(() => {
+    const onMessage = ({ source, data }: MessageEvent) => {
+      if (source === frame.current?.contentWindow && data?.holdfast === "ready") loads.value += 1;
+    };
+    addEventListener("message", onMessage);
+    return () => removeEventListener("message", onMessage);
+  }, []);
+  useEffect(() => {
+    if (address && loads.value) frame.current?.contentWindow?.postMessage({ holdfast: "preview", service }, address);
+  }, [loads.value, JSON.stringify(service)]);
+  if (!address) return <NoPublicUrl />;
+  const color = parseColor(shown.appearance?.accent ?? "");
+  const isAtStart = valueAt(values, ["appearance", "side"]) === "start";
+  return (
+    <section class={`service-preview ${isAtStart ? "start" : ""}`} aria-label={t("preview")}>
+      <div class="row">
+        <b class="grow">{t("preview")}</b>
+        {hasHours && (
+          <Checkbox checked={isClosed.value} onToggle={() => (isClosed.value = !isClosed.value)}>
+            {t("preview.closed")}
+          </Checkbox>
+        )}
+      </div>
+      <div class="service-frame">
+        {loads.value === 0 && <p class="soft">{t("preview.loading", { url: overview.data.value?.public_url ?? "" })}</p>}
+        <iframe ref={frame} title={t("preview")} src={address} hidden={loads.value === 0} />
+      </div>
+      <span
+        class="face big ours"
+        aria-hidden="true"
+        style={color ? { background: `rgb(${color})`, color: textColorOn(color) } : {}}
+      >
+        <BubbleIcon size="large" />
+      </span>
+    </section>
+  );
+}
