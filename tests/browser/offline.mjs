@@ -78,12 +78,14 @@ async function setUp(page, node, smtp) {
   await ann.press("Set up");
   await ann.field("Public URL").fill(node.public);
   await ann.create("Services", "Support");
-  await ann.field("Opening hours").selectOption({ label: "office" });
-  await expect(ann.field("Leave a message")).toHaveValue("true");
-  await expect(ann.field("Survey: stars and a comment")).toHaveValue("true");
+  await ann.press("Hours and availability");
+  await ann.press("Survey and wrap-up");
+  await ann.field("Opening hours").selectOption({ label: "Office" });
+  await expect(ann.field("Leave a message")).toBeChecked();
+  await expect(ann.field("Survey: stars and a comment")).toBeChecked();
   await ann.checked();
   await look(page, "offline-console");
-  await page.getByRole("button", { name: /^More settings/ }).click();
+  await ann.press("Deadlines and timers");
   await ann.press("Timers");
   await ann.field("Shown as away after").fill("1");
   await ann.checked();

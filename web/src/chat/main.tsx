@@ -13,7 +13,7 @@ import { loadPush } from "./notify/push.ts";
 import { Page } from "./Page.tsx";
 import { describe, followPreview } from "./service.ts";
 import { tellSite } from "./site/host.ts";
-import { PREVIEW_SERVICE } from "./site/preview.ts";
+import { PREVIEW_SERVICE } from "../ui/preview.ts";
 
 import "../ui/index.tsx";
 import "./chat.css";

@@ -145,6 +145,6 @@ export default {
   "channel.disconnected": "Nicht mit dem Anbieter verbunden",
   "failed.title": "Fehlgeschlagene Zustellungen",
   "failed.newest": "Dies sind die neuesten {count}.",
-  "failed.none": "Kein Gespräch Ihrer Einheiten hat eine fehlgeschlagene Zustellung.",
+  "failed.none": "In keinem Gespräch, das Sie sehen können, ist eine Zustellung fehlgeschlagen.",
   "failed.forbidden": "Zum Auflisten von Gesprächen ist die Rolle Supervisor nötig.",
 } as const;

@@ -143,6 +143,6 @@ export default {
   "channel.disconnected": "Not connected to the provider",
   "failed.title": "Failed deliveries",
   "failed.newest": "These are the newest {count}.",
-  "failed.none": "No conversation of your units has a failed delivery.",
+  "failed.none": "No conversation that you can see has a failed delivery.",
   "failed.forbidden": "Listing conversations requires the role supervisor.",
 } as const;

@@ -8,6 +8,7 @@ import { ErrorLine, FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Problem } from "../../transport/index.ts";
 import { Button } from "../../ui/index.tsx";
+import { authorText } from "../change/Versions.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { dateTime, Named, ReadError, ReferenceField, Table } from "./parts.tsx";
@@ -47,7 +48,7 @@ export function Holds() {
               </td>
               <td>
                 {dateTime(hold.placed_at)}
-                <p class="soft small-text">{hold.placed_by}</p>
+                <p class="soft small-text">{authorText(hold.placed_by)}</p>
               </td>
               <td>
                 <Button small onClick={() => (releasing.value = hold)}>

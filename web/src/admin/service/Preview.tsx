@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import { PREVIEW_SERVICE } from "../../chat/site/preview.ts";
+import { PREVIEW_SERVICE } from "../../ui/preview.ts";
 import { language } from "../../i18n/index.ts";
 import { parseColor, textColorOn } from "../../ui/color.ts";
 import { BubbleIcon } from "../../ui/index.tsx";
