@@ -267,6 +267,23 @@ impl ContactUser {
         Ok(self.summaries(&found))
     }
 
+    /// A page of all contacts, and where the next one starts. Agents can only search. This is audited.
+    pub async fn browse(
+        &self,
+        after: Option<ContactId>,
+        limit: usize,
+    ) -> Result<(Vec<ContactSummary>, Option<ContactId>), Problem> {
+        let event = self.staff.event("contact_search").object("directory");
+        self.shared.audit_access(&event, self.uses_any_contact());
+        if !self.uses_any_contact() {
+            let detail = "Only supervisors can list all contacts. Search with `GET /v1/contacts`.";
+            return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
+        }
+        let (found, next) =
+            self.router.contacts().browse(&self.readable, after, limit).await.map_err(unavailable)?;
+        Ok((self.summaries(&found), next))
+    }
+
     /// The possible duplicates that the caller may see.
     pub async fn duplicates(&self, contact: &OpenContact) -> Result<Vec<ContactSummary>, Problem> {
         Ok(self.summaries(

@@ -6,6 +6,7 @@ mod agents;
 pub mod board;
 pub(super) mod contacts;
 mod follow_ups;
+mod inbox;
 pub mod lookup;
 pub mod records;
 mod responses;
@@ -38,6 +39,7 @@ pub fn routes() -> Routes {
         .merge(sessions::routes())
         .merge(contacts::routes())
         .merge(follow_ups::routes())
+        .merge(inbox::routes())
         .merge(records::routes())
         .merge(statistics::routes())
         .merge(threads::routes())
