@@ -122,6 +122,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let channels = edge::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);
     channels.start_binds();
+    router.maintain(channels.mailbox_job());
     shared.outbound.get_or_init(|| outside.clone());
     let health =
         edge::staff::admin::integrations::publish(outside, router.journals(), settings.node.name.clone());

@@ -7,6 +7,7 @@
 //! | `incoming`, `outgoing` | Convert between the adapters' model and the conversation's |
 //! | `send` | Delivers one part of a message |
 //! | `smpp` | The binds of SMPP channels, and the rows of their long messages |
+//! | `mailbox` | Reads and answers the mailboxes of email channels |
 //! | `attachments` | Downloads a file that a customer sent |
 //! | `profiles` | A customer's entry point, and the lookup of their name |
 //! | `activity` | The latest message and error of each channel, shared by all nodes |
@@ -19,6 +20,7 @@ pub mod check;
 pub mod hosts;
 mod incoming;
 mod jobs;
+mod mailbox;
 mod outgoing;
 mod profiles;
 mod send;

@@ -62,6 +62,18 @@ impl Center {
         of_services.chain([self.contact_rules().phone_region.as_deref()]).collect()
     }
 
+    /// Whether a service has `resume_email` without `leave_message`. Its emails list all unread messages.
+    #[must_use]
+    pub fn is_resume_only(&self, service: &Service) -> bool {
+        service.asynchronous.resume_email && !self.features(service).leave_message
+    }
+
+    /// Whether a service sends no email to web customers, because it requires links and there is no public URL.
+    #[must_use]
+    pub fn lacks_resume_links(&self, service: &Service) -> bool {
+        self.public_url().is_none() && self.is_resume_only(service)
+    }
+
     /// All channels, even those whose secrets this node cannot read.
     pub fn configured_channels(&self) -> impl Iterator<Item = (&String, &Channel)> {
         self.channels.iter().chain(&self.suspended.channels)

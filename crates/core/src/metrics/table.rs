@@ -169,6 +169,12 @@ metrics! {
         "Webhook requests from a messaging provider by outcome: ok, signature_bad, too_large, unavailable.";
     CHANNEL_BILLABLE = Counter "holdfast_channel_billable_messages_total" ["channel"] "messages"
         "Messages that a `paid` channel's provider accepted. An SMS counts once per segment.";
+    EMAIL_OLDEST = Gauge "holdfast_email_oldest_timestamp_seconds" ["channel"] "unix time"
+        "Arrival of the oldest email that waits in a channel's inbox. 0 if there is none, and on nodes that do \
+         not run the maintenance task.";
+    EMAIL_REVIEW = Counter "holdfast_email_review_total" ["channel", "reason"] "emails"
+        "Emails for the review folder by reason: too_large, too_complex, malformed, no_sender, own_address, \
+         unknown_bounce, rejected.";
     DELIVERIES = Counter "holdfast_deliveries_total" ["kind", "name", "outcome"] "attempts"
         "Delivery attempts by kind (channel, webhook, push, email), name and outcome: sent, \
          possibly_duplicated, retrying, unknown, failed, skipped, undelivered.";

@@ -18,6 +18,8 @@ fn every_declared_metric_is_scraped() {
     shard().flow_steps.with_label_values(&["support", "hello"]).inc();
     shard().consults_total.with_label_values(&["consult", "accepted"]).inc();
     messaging().inbound.with_label_values(&["wa", "stored"]).inc();
+    messaging().set_oldest_email("mail", 1);
+    messaging().count_email_review("mail", "malformed");
     messaging().requests.with_label_values(&["wa", "ok"]).inc();
     messaging().billable.with_label_values(&["wa"]).inc();
     messaging().deliveries.with_label_values(&["channel", "wa", "sent"]).inc();

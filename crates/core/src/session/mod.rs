@@ -27,6 +27,7 @@ pub mod content;
 mod decide;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod effects;
+pub mod email;
 pub mod event;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod follow_up;

@@ -9,7 +9,7 @@ use holdfast_core::types::{ContactId, JournalId, SessionId, Time};
 use super::batch::{BATCH, Turn};
 use super::{Job, JobEvent};
 use crate::api::Erasure;
-use crate::certificate::{self, REMAINS, Statement};
+use crate::certificate::{self, MAILBOX_REMAINS, REMAINS, Statement};
 use crate::holds::Coverage;
 use crate::rows::{Cause, Place, RECHECKS, Request, State, Status, Subject};
 use crate::{DAY, PrivacyError, Result, text, try_concurrently};
@@ -268,6 +268,7 @@ impl Job {
 
     fn statement(&self, request: &Request, tally: &Tally, search_pending: &[String]) -> Statement {
         let (erasure, center) = (Erasure::from(request), self.privacy.source.center());
+        let has_mailbox = center.configured_channels().any(|(_, channel)| channel.mailbox().is_some());
         Statement {
             request: erasure.id,
             reference: erasure.reference,
@@ -291,7 +292,11 @@ impl Job {
                 .map(write_duration),
             integrations: request.integrations.clone(),
             search_pending: search_pending.to_vec(),
-            remains: REMAINS.map(str::to_owned).to_vec(),
+            remains: REMAINS
+                .into_iter()
+                .chain(has_mailbox.then_some(MAILBOX_REMAINS))
+                .map(str::to_owned)
+                .collect(),
         }
     }
 }

@@ -62,6 +62,24 @@ impl<T: Section> Section for Option<T> {
     }
 }
 
+impl<T: Section> Section for Box<T> {
+    fn read(&mut self, table: &mut Table<'_>) {
+        T::read(self, table);
+    }
+
+    fn write(&self, keys: &mut Keys) {
+        T::write(self, keys);
+    }
+
+    fn describe(info: &mut TableInfo) {
+        T::describe(info);
+    }
+
+    fn visit_secrets(&mut self, visitor: &mut SecretVisitor<'_>) -> bool {
+        T::visit_secrets(self, visitor)
+    }
+}
+
 /// The type of a field that holds a `T`: `T` or `Option<T>`.
 pub trait Slot<T>: PartialEq + From<T> {
     fn get(&self) -> Option<&T>;

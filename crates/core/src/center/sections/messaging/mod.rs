@@ -2,10 +2,12 @@
 
 mod channel;
 mod formats;
+mod mailbox;
 mod providers;
 mod push;
 
 pub use channel::{Channel, ChannelKind, ChannelTemplate, Header, OnUnknown, Provider, ReplyWindow};
+pub use mailbox::Mailbox;
 pub use providers::{
     Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIds, Smpp, SmsAlphabet,
     Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,

@@ -1,7 +1,7 @@
 //! The keys of a service whose conversations stay open for days.
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Duration, Flag, HOUR, MINUTE, SECOND, TITLE};
+use crate::center::reader::formats::{Duration, Flag, HOUR, MINUTE, Reference, SECOND, TITLE};
 
 const DAY: u64 = 24 * HOUR;
 /// How far ahead a parked conversation may be due, in milliseconds.
@@ -37,6 +37,10 @@ pub struct Asynchronous {
     /// `async`, `[mail]` and a public URL.
     #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
+    /// The email channel that receives replies to the emails of `resume_email` and `leave_message`. Such a reply
+    /// continues the web conversation.
+    #[key(Reference("channel"))]
+    pub email_channel: Option<String>,
 }
 
 impl Asynchronous {

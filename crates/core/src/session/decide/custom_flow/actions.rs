@@ -190,7 +190,9 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Tells those who wait in line how it stands.
     pub(in crate::session::decide) fn announce(&mut self) {
-        let Some(step) = self.state.custom_step(self.rules) else { return };
+        let Some(step) = self.state.custom_step(self.rules).filter(|_| !self.state.is_on_email()) else {
+            return;
+        };
         let StepAction::Queue(line) = &step.verb else { return };
         let text = self.message(&line.announce);
         self.say(&text);

@@ -13,6 +13,7 @@ use super::DecisionBuilder;
 use crate::center::ServiceText;
 use crate::center::flow::steps::{Flow, Pause, Step, StepAction};
 use crate::session::event::{CloseWhy, Entered, EventKind, StepState};
+use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{DecisionContext, Phase, Session};
 use crate::types::{Audience, PartyId, Role, Time};
 
@@ -32,6 +33,8 @@ pub(super) enum Move {
     FollowUp,
     /// An agent talks now: the bot goes.
     Relieve,
+    /// The customer does not get the flow's messages, so an agent takes over from this step.
+    HandOver(usize),
     /// The step is over.
     Done(&'static str),
 }
@@ -115,6 +118,7 @@ impl Session {
             (true, true) => self.is_queue_removed(rules).then_some(Move::Done("timeout")),
             (false, true) if self.needs_message() && self.line.place.is_none() => None,
             (false, true) => Some(Move::Again),
+            (false, false) if self.is_flow_muted() => Some(Move::HandOver(place)),
             // Somebody has sent the bot away.
             (false, false) if begun && matches!(step.verb, StepAction::Bot(_)) => {
                 self.flow_bot().is_none().then_some(Move::Done("failed"))
@@ -177,7 +181,7 @@ impl Session {
         let Some(Step { verb: StepAction::Queue(line), .. }) = self.custom_step(rules) else { return None };
         let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
         let at = self.flow.as_ref().filter(|_| waits && !self.is_on_paid_channel(rules))?;
-        if self.deferral().is_some() {
+        if self.deferral().is_some() || self.is_on_email() {
             return None;
         }
         let told = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
@@ -193,6 +197,12 @@ impl<'a> DecisionBuilder<'a> {
             Move::On => self.advance(),
             Move::FollowUp => self.queue_follow_up(),
             Move::Relieve => self.remove_bot(),
+            Move::HandOver(place) => {
+                self.end_step(HANDED_OVER);
+                if let Some(position) = self.state.flow_position(self.rules) {
+                    self.hand_over(position, place);
+                }
+            }
             Move::Rest(place) => {
                 self.remove_bot();
                 if let Some(position) = self.state.flow_position(self.rules) {
