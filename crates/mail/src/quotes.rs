@@ -151,7 +151,7 @@ fn attribution_lines(before: &[&str]) -> usize {
 /// People also separate paragraphs with two hyphens, so without the space they count only below a quote.
 fn fold_signatures(lines: &[&str], is_folded: &mut [bool]) {
     (1..lines.len()).filter(|at| DEVICE.is_match(lines[*at])).for_each(|at| is_folded[at] = true);
-    let first_quote = is_folded.iter().position(|is_folded| *is_folded).unwrap_or(lines.len());
+    let first_quote = lines.iter().position(|line| is_quoted(line)).unwrap_or(lines.len());
     for start in (0..lines.len()).filter(|at| lines[*at] == "-- " || lines[*at] == "--" && *at > first_quote)
     {
         let length = is_folded[start..].iter().take(BLOCK_LINES + 1).take_while(|it| !**it).count();
