@@ -1,5 +1,6 @@
 //! The health of bots, webhooks, the mail server, channels, push services and identity providers, and their tests.
 
+mod channels;
 mod health;
 mod test;
 
@@ -9,7 +10,7 @@ use crate::outbound::health::{Kind, MAIL};
 pub use health::publish;
 
 pub(super) fn routes() -> Routes {
-    health::routes().merge(test::routes())
+    health::routes().merge(test::routes()).merge(channels::routes())
 }
 
 /// The active integrations. Of those whose secret files this node cannot read, only channels and identity

@@ -21,7 +21,7 @@ use crate::outbound::health::{Kind, Stage, TestFailure};
 /// The longest test.
 const TIMEOUT: Duration = Duration::from_secs(20);
 /// The tests that a node runs at once.
-static RUNNING: Semaphore = Semaphore::const_new(8);
+pub(super) static RUNNING: Semaphore = Semaphore::const_new(8);
 
 pub(super) fn routes() -> Routes {
     handlers![test_integration]
@@ -45,11 +45,11 @@ struct IntegrationTest {
 
 /// One line of a channel's check.
 #[derive(Serialize, ToSchema)]
-struct IntegrationFinding {
-    text: String,
+pub(super) struct IntegrationFinding {
+    pub(super) text: String,
     /// What the operator must do; null if there is no problem.
     #[schema(required)]
-    fix: Option<String>,
+    pub(super) fix: Option<String>,
 }
 
 /// Test an integration
