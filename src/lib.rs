@@ -25,6 +25,7 @@
 //! | [`cassandra`] | The storage trait on Apache Cassandra |
 //! | [`files`] | Storage, virus scanning and expiry of uploaded files |
 //! | [`json`] | The public JSON types and errors |
+//! | `scenes` | Runs flows on a simulated clock, for `holdfast flow test` and the console |
 //! | [`outbound`] | Bots, webhooks and email |
 //! | [`edge`] | The API: HTTP, WebSocket, tokens and pages |
 //! | [`tools`] | `load`, `check` and `drill`, which use only the public API |
@@ -47,6 +48,7 @@ pub mod files;
 pub mod json;
 pub mod node;
 pub mod outbound;
+mod scenes;
 
 pub use holdfast_core::{
     agent, center, codec, contact, flow, limits, masking, metrics, routing, runtime, session, shard, store,

@@ -3,7 +3,7 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 21] = [
+const MAP: [&str; 22] = [
     "codec",
     "limits",
     "metrics",
@@ -22,6 +22,7 @@ const MAP: [&str; 21] = [
     "cassandra",
     "files",
     "json",
+    "scenes",
     "outbound",
     "edge",
     "node",

@@ -7,6 +7,7 @@ mod audit;
 mod config;
 mod coverage;
 mod erased;
+mod flows;
 mod import;
 mod init;
 mod integrations;

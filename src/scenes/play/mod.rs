@@ -3,6 +3,7 @@
 
 mod agents;
 mod contact;
+pub mod trial;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -62,6 +63,8 @@ struct Play<'a> {
     /// What is asked of a system outside, once that was shown.
     asked_outside: Option<OutboundId>,
     contact: Contact,
+    events: Vec<Event>,
+    template_errors: BTreeSet<String>,
 }
 
 /// Plays a scene to its last line.
@@ -121,6 +124,8 @@ impl<'a> Play<'a> {
             seen: Vec::new(),
             steps: BTreeSet::new(),
             asked_outside: None,
+            events: Vec::new(),
+            template_errors: BTreeSet::new(),
             contact: Contact::at_begin(center, scene)?,
         };
         let under = |space: &str| {
@@ -213,12 +218,16 @@ impl<'a> Play<'a> {
         self.presence = presence;
         let decision = decided.map_err(|refusal| refusal.to_string())?;
         let at = self.now.since(self.began);
-        let failures = decision.template_failures.iter();
-        self.seen.extend(failures.map(|failure| (at, format!("{}: {}", failure.template, failure.error))));
+        for failure in &decision.template_failures {
+            let error = format!("{}: {}", failure.template, failure.error);
+            self.template_errors.insert(error.clone());
+            self.seen.push((at, error));
+        }
         for draft in decision.drafts {
             let event = draft.at(self.session.seq().next(), self.now.max(self.session.last_at()));
             self.session.apply(&event);
             self.note(&event);
+            self.events.push(event);
         }
         self.settle()
     }

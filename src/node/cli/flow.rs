@@ -1,18 +1,16 @@
 //! `holdfast flow test`: conversations that were written down are played against the configuration, before it is used. Starts no server.
 
-mod play;
-mod scene;
-
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::Subcommand;
 
-use self::scene::{Line, Scene, What};
 use super::super::exit::Exit;
 use super::Wrong;
 use crate::center::Center;
+use crate::scenes::play;
+use crate::scenes::scene::{self, Line, Scene, What};
 use crate::text::encoding;
 
 /// Subcommands of `flow`.
