@@ -122,7 +122,7 @@ impl TestProgress {
         }
         let fix = match checked.webhook {
             Some(_) => {
-                "Open the conversation on your phone, and subscribe to all the fields that are listed above."
+                "Open the conversation on your phone, and subscribe to all the fields of the webhook settings."
             }
             None => "Ask the provider to enable delivery receipts, and check `receipt_ids`.",
         };
@@ -173,7 +173,7 @@ fn missing_message_fix(checked: &Checked, progress: &TestProgress) -> &'static s
     } else if checked.webhook.is_none() {
         "Check that you wrote to the channel's own number or address, and that the provider routes it to this account."
     } else {
-        "Enter the webhook settings above at the provider, and check that the channel's IDs are those of the \
+        "Enter the webhook settings at the provider, and check that the channel's IDs are those of the \
          account that you wrote to."
     }
 }
