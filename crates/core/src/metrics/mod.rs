@@ -50,6 +50,7 @@ struct All {
     reports: Reports,
     privacy: Privacy,
     process: Process,
+    config_behind: IntGauge,
 }
 
 static ALL: LazyLock<All> = LazyLock::new(|| {
@@ -71,6 +72,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         reports: Reports::register(&registry),
         privacy: Privacy::register(&registry),
         process: Process::register(&registry),
+        config_behind: held::gauge(&registry, table::CONFIG_BEHIND),
         registry,
     }
 });
@@ -104,6 +106,11 @@ pub fn shed(reason: &'static str) {
 /// Adds to the WebSocket connections that are open on a surface.
 pub fn sockets(surface: &'static str, delta: i64) {
     ALL.edge.sockets.with_label_values(&[surface]).add(delta);
+}
+
+/// The seconds for which polling the configuration has failed.
+pub(crate) fn config_behind() -> &'static IntGauge {
+    &ALL.config_behind
 }
 
 /// What shard workers count.

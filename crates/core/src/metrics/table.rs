@@ -315,6 +315,8 @@ metrics! {
         "Always 1; the label gives the running version.";
     READY = Gauge "holdfast_ready" [] "0 or 1"
         "1 while the node accepts traffic, as reported by /readyz.";
+    CONFIG_BEHIND = Gauge "holdfast_config_behind_seconds" [] "seconds"
+        "How long this node has failed to read revocations and configuration changes. 0 outside a cluster.";
     CONFIG_VERSION = Gauge "holdfast_config_version" [] "version"
         "Version of the active contact center configuration.";
 }

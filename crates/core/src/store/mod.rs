@@ -10,4 +10,5 @@ pub mod erasure;
 pub mod journal;
 pub mod monthly;
 pub mod reading;
+pub mod revisions;
 pub mod rows;

@@ -19,6 +19,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_core::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
 use holdfast_core::limits;
+use holdfast_core::store::revisions::Watch;
 use holdfast_core::store::rows::{self, Slice, Swap, Table};
 use holdfast_core::types::SessionId;
 
@@ -157,6 +158,11 @@ impl Privacy {
     /// Reads some rows of a partition.
     pub(crate) async fn page(&self, partition: Bytes, from: Bytes, limit: usize) -> Result<rows::Page> {
         Ok(self.source.rows().read(slice(Table::Privacy, partition, from, limit)).await?)
+    }
+
+    /// Watches the `state` row and the retention rules.
+    pub(crate) fn watch(&self) -> Watch {
+        self.source.watch(Table::Privacy, &[&STATE[..], &RULES[..]])
     }
 
     /// Reads the `state` row.

@@ -12,7 +12,7 @@ use crate::store::journal::keys::number;
 use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
 /// The kind of configuration that standard responses are.
-const KIND: &[u8] = b"responses";
+pub const KIND: &[u8] = b"responses";
 /// The prefix of a text's partition, which its hash follows. No UTF-8 text starts with it.
 const TEXT_KIND: &[u8] = b"\xffresponses-text";
 /// The first level at which a version's text is stored apart from its row.

@@ -19,7 +19,7 @@ use crate::store::reading;
 use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
 /// The kind of configuration that a contact center is.
-const KIND: &[u8] = b"center";
+pub const KIND: &[u8] = b"center";
 /// Earlier versions that stay parsed for background consumers.
 const CACHED_VERSIONS: usize = 16;
 /// The prefix of a text's partition, which its hash follows.

@@ -31,6 +31,7 @@ use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::takeovers::TakeoverLog;
 use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::monthly::ListWriter;
+use crate::store::revisions::Revisions;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{AgentId, PartyId, SessionId};
 
@@ -47,6 +48,8 @@ pub struct NodeServices {
     pub centers: Arc<Centers>,
     /// Revoked staff tokens.
     pub access: Arc<Access>,
+    /// Announcements of changed configuration rows; `None` on a single node.
+    pub(crate) revisions: Option<Revisions>,
     /// What all nodes understand.
     pub levels: Levels,
     /// What the matchmaker tells everybody.

@@ -4,6 +4,7 @@
 pub mod cluster;
 pub mod edge;
 mod gather;
+mod poll;
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -186,6 +187,7 @@ pub async fn services(
         local_shards,
         centers,
         access,
+        revisions: None,
         levels,
         queue_stats: Arc::default(),
         overviews,

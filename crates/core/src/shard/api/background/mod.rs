@@ -15,7 +15,8 @@ use crate::center::Center;
 use crate::runtime::Runtime;
 use crate::session::Session;
 use crate::session::event::Event;
-use crate::store::rows::{ReadError, Rows};
+use crate::store::revisions::Watch;
+use crate::store::rows::{ReadError, Rows, Table};
 use crate::types::{AgentId, SessionId};
 
 /// All published events of a journal, for every audience.
@@ -63,6 +64,11 @@ pub type Sourced<T> = Wait<Result<Option<T>, SourceError>>;
 pub trait JournalSource: Send + Sync + 'static {
     /// The store.
     fn rows(&self) -> Arc<dyn Rows>;
+
+    /// Watches partitions of `config` or `privacy`, so that polling them is free while they do not change.
+    fn watch(&self, _table: Table, _partitions: &[&[u8]]) -> Watch {
+        Watch::default()
+    }
 
     /// The node's clock and tasks.
     fn runtime(&self) -> Arc<dyn Runtime>;

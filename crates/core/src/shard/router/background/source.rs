@@ -20,7 +20,8 @@ use crate::shard::router::staff::Sender;
 use crate::shard::services::NodeServices;
 use crate::store::codec::{decode_agent_event, decode_event};
 use crate::store::journal::epoch_start::Chain;
-use crate::store::rows::Rows;
+use crate::store::revisions::Watch;
+use crate::store::rows::{Rows, Table};
 use crate::types::{AgentId, JournalId, SessionId};
 
 /// The pauses, in milliseconds, while an owner loads and claims a journal.
@@ -104,6 +105,14 @@ impl NodeSource {
 impl JournalSource for NodeSource {
     fn rows(&self) -> Arc<dyn Rows> {
         self.services.rows.clone()
+    }
+
+    fn watch(&self, table: Table, partitions: &[&[u8]]) -> Watch {
+        self.services
+            .revisions
+            .as_ref()
+            .map(|revisions| revisions.watch(table, partitions))
+            .unwrap_or_default()
     }
 
     fn runtime(&self) -> Arc<dyn Runtime> {
