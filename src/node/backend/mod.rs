@@ -180,7 +180,9 @@ fn start_indexer(settings: &Settings, router: &dyn StaffRouter) -> Indexer {
         reserve: settings.store.reserve.0,
         secret: router.secret(),
     };
-    Indexer::start(options, router.journals())
+    let indexer = Indexer::start(options, router.journals());
+    router.filter_records_with(Arc::new(indexer.clone()));
+    indexer
 }
 
 /// How many sessions strangers may create, and who says where they come from.

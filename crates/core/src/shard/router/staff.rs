@@ -12,7 +12,7 @@ use crate::center::version::{Provenance, VersionInfo};
 use crate::center::{Center, Person};
 use crate::runtime::watch;
 use crate::shard::api::background::erasure::{Eraser, ErasurePorts};
-use crate::shard::api::background::{Background, JournalSource, MaintenanceJob};
+use crate::shard::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
 use crate::shard::api::overview::{Overview, Seen, SessionFilter};
 use crate::shard::api::parking::{Paging, ParkingLists};
 use crate::shard::api::queues::QueueStatus;
@@ -158,6 +158,10 @@ impl<R: NodeRouter> Background for R {
 
     fn support_erasure(&self, ports: ErasurePorts) {
         self.services().erasure_ports.get_or_init(|| ports);
+    }
+
+    fn filter_records_with(&self, filter: Arc<dyn RecordFilter>) {
+        self.services().record_filter.get_or_init(|| filter);
     }
 
     fn maintain(&self, job: Arc<dyn MaintenanceJob>) {

@@ -196,6 +196,8 @@ pub async fn services(
         outside: Arc::new(NoOutbound),
         hasher: Hasher::new(&secret),
         list_writer: Arc::default(),
+        first_month: Arc::default(),
+        record_filter: Arc::default(),
         page_reads: Arc::default(),
         shared_lists: Arc::default(),
         secret,

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 pub use self::scan::{Scan, ScanPage, ScanPages};
-use super::Wait;
+use super::{RecordQuery, Wait};
 use crate::agent::event::AgentEvent;
 use crate::center::Center;
 use crate::runtime::Runtime;
@@ -17,7 +17,7 @@ use crate::session::Session;
 use crate::session::event::Event;
 use crate::store::revisions::Watch;
 use crate::store::rows::{ReadError, Rows, Table};
-use crate::types::{AgentId, SessionId};
+use crate::types::{AgentId, SessionId, Time};
 
 /// All published events of a journal, for every audience.
 #[derive(Clone, Debug, PartialEq)]
@@ -114,6 +114,13 @@ pub trait MaintenanceJob: Send + Sync + 'static {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()>;
 }
 
+/// Spares a filtered record list the heads that cannot match.
+pub trait RecordFilter: Send + Sync + 'static {
+    /// Those of the listed conversations that are known to have ended with another queue, state or disposition
+    /// than the query asks for. One that is unknown or still open is never among them, so lag omits no record.
+    fn excluded(&self, query: &RecordQuery, listed: &[(Time, SessionId)]) -> Wait<BTreeSet<SessionId>>;
+}
+
 /// A node's support for background work.
 pub trait Background {
     /// Reads journals, configuration versions and the store.
@@ -124,6 +131,9 @@ pub trait Background {
 
     /// Gives erasures access to this node's files and search index. Only the first call has an effect.
     fn support_erasure(&self, ports: erasure::ErasurePorts);
+
+    /// Lets record lists use this node's search index. Only the first call has an effect.
+    fn filter_records_with(&self, _filter: Arc<dyn RecordFilter>) {}
 
     /// Registers a job. Every node registers the same jobs when it starts.
     fn maintain(&self, job: Arc<dyn MaintenanceJob>);

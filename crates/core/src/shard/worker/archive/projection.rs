@@ -100,13 +100,15 @@ impl Worker {
         head.last_agent.take_if(|_| self.center.level < crate::contact::LEVEL);
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
-        let has_level_3 = self.shared.centers.current().level >= crate::contact::LEVEL;
+        let level = self.shared.centers.current().level;
+        let has_level_3 = level >= crate::contact::LEVEL;
         for name in index_names(&head, has_level_3.then_some(&self.shared.hasher)) {
             rows.push(record::index(&name, &month, head.started, &id, 1));
         }
         head.undelivered.retain(|failure| !known.contains(failure));
         rows.extend(undelivered_rows(&head));
         let mut rows = if has_level_3 { self.shared.list_writer.place(rows) } else { rows };
+        rows.extend(self.shared.first_month.row(level, head.started));
         rows.extend(workbins::follow_up_rows(&head, self.wall_clock()));
         rows
     }
@@ -136,15 +138,16 @@ impl Worker {
             return;
         }
         let (rows, key) = (self.shared.rows.clone(), journal.key());
-        let writer = self.writes.begin(&journal.id);
+        let (writer, first_month) = (self.writes.begin(&journal.id), self.shared.first_month.clone());
         self.wait(async move {
             let _held = (writer, permit.await);
             // A lost write is repeated at the next change, by the next owner, or when the session goes
             // dormant or ends.
-            match rows.write(Batch { mutations }).await {
-                Ok(()) => Completion::Projected(key, published),
-                Err(_) => Completion::Nothing,
+            if rows.write(Batch { mutations: mutations.clone() }).await.is_err() {
+                return Completion::Nothing;
             }
+            first_month.written(&mutations);
+            Completion::Projected(key, published)
         });
     }
 }
