@@ -92,6 +92,12 @@ pub trait JournalSource: Send + Sync + 'static {
         Box::pin(async move { Ok(read.await?.map(|journal| Scan::of_journal(id, journal))) })
     }
 
+    /// Like [`Self::scan`], but one read cheaper for a conversation that is in its owner's memory. It may count
+    /// as open while it is being archived, so the caller must also follow the change feed.
+    fn scan_open(&self, id: SessionId) -> Sourced<Scan> {
+        self.scan(id)
+    }
+
     /// One of an agent's working days, which are counted from 1.
     fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>>;
 }

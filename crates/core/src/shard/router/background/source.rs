@@ -157,6 +157,26 @@ impl JournalSource for NodeSource {
         Box::pin(async move { Ok(read.await?.map(|(replay, location)| replay.into_scan(rows, location))) })
     }
 
+    fn scan_open(&self, id: SessionId) -> Sourced<Scan> {
+        let source = self.clone();
+        Box::pin(async move {
+            let (journal, rows) = (JournalId::Session(id), source.rows());
+            let sent = (source.send)(Request::Published { journal: journal.clone(), load: false }).await;
+            let chain = match sent.and_then(Response::into_published) {
+                Ok(chain) => chain,
+                Err(RequestError::Quarantined) => Chain::new(),
+                Err(error) => return Err(SourceError::Unavailable(error.to_string())),
+            };
+            if !chain.is_empty() {
+                let read = journals::along(&*rows, &journal, &chain, Replay::new(id)).await;
+                if let Ok(replay) = read {
+                    return Ok(Some(replay.into_scan(rows, Location::Journal(chain))));
+                }
+            }
+            source.scan(id).await
+        })
+    }
+
     fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {
         Box::pin(self.clone().read(JournalId::Agent(agent, run), decode_agent_event))
     }
