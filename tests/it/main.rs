@@ -5,6 +5,7 @@ mod access;
 mod admin;
 mod api;
 mod bad;
+mod cost;
 mod crash;
 mod doors;
 mod files;

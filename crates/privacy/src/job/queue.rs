@@ -131,7 +131,7 @@ impl Job {
                 Err(error) => Err(error),
             };
             if let Ok(status) = result {
-                let stopped_at_release = Some(state.releases);
+                let stopped_at_release = Some(queue.state.releases);
                 let stopped =
                     OpenRequest { is_reserved: false, is_recheck: false, stopped_at_release, ..*entry };
                 self.replace_entry(entry, (status != Status::Complete).then_some(stopped)).await?;
