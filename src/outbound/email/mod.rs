@@ -6,6 +6,7 @@ pub(super) mod oauth;
 pub(super) mod resume;
 mod server;
 mod smtp;
+mod staff;
 
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;

@@ -50,6 +50,7 @@ pub const READERS: [(&str, Reader); 12] = [
     }),
     ("report-rows", |bytes| {
         let _ = (Vector::decode(bytes).is_ok(), IntervalRow::decode(bytes).is_ok());
+        let _ = holdfast::shard::account_security::AccountSecurity::from_bytes(bytes).is_ok();
         same(bytes, holdfast_audit::Entry::from_bytes, holdfast_audit::Entry::to_bytes);
     }),
 ];

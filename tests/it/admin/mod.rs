@@ -2,6 +2,7 @@
 
 mod access;
 mod access_export;
+mod accounts;
 mod appearance;
 mod audit;
 mod config;

@@ -57,6 +57,7 @@ pub use sections::service::form::{FIELD_KINDS, FieldKind, FormField};
 pub use sections::service::texts::{ServiceText, Texts};
 pub use sections::service::timers::{OnUnanswered, Timers};
 pub use sections::service::{AtClosing, Rate, Service};
+pub use sections::staff::accounts::{AccountRules, SecondFactorRule};
 pub use sections::staff::agent::Agent;
 pub use sections::staff::api_key::ApiKey;
 pub use sections::staff::roles::StaffRole;

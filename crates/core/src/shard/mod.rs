@@ -38,6 +38,7 @@ pub mod wire;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod worker;
 
+pub use config::accounts::security as account_security;
 pub use config::passwords::{password_mark, password_overrides, restore_password_overrides};
 pub use config::secrets::read_secret_files;
 pub use history::record_pages::is_cursor;

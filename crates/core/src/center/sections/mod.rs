@@ -51,6 +51,9 @@ pub struct Center {
     /// An agent, supervisor or admin. The name of the table is the sign-in name, and may be an email address.
     #[key(named().names(Some(AGENT_NAME)), name = "agent")]
     pub agents: BTreeMap<AgentId, staff::agent::Agent>,
+    /// Two-step verification and password resets for staff.
+    #[key(nested::<staff::accounts::AccountRules>())]
+    pub accounts: Option<staff::accounts::AccountRules>,
     /// An API key for an integration or a deployment pipeline.
     #[key(named(), name = "key")]
     pub keys: BTreeMap<String, staff::api_key::ApiKey>,

@@ -1,7 +1,7 @@
 //! The sections for messaging channels and push notifications, and `[messaging]`, which they share.
 
 mod channel;
-mod formats;
+pub(super) mod formats;
 mod mailbox;
 mod providers;
 mod push;

@@ -1,5 +1,6 @@
 //! `[agent.NAME]`: an agent, supervisor or admin.
 
+use super::accounts::check_email;
 use super::roles::{AgentRoles, StaffRole};
 use crate::center::reader::formats::{Flag, Integer, List, NonEmpty, Reference, TITLE, Text};
 use crate::center::reader::{Requirement, Section, Table};
@@ -18,6 +19,9 @@ pub struct Agent {
     /// The name that customers see.
     #[key(TITLE, required)]
     pub nick: String,
+    /// Where invitations and password resets are sent. By default the sign-in name, if that is an address.
+    #[key(Text(254).check(check_email), group = Basics)]
+    pub email: Option<String>,
     /// The units whose conversations and records the agent sees. The first is the home unit.
     #[key(UNITS, required)]
     pub units: Vec<String>,
