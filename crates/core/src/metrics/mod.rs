@@ -12,6 +12,7 @@ mod messaging;
 mod page;
 mod privacy;
 mod reports;
+mod restore;
 pub mod table;
 #[cfg(test)]
 mod tests;
@@ -34,6 +35,7 @@ pub use privacy::Privacy;
 /// A gauge by itself, for who counts in more places than one.
 pub use prometheus::IntGauge;
 pub use reports::Reports;
+pub use restore::Restore;
 
 /// All handles, registered.
 struct All {
@@ -49,6 +51,7 @@ struct All {
     messaging: Messaging,
     reports: Reports,
     privacy: Privacy,
+    restore: Restore,
     process: Process,
     config_behind: IntGauge,
 }
@@ -71,6 +74,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         messaging: Messaging::register(&registry),
         reports: Reports::register(&registry),
         privacy: Privacy::register(&registry),
+        restore: Restore::register(&registry),
         process: Process::register(&registry),
         config_behind: held::gauge(&registry, table::CONFIG_BEHIND),
         registry,
@@ -165,6 +169,12 @@ pub fn reports() -> &'static Reports {
 #[must_use]
 pub fn privacy() -> &'static Privacy {
     &ALL.privacy
+}
+
+/// The metrics of backups, restores and the decision log.
+#[must_use]
+pub fn restore() -> &'static Restore {
+    &ALL.restore
 }
 
 /// What is counted of files.

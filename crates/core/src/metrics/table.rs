@@ -213,6 +213,14 @@ metrics! {
         "Erased data, by kind (conversation, contact, agent_day) and reason (request, retention).";
     RETENTION_PAUSED = Gauge "holdfast_retention_paused" [] "0 or 1"
         "1 while retention waits for an admin to confirm the date after a clock jump.";
+    DECISIONS_PENDING = Gauge "holdfast_decisions_pending" [] "entries"
+        "Decisions that this node has not written to the decision log yet.";
+    DECISIONS_DROPPED = Counter "holdfast_decisions_dropped_total" [] "entries"
+        "Decisions that this node gave up writing to the decision log.";
+    RESTORE_HELD = Gauge "holdfast_restore_held" [] "0 or 1"
+        "1 while deliveries and retention wait for their release after a restore.";
+    STORE_MAINTAINED = Gauge "holdfast_store_maintenance_timestamp_seconds" ["task"] "seconds"
+        "When the last backup or repair was recorded, as Unix time; 0 if none was.";
     AUDIT_DROPPED = Counter "holdfast_audit_dropped_total" [] "entries"
         "Audit entries about access that were not stored because the queue was full.";
     PARKED = Counter "holdfast_parked_total" [] "conversations"

@@ -41,6 +41,7 @@ mod worker;
 pub use config::accounts::security as account_security;
 pub use config::passwords::{password_mark, password_overrides, restore_password_overrides};
 pub use config::secrets::read_secret_files;
+pub use config::versions::stored_level;
 pub use history::record_pages::is_cursor;
 pub use history::records::{FIRST_RECORD, next_month as next_record_month};
 pub use history::records::{index_names, matches as record_matches, month as record_month};

@@ -12,3 +12,4 @@ pub mod monthly;
 pub mod reading;
 pub mod revisions;
 pub mod rows;
+pub mod status;

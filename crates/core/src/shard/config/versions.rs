@@ -140,6 +140,15 @@ pub async fn history(rows: &dyn Rows, below: u64, limit: usize) -> Result<Vec<Ve
     Ok(rows.read(slice).await?.rows.iter().map(info).collect())
 }
 
+/// The storage level of the newest version; 0 if there is none.
+///
+/// # Errors
+/// When the store does not respond, or the version is damaged.
+pub async fn stored_level(rows: &dyn Rows) -> Result<u32, ReadError> {
+    let Some(row) = last(rows, 1, None).await? else { return Ok(0) };
+    Ok(stored_text(rows, &row).await??.level)
+}
+
 /// The highest stored version from `from` to below `to`.
 async fn last(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
     Ok(rows.read(newest(from, to)).await?.rows.pop())

@@ -34,6 +34,7 @@ use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::monthly::ListWriter;
 use crate::store::revisions::Revisions;
 use crate::store::rows::{ReadError, Rows};
+use crate::store::status::StatusCell;
 use crate::types::{AgentId, PartyId, SessionId};
 
 /// What a node has whatever it owns.
@@ -51,6 +52,8 @@ pub struct NodeServices {
     pub access: Arc<Access>,
     /// Announcements of changed configuration rows; `None` on a single node.
     pub(crate) revisions: Option<Revisions>,
+    /// The signing keys and the state of the last restore.
+    pub status: StatusCell,
     /// What all nodes understand.
     pub levels: Levels,
     /// What the matchmaker tells everybody.

@@ -106,6 +106,7 @@ pub async fn start_many(
         ownership_log,
         centers: services.centers.clone(),
         customers: member.customers,
+        status: services.status.clone(),
         isolated: isolated.clone(),
         vapid_key: |_| None,
     };

@@ -36,6 +36,7 @@ use crate::shard::worker::workers::ShardWorkers;
 use crate::store::contacts::Hasher;
 use crate::store::journal::Epoch;
 use crate::store::rows::{FenceKey, ReadError, Rows};
+use crate::store::status::StatusCell;
 
 /// The one incarnation of a node that is a generation of its own.
 const INCARNATION: u64 = 1;
@@ -175,6 +176,8 @@ pub async fn services(
     responses::load(&*rows, &centers).await.map_err(StartError::Config)?;
     let access = Arc::new(Access::default());
     revocations::load(&*rows, &access).await.map_err(StartError::Config)?;
+    let status = StatusCell::default();
+    status.load(&*rows, centers.current().level).await.map_err(StartError::Config)?;
     secrets::watch(&centers);
     let local_shards = LocalShards::open(shards, away);
     let takeover_log = TakeoverLog::new(runtime.clone());
@@ -188,6 +191,7 @@ pub async fn services(
         centers,
         access,
         revisions: None,
+        status,
         levels,
         queue_stats: Arc::default(),
         overviews,

@@ -1,4 +1,4 @@
-//! Loads the revocations, configuration versions and standard responses that other nodes have stored.
+//! Loads the revocations, configuration versions, standard responses and signing keys that other nodes have stored.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,6 +9,7 @@ use crate::shard::config::{passwords, people, responses, versions};
 use crate::shard::services::NodeServices;
 use crate::store::revisions::{Revisions, Watch};
 use crate::store::rows::{ReadError, Table};
+use crate::store::status;
 
 /// Failures that last this long are logged, once.
 const WARN_AFTER: Duration = Duration::from_secs(5);
@@ -29,6 +30,7 @@ struct Watches {
     revocations: Watch,
     versions: Watch,
     responses: Watch,
+    status: Watch,
 }
 
 async fn run(services: NodeServices, revisions: Revisions) {
@@ -36,6 +38,7 @@ async fn run(services: NodeServices, revisions: Revisions) {
         revocations: revisions.watch(Table::Config, &[&revocations::LIST[..], &revocations::REVISION[..]]),
         versions: revisions.watch(Table::Config, &[versions::KIND, people::KIND, &passwords::PARTITION[..]]),
         responses: revisions.watch(Table::Config, &[responses::KIND]),
+        status: revisions.watch(Table::Config, &[status::PARTITION]),
     };
     let (mut current_at, mut has_warned) = (services.runtime.monotonic(), false);
     loop {
@@ -73,6 +76,7 @@ impl Watches {
         let configured = self.versions.refresh(versions::load((rows, &*services.runtime), centers)).await;
         access.note_people(centers.accounts_revision());
         let responses = self.responses.refresh(responses::load(rows, centers)).await;
-        revoked.and(configured).and(responses).map(drop)
+        let status = self.status.refresh(services.status.load(rows, centers.current().level)).await;
+        revoked.and(configured).and(responses).and(status).map(drop)
     }
 }

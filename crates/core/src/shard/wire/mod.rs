@@ -21,6 +21,7 @@ pub use answer::Answer;
 pub use center::{PublicCenter, PublicService};
 pub use error::PeerError;
 pub use feed::{Feed, OwnerTable};
+pub(crate) use feed::{decode_rotated_keys, encode_rotated_keys};
 pub use note::PeerNote;
 pub use stream::{Down, Open, Up};
 

@@ -17,6 +17,7 @@ use crate::session::Session;
 use crate::session::event::Event;
 use crate::store::revisions::Watch;
 use crate::store::rows::{ReadError, Rows, Table};
+use crate::store::status::StatusCell;
 use crate::types::{AgentId, SessionId, Time};
 
 /// All published events of a journal, for every audience.
@@ -75,6 +76,11 @@ pub trait JournalSource: Send + Sync + 'static {
 
     /// The active configuration.
     fn center(&self) -> Arc<Center>;
+
+    /// The node's copy of the signing keys and of the state of the last restore.
+    fn status(&self) -> StatusCell {
+        StatusCell::default()
+    }
 
     /// One version of the configuration; `None` also if it cannot be parsed. Recently used ones are cached.
     fn center_version(&self, version: u64) -> Sourced<Arc<Center>>;

@@ -22,6 +22,7 @@ use crate::store::codec::{decode_agent_event, decode_event};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::revisions::Watch;
 use crate::store::rows::{Rows, Table};
+use crate::store::status::StatusCell;
 use crate::types::{AgentId, JournalId, SessionId};
 
 /// The pauses, in milliseconds, while an owner loads and claims a journal.
@@ -121,6 +122,10 @@ impl JournalSource for NodeSource {
 
     fn center(&self) -> Arc<Center> {
         self.services.centers.current()
+    }
+
+    fn status(&self) -> StatusCell {
+        self.services.status.clone()
     }
 
     fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {

@@ -16,7 +16,9 @@ use crate::runtime::{Runtime, mpsc};
 use crate::shard::api::ownership::OwnershipLog;
 use crate::shard::config::centers::Centers;
 use crate::shard::membership::Isolated;
-use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService};
+use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
+use crate::store::status::StatusCell;
+use crate::types::Time;
 
 /// The source of the feeds to edges.
 #[derive(Clone)]
@@ -25,6 +27,7 @@ pub struct EdgeFeed {
     pub(in crate::shard) ownership_log: Arc<dyn OwnershipLog>,
     pub(in crate::shard) centers: Arc<Centers>,
     pub(in crate::shard) customers: [u8; 32],
+    pub(in crate::shard) status: StatusCell,
     pub(in crate::shard) isolated: Isolated,
     pub(in crate::shard) vapid_key: DeriveVapidKey,
 }
@@ -40,23 +43,28 @@ impl EdgeFeed {
     pub async fn serve(&self, to: mpsc::Sender<Bytes>) {
         let (mut changed, mut isolated) = (self.ownership_log.changed(), self.isolated.clone());
         let (mut seen, mut sent, mut applied) = (None::<Arc<Center>>, None, None);
-        let mut updates = vec![Feed::Key(self.customers)];
+        let (mut updates, mut keys_sent) = (vec![Feed::Key(self.customers).encode()], Time(0));
         loop {
             changed.mark_unchanged();
             // The heartbeat goes first, because the edge weighs an update by which nodes it is hearing from.
-            updates.insert(0, Feed::Beat { isolated: *isolated.borrow_and_update() });
+            updates.insert(0, Feed::Beat { isolated: *isolated.borrow_and_update() }.encode());
+            let status = self.status.get();
+            if std::mem::replace(&mut keys_sent, status.changed_at) != status.changed_at {
+                updates.push(encode_rotated_keys(&status));
+            }
             let (center, view) = (self.centers.current(), self.ownership_log.view());
             // A reloaded secret changes the configuration without a new version.
             if !seen.replace(center.clone()).is_some_and(|seen| Arc::ptr_eq(&seen, &center)) {
                 let public = public_center(&center, self.vapid_key);
-                updates.extend((sent.as_ref() != Some(&public)).then(|| Feed::Center(public.clone())));
+                updates
+                    .extend((sent.as_ref() != Some(&public)).then(|| Feed::Center(public.clone()).encode()));
                 sent = Some(public);
             }
             if applied.replace(view.applied) != Some(view.applied) {
-                updates.push(Feed::Chart(owner_table(&view.map, view.applied)));
+                updates.push(Feed::Chart(owner_table(&view.map, view.applied)).encode());
             }
             for feed in updates.drain(..) {
-                if to.send(feed.encode()).await.is_err() {
+                if to.send(feed).await.is_err() {
                     return;
                 }
             }

@@ -43,6 +43,12 @@ impl Worker {
             return;
         };
         let Machine::Session(session, _) = &journal.machine else { return };
+        if self.shared.status.get().is_held() {
+            // It may have been sent before the restore, or contain what is about to be erased again.
+            log_failure(session, "a restore has not been released yet");
+            self.wait(async move { Completion::Outbound(key, outbound, Answer::Timeout) });
+            return;
+        }
         let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
         let (runtime, outside) = (self.shared.runtime.clone(), self.shared.outside.clone());
         let (builder, redactions) = (TranscriptBuilder::new(session, &request.what), session.redactions());
