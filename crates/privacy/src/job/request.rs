@@ -121,7 +121,7 @@ impl Job {
 
     async fn inspect(&self, sessions: &[SessionId]) -> Result<Tally> {
         let state = self.privacy.state().await?;
-        let coverage = Coverage::new(&self.privacy, &state.holds);
+        let coverage = Coverage::new(&self.privacy, self.privacy.holds_after(&state).await?);
         let reads =
             sessions.iter().map(|session| self.find_conversation(&state, &coverage, *session)).collect();
         let mut tally = Tally::default();
@@ -207,7 +207,10 @@ impl Job {
             Some(_) if !request.are_contacts_erased => {}
             Some(_) | None => return Ok(Found::Erased(Marker::default())),
         }
-        if Coverage::new(&self.privacy, &state.holds).covers_contact(contact).await? {
+        if Coverage::new(&self.privacy, self.privacy.holds_after(&state).await?)
+            .covers_contact(contact)
+            .await?
+        {
             return Ok(Found::Held);
         }
         // The directory erases all members, and the requester has confirmed only some of them.

@@ -36,6 +36,9 @@ impl Job {
     }
 
     async fn retention_tick(&self, polled: &mut Polled) -> Result<()> {
+        if self.privacy.source.status().get().is_held() {
+            return Ok(());
+        }
         let center = self.privacy.source.center();
         let was_idle = polled.idle_version == Some(center.version);
         let changed = polled.watch.refresh(self.privacy.state()).await?;

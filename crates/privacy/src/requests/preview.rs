@@ -64,8 +64,8 @@ impl Privacy {
         let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
         let selection = self.select(target, &text::sessions("exclude", &new.exclude)?).await?;
         let duplicates = self.duplicates(&selection).await?;
-        let holds = self.state().await?.holds;
-        let coverage = Coverage::new(self, &holds);
+        let holds = self.active_holds().await?;
+        let coverage = Coverage::new(self, holds);
         let mut candidates: Vec<&Candidate> = selection.candidates.values().collect();
         candidates.sort_by_key(|candidate| Reverse(candidate.head.started));
         let checks = candidates.iter().map(|candidate| coverage.covers_session(candidate.head.id)).collect();
