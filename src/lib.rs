@@ -24,6 +24,7 @@
 //! | [`shard`] | Shard workers, the router to a journal's owner, and cluster membership |
 //! | [`cassandra`] | The storage trait on Apache Cassandra |
 //! | [`files`] | Storage, virus scanning and expiry of uploaded files |
+//! | [`decisions`] | The log of changes that a restore must not undo |
 //! | [`json`] | The public JSON types and errors |
 //! | `scenes` | Runs flows on a simulated clock, for `holdfast flow test` and the console |
 //! | [`outbound`] | Bots, webhooks and email |
@@ -43,6 +44,7 @@
 //! then does it acknowledge the message and publish the event.
 
 pub mod cassandra;
+pub mod decisions;
 pub mod edge;
 pub mod files;
 pub mod json;

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use holdfast_audit::AuditLog;
+use holdfast_privacy::HoldCache;
 use tokio_util::sync::CancellationToken;
 
 use super::auth::attempts::Attempts;
@@ -21,6 +22,7 @@ use super::responses::Latest;
 use super::staff::admin::config::Console;
 use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
+use crate::decisions::DecisionLog;
 use crate::files::Files;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{
@@ -91,6 +93,10 @@ pub struct ApiState {
     pub console: Console,
     /// The removed workbins that still hold conversations.
     pub orphans: OrphanCache,
+    /// On a node, the decision log, if one is configured.
+    pub(crate) decisions: OnceLock<DecisionLog>,
+    /// The legal holds that requests have read.
+    pub(super) holds: HoldCache,
     /// On a node, its client for external systems.
     pub outbound: OnceLock<Arc<Outbound>>,
     /// On a node, the stored audit log.
@@ -134,6 +140,8 @@ impl ApiState {
             indexes: Indexes::default(),
             console: Console::default(),
             orphans: OrphanCache::default(),
+            decisions: OnceLock::new(),
+            holds: HoldCache::default(),
             outbound: OnceLock::new(),
             audit_log: OnceLock::new(),
             audit,

@@ -20,7 +20,7 @@ mod transcript;
 mod webhook;
 
 use std::collections::HashMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -29,12 +29,15 @@ pub use self::failure::Failure;
 use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;
 use self::retry::Destination;
+use crate::decisions::{Decision, DecisionLog};
 use crate::metrics;
 use crate::runtime::Runtime;
+use crate::session::event::{TargetId, TargetKind};
 use crate::session::outbound::OutboundRequest;
 use crate::shard::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use crate::shard::api::outbound::{Answer, Download, OutboundPort, Request};
 use crate::store::rows::Pending;
+use crate::types::SessionId;
 
 /// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could
 /// exhaust.
@@ -53,6 +56,7 @@ struct Shared {
     destinations: Mutex<HashMap<DestinationKey, Arc<Destination>>>,
     deliveries: delivery::Destinations,
     health: HealthLog,
+    decisions: OnceLock<DecisionLog>,
     aws_credentials: bots::lex::EnvironmentCredentials,
     smtp_token: email::oauth::TokenCache,
     push_credentials: push::Credentials,
@@ -83,12 +87,18 @@ impl Outbound {
             client: LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT)),
             channels: channels::ChannelsSlot::default(),
             destinations: Mutex::default(),
+            decisions: OnceLock::new(),
             deliveries: delivery::Destinations::default(),
             aws_credentials: bots::lex::EnvironmentCredentials::default(),
             smtp_token: email::oauth::TokenCache::default(),
             push_credentials: push::Credentials::default(),
             seal,
         }))
+    }
+
+    /// Logs the unsubscriptions that this node's shards store.
+    pub(crate) fn log_to(&self, log: &DecisionLog) {
+        self.0.decisions.get_or_init(|| log.clone());
     }
 
     /// The results of this node's requests.
@@ -117,6 +127,12 @@ impl OutboundPort for Outbound {
     fn deliver(&self, attempt: Attempt) -> Pending<Outcome> {
         let shared = self.0.clone();
         Box::pin(async move { delivery::deliver(&shared, &attempt).await })
+    }
+
+    fn unsubscribed(&self, session: SessionId, kind: TargetKind, target: TargetId) {
+        if let Some(log) = self.0.decisions.get() {
+            log.record_later(&Decision::Unsubscribed { session, kind, target });
+        }
     }
 
     fn typing(&self, indicator: TypingIndicator) -> Pending<()> {

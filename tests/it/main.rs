@@ -15,6 +15,7 @@ mod metrics;
 mod proxy;
 mod released;
 mod reports;
+mod restore;
 mod support;
 mod text;
 mod typed;

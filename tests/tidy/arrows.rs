@@ -21,6 +21,7 @@ const MAP: [&str; 22] = [
     "shard",
     "cassandra",
     "files",
+    "decisions",
     "json",
     "scenes",
     "outbound",

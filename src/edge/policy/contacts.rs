@@ -20,7 +20,6 @@ use crate::contact::{
 };
 use crate::edge::ApiState;
 use crate::edge::http::Params;
-use crate::edge::staff::admin::privacy::privacy;
 use crate::edge::staff::contacts::errors::{problem, unavailable};
 use crate::edge::staff::contacts::{ContactSummary, find_contacts};
 use crate::edge::staff::search::contact_entries;
@@ -374,7 +373,7 @@ fn stable_id(contact: &Contact, requested: ContactId) -> ContactId {
 impl Caller {
     /// Sends a change to the directory, unless a legal hold forbids it.
     pub(super) async fn change_contact(&self, id: MessageId, change: Change) -> Result<Written, Problem> {
-        if privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
+        if self.shared.privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
             return Err(Code::OnHold.into());
         }
         self.router.change_contact(ChangeRequest { author: self.name(), id, change }).await.map_err(problem)

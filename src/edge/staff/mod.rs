@@ -28,6 +28,7 @@ use crate::session::event::Actor;
 use crate::session::input::Act;
 use crate::shard::api::Principal;
 use crate::types::{Audience, Role};
+pub(crate) use sessions::redact::repeat_redaction;
 
 /// The routes of the staff API.
 pub fn routes() -> Routes {

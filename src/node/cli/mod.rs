@@ -107,7 +107,7 @@ pub enum Command {
     /// Create and verify the Apache Cassandra schema.
     #[command(subcommand)]
     Schema(schema::Schema),
-    /// Maintain the embedded store of a stopped node.
+    /// Restore, verify or compact the store, and rotate its signing keys.
     #[command(subcommand)]
     Store(admin::store::Command),
     /// Run read-only checks of the machine, the configuration and the store.

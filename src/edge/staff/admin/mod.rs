@@ -13,6 +13,7 @@ mod import;
 pub mod integrations;
 pub mod privacy;
 mod records;
+pub(crate) mod store;
 
 use utoipa_axum::router::OpenApiRouter;
 
@@ -45,6 +46,7 @@ pub fn ops_routes() -> Routes {
         .merge(config::ops_routes())
         // One line per resource.
         .merge(privacy::ops_routes())
+        .merge(store::routes())
         .merge(records::routes())
 }
 
