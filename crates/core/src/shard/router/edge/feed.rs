@@ -17,7 +17,7 @@ use crate::shard::api::ownership::OwnershipLog;
 use crate::shard::config::centers::Centers;
 use crate::shard::membership::Isolated;
 use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
-use crate::store::status::StatusCell;
+use crate::store::status::{Phase, StatusCell};
 use crate::types::Time;
 
 /// The source of the feeds to edges.
@@ -46,9 +46,11 @@ impl EdgeFeed {
         let (mut updates, mut keys_sent) = (vec![Feed::Key(self.customers).encode()], Time(0));
         loop {
             changed.mark_unchanged();
-            // The heartbeat goes first, because the edge weighs an update by which nodes it is hearing from.
-            updates.insert(0, Feed::Beat { isolated: *isolated.borrow_and_update() }.encode());
             let status = self.status.get();
+            // Until a restore is replayed, erased text is readable, so edges must turn clients away.
+            let cannot_serve = *isolated.borrow_and_update() || status.phase == Phase::Replaying;
+            // The heartbeat goes first, because the edge weighs an update by which nodes it is hearing from.
+            updates.insert(0, Feed::Beat { isolated: cannot_serve }.encode());
             if std::mem::replace(&mut keys_sent, status.changed_at) != status.changed_at {
                 updates.push(encode_rotated_keys(&status));
             }
