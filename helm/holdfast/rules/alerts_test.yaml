@@ -454,6 +454,40 @@ tests:
         exp_samples:
           - {labels: '{alertname="HoldfastRetentionPaused", severity="warning", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastAuditEntriesDropped", severity="warning", job="bad"}', value: 1}
+  - name: decisions are not logged, a restore is held, and reads are rejected
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_decisions_pending{namespace="a",job="bad"}', values: 2+0x60}
+      - {series: 'holdfast_decisions_pending{namespace="a",job="good"}', values: 0+0x60}
+      - {series: 'holdfast_decisions_dropped_total{namespace="a",job="bad"}', values: 0+1x60}
+      - {series: 'holdfast_decisions_dropped_total{namespace="a",job="good"}', values: 0+0x60}
+      - {series: 'holdfast_restore_held{namespace="a",job="bad"}', values: 1+0x60}
+      - {series: 'holdfast_restore_held{namespace="a",job="good"}', values: 0+0x60}
+      - {series: 'holdfast_cassandra_halved_total{namespace="a",job="bad"}', values: 0+1x60}
+      - {series: 'holdfast_cassandra_halved_total{namespace="a",job="good"}', values: 0+0x60}
+    promql_expr_test:
+      - expr: count by (alertname, namespace, job) (ALERTS{alertstate="firing", namespace="a"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HoldfastDecisionLogBehind", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastDecisionsDropped", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastRestoreHeld", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastReadsRejected", namespace="a", job="bad"}', value: 1}
+  - name: the last backup and repair are old, recent or never recorded
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="bad",task="backup"}', values: -700000+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="good",task="backup"}', values: -86400+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="new",task="backup"}', values: 0+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="bad",task="repair"}', values: -700000+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="good",task="repair"}', values: -86400+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="new",task="repair"}', values: 0+0x60}
+    promql_expr_test:
+      - expr: count by (alertname, namespace, job) (ALERTS{alertstate="firing", namespace="a"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HoldfastBackupOld", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastRepairOld", namespace="a", job="bad"}', value: 1}
   - name: a node that missed a version of the center
     interval: 1m
     input_series:
