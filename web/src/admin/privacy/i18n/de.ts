@@ -95,6 +95,8 @@ export default {
   "holds.place": "Sperre setzen",
   "holds.tooLate": "Die Sperre ist aktiv, aber hier hatte die Löschung schon begonnen: {ids}",
   "holds.active": "Aktive Sperren",
+  "holds.filter": "Nach Aktenzeichen oder ID filtern",
+  "holds.shown": "{shown} von {total} angezeigt",
   "holds.none": "Es gibt keine Löschsperren.",
   "holds.placed": "Gesetzt",
   "holds.action": "Aktion",

@@ -91,6 +91,8 @@ export default {
   "holds.place": "Place hold",
   "holds.tooLate": "The hold is active, but the erasure of these had already begun: {ids}",
   "holds.active": "Active holds",
+  "holds.filter": "Filter by reference or ID",
+  "holds.shown": "Showing {shown} of {total}",
   "holds.none": "There are no legal holds.",
   "holds.placed": "Placed",
   "holds.action": "Action",
