@@ -11,6 +11,7 @@ import { Button, PlusIcon } from "../../ui/index.tsx";
 import { Editor, reason } from "./Editor.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { Library, NEW } from "./library.ts";
+import { preview } from "./placeholders.ts";
 
 import "./responses.css";
 
@@ -116,7 +117,7 @@ function List({ library, open }: { library: Library; open: Signal<string | null>
                 <span class="soft small-text cut">{library.drafts.value.has(name) ? t("unsaved") : wording.category}</span>
               </span>
               <span class="soft cut" dir="auto">
-                {wording.text[""] ?? wording.text["en"] ?? Object.values(wording.text)[0]}
+                {preview(wording.text[""] ?? wording.text["en"] ?? Object.values(wording.text)[0] ?? "")}
               </span>
             </button>
           </li>
