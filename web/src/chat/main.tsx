@@ -6,6 +6,7 @@ import type { ServiceShown } from "../api/index.ts";
 import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
 import { wait } from "../transport/index.ts";
 import { accentTokens } from "../ui/color.ts";
+import { PREVIEW_SERVICE } from "../ui/preview.ts";
 import { asked, isFramed, wantedLanguages } from "./asked.ts";
 import { Chat } from "./chat.ts";
 import { Prompt } from "./notify/Prompt.tsx";
@@ -13,7 +14,6 @@ import { loadPush } from "./notify/push.ts";
 import { Page } from "./Page.tsx";
 import { describe, followPreview } from "./service.ts";
 import { tellSite } from "./site/host.ts";
-import { PREVIEW_SERVICE } from "../ui/preview.ts";
 
 import "../ui/index.tsx";
 import "./chat.css";

@@ -8,3 +8,5 @@ export const Palette = deferred(async () => (await import("./commands/Palette.ts
 export const FollowUpSheet = deferred(async () => (await import("./followUps/FollowUpSheet.tsx")).FollowUpSheet);
 export const ParkDialog = deferred(async () => (await import("./parking/ParkDialog.tsx")).ParkDialog);
 export const Preview = deferred(async () => (await import("./parking/Preview.tsx")).Preview);
+export const Inbox = deferred(async () => (await import("./inbox/Inbox.tsx")).Inbox);
+export const Directory = deferred(async () => (await import("./inbox/Directory.tsx")).Directory);

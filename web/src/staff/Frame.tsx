@@ -15,8 +15,10 @@ import {
   HistoryIcon,
   type Icon,
   LogoIcon,
+  PersonIcon,
   SlashIcon,
   SlidersIcon,
+  TrayIcon,
 } from "../ui/index.tsx";
 import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
 import { PasswordDialog } from "./parts/Password.tsx";
@@ -25,10 +27,17 @@ import { asOf, isCurrent, keepTime } from "./time.ts";
 
 import "./frame.css";
 
-export type StaffPage = "" | "watch" | "history" | "reports" | "responses" | "admin";
+export type StaffPage = "" | "inbox" | "contacts" | "watch" | "history" | "reports" | "responses" | "admin";
+
+/** The inbox and the contacts are views of the desk, so offers keep arriving there. */
+const isOnDesk = (page: StaffPage): boolean => page === "" || page === "inbox" || page === "contacts";
+
+const servesCustomers = () => isSupervisor.value || !!me.value?.roles?.includes("agent");
 
 const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; isShown?: () => boolean }[] = [
   { page: "", icon: DeskIcon, word: "page.desk" },
+  { page: "inbox", icon: TrayIcon, word: "page.inbox", isShown: servesCustomers },
+  { page: "contacts", icon: PersonIcon, word: "page.contacts", isShown: servesCustomers },
   { page: "watch", icon: GaugeIcon, word: "page.watch", isShown: () => isSupervisor.value },
   { page: "history", icon: HistoryIcon, word: "page.history" },
   { page: "reports", icon: ChartIcon, word: "page.reports" },
@@ -47,8 +56,8 @@ const BESIDE = "holdfast-beside";
  * So its links open beside it, and others lead back to it without loading it again (the "#").
  */
 export const way = (from: StaffPage, to: StaffPage) => ({
-  href: `${pageAddress(to)}${to === "" ? "#" : ""}`,
-  target: from === to ? undefined : from === "" ? BESIDE : to === "" ? DESK : undefined,
+  href: isOnDesk(to) ? `${isOnDesk(from) ? "" : pageAddress("")}#${to}` : pageAddress(to),
+  target: isOnDesk(from) === isOnDesk(to) ? undefined : isOnDesk(to) ? DESK : BESIDE,
 });
 
 interface FrameProps {
@@ -66,7 +75,7 @@ interface FrameProps {
 export function Frame({ page, socket, status, onKeys, class: more, children }: FrameProps) {
   useEffect(() => keepTime(() => socket.lastReceivedAt), [socket]);
   useEffect(() => {
-    if (page === "") window.name = DESK;
+    if (isOnDesk(page)) window.name = DESK;
   }, [page]);
   return (
     <div class={`staff ${more ?? ""}`}>

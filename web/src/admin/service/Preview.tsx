@@ -2,10 +2,10 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import { PREVIEW_SERVICE } from "../../ui/preview.ts";
 import { language } from "../../i18n/index.ts";
 import { parseColor, textColorOn } from "../../ui/color.ts";
 import { BubbleIcon } from "../../ui/index.tsx";
+import { PREVIEW_SERVICE } from "../../ui/preview.ts";
 import { Checkbox } from "../form/Collections.tsx";
 import { countOf, overview } from "../model/center.ts";
 import { type Values, valueAt } from "../model/values.ts";

@@ -2,9 +2,10 @@
 import type { DeskTexts } from "../i18n.ts";
 
 const de: DeskTexts = {
-  "title.calm": "Holdfast Platz",
+  "title.calm": "Holdfast Desk",
   "title.offer": "{name} wartet",
-  "title.unread": { one: "({count}) Holdfast Platz", other: "({count}) Holdfast Platz" },
+  "title.unread": { one: "({count}) Holdfast Desk", other: "({count}) Holdfast Desk" },
+  "notify.reply": "Neue Nachricht: {name}",
   "notify.offer": "{name} wartet auf Sie",
 
   "own.ready": "Bereit",
@@ -86,6 +87,8 @@ const de: DeskTexts = {
   "transfer.queue": "Warteschlange",
   "transfer.colleague": "Kollege",
   "transfer.name": "Name",
+  "transfer.agentAway": "{name} kann gerade nicht annehmen. Das Gespräch wartet oder geht an jemand anderen.",
+  "transfer.queueAway": "In dieser Warteschlange kann gerade niemand annehmen. Das Gespräch muss warten.",
   "transfer.note": "Ein Wort für den, der übernimmt",
   "transfer.unknown": "Keine Warteschlange und kein Kollege heißt {name}. Es gibt: {names}.",
 

@@ -3,6 +3,7 @@ const en = {
   "title.calm": "Holdfast Desk",
   "title.offer": "{name} is waiting",
   "title.unread": { one: "({count}) Holdfast Desk", other: "({count}) Holdfast Desk" },
+  "notify.reply": "New message: {name}",
   "notify.offer": "{name} is waiting for you",
 
   "own.ready": "Available",
@@ -84,6 +85,8 @@ const en = {
   "transfer.queue": "Queue",
   "transfer.colleague": "Agent",
   "transfer.name": "Name",
+  "transfer.agentAway": "{name} cannot accept now. The customer will wait, or get another agent.",
+  "transfer.queueAway": "Nobody in this queue can accept now. The customer will wait.",
   "transfer.note": "Transfer note",
   "transfer.unknown": "No queue or agent is named {name}. Choose one of: {names}.",
 

@@ -34,11 +34,9 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
         revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
       }}
       status={<Verification facts={one.facts.value} />}
-      actions={
-        <>
-          <NewMessageButton recipient={recipient} onOpen={(to) => (desk.newMessage.value = to)} />
-          {!invitedAs && <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />}
-        </>
+      actions={<NewMessageButton recipient={recipient} onOpen={(to) => (desk.newMessage.value = to)} />}
+      rareActions={
+        !invitedAs && <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />
       }
       readOnly={phase === "done"}
       selected={one.past.value?.session}

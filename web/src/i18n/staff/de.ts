@@ -66,8 +66,10 @@ const de: StaffTexts = {
   "role.integration": "Integration",
 
   "page.all": "Seiten",
-  "page.desk": "Platz",
-  "page.watch": "Lage",
+  "page.desk": "Desk",
+  "page.inbox": "Eingang",
+  "page.contacts": "Kontakte",
+  "page.watch": "Monitor",
   "page.responses": "Texte",
   "page.history": "Verlauf",
   "page.reports": "Berichte",

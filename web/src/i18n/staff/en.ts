@@ -65,6 +65,8 @@ const en = {
 
   "page.all": "Pages",
   "page.desk": "Desk",
+  "page.inbox": "Inbox",
+  "page.contacts": "Contacts",
   "page.watch": "Monitor",
   "page.responses": "Responses",
   "page.history": "History",
