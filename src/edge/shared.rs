@@ -20,6 +20,7 @@ use super::live::drain::StaggeredClose;
 use super::policy::OrphanCache;
 use super::responses::Latest;
 use super::staff::admin::config::Console;
+use super::staff::knowledge::AssistLimit;
 use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
 use crate::decisions::DecisionLog;
@@ -31,6 +32,7 @@ use crate::limits::{
 };
 use crate::outbound::Outbound;
 use crate::outbound::channels::Channels;
+use crate::outbound::knowledge::Knowledge;
 use crate::runtime::{Runtime, oneshot, watch};
 use crate::shard::api::SessionRouter;
 use crate::types::{MessageId, PartyId, SessionId, Time};
@@ -75,6 +77,9 @@ pub struct ApiState {
     pub proxies: Proxies,
     /// The standard responses in force.
     pub responses: Latest,
+    /// On a node, its articles.
+    pub(crate) knowledge: OnceLock<Arc<Knowledge>>,
+    pub(super) assist_limit: AssistLimit,
     /// Clients that speak CometD.
     pub comet: Clients,
     /// Ends long-lived connections when the node stops.
@@ -131,6 +136,8 @@ impl ApiState {
             creations: Creations::new(bounds),
             proxies,
             responses: Latest::default(),
+            knowledge: OnceLock::new(),
+            assist_limit: AssistLimit::default(),
             comet: Clients::default(),
             streams: Streams::default(),
             files,

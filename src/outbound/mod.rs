@@ -12,7 +12,9 @@ mod failure;
 pub mod health;
 mod http;
 pub mod http_client;
+pub(crate) mod knowledge;
 pub mod link;
+pub(crate) mod model;
 pub mod push;
 mod retry;
 mod signature;
@@ -20,7 +22,7 @@ mod transcript;
 mod webhook;
 
 use std::collections::HashMap;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -31,7 +33,7 @@ use self::http_client::LazyClient;
 use self::retry::Destination;
 use crate::decisions::{Decision, DecisionLog};
 use crate::metrics;
-use crate::runtime::Runtime;
+use crate::runtime::{Runtime, watch};
 use crate::session::event::{TargetId, TargetKind};
 use crate::session::outbound::OutboundRequest;
 use crate::shard::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
@@ -55,6 +57,8 @@ struct Shared {
     channels: channels::ChannelsSlot,
     destinations: Mutex<HashMap<DestinationKey, Arc<Destination>>>,
     deliveries: delivery::Destinations,
+    models: Mutex<HashMap<(model::Feature, String), Arc<Destination>>>,
+    knowledge: watch::Sender<Weak<knowledge::Knowledge>>,
     health: HealthLog,
     decisions: OnceLock<DecisionLog>,
     aws_credentials: bots::lex::EnvironmentCredentials,
@@ -89,6 +93,8 @@ impl Outbound {
             destinations: Mutex::default(),
             decisions: OnceLock::new(),
             deliveries: delivery::Destinations::default(),
+            models: Mutex::default(),
+            knowledge: watch::Sender::default(),
             aws_credentials: bots::lex::EnvironmentCredentials::default(),
             smtp_token: email::oauth::TokenCache::default(),
             push_credentials: push::Credentials::default(),

@@ -10,6 +10,7 @@ mod crash;
 mod doors;
 mod files;
 mod gms;
+mod knowledge;
 mod messaging;
 mod metrics;
 mod proxy;

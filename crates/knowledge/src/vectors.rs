@@ -3,6 +3,8 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use serde_json::Value;
+
 use crate::Hash;
 use crate::catalog::Catalog;
 
@@ -23,6 +25,20 @@ impl Vector {
         let length = dot(values, values).sqrt();
         (length.is_normal() && values.len() <= DIMENSIONS_MAX)
             .then(|| Self(values.iter().map(|value| value / length).collect()))
+    }
+
+    /// The vectors in a response of an OpenAI-compatible API, if it has one for each of `count` inputs.
+    #[must_use]
+    pub fn from_response(response: &Value, count: usize) -> Option<Vec<Self>> {
+        let mut data: Vec<&Value> =
+            response["data"].as_array().filter(|it| it.len() == count)?.iter().collect();
+        data.sort_by_key(|entry| entry["index"].as_u64());
+        let read = |entry: &Value| {
+            let values =
+                entry["embedding"].as_array()?.iter().map(|value| value.as_f64().map(|it| it as f32));
+            Self::new(&values.collect::<Option<Vec<f32>>>()?)
+        };
+        data.into_iter().map(read).collect()
     }
 
     /// Reads the stored form.

@@ -26,6 +26,7 @@ use crate::edge::staff::records::search::excerpts;
 use crate::edge::staff::statistics::record::compute;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{PAGE_EVENTS, RECORDS_PAGE};
+use crate::outbound::knowledge::assist::{ModelMasks, Transcript};
 use crate::routing::WaitReport;
 use crate::session::event::{Actor, EventKind, MessageRedacted};
 use crate::session::{RecordState, Refusal};
@@ -281,6 +282,13 @@ impl Conversation {
         let (name, state) =
             head.channel.as_deref().zip(staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
         Ok(self.caller.router.address_flags(name, &state.address).await?)
+    }
+
+    /// Its newest public messages, as a model may receive them.
+    pub async fn for_model(&self, masks: &ModelMasks, max_chars: usize) -> Result<Transcript, Problem> {
+        let scan = self.caller.router.journals().scan(self.summary.head.id).await;
+        let scan = scan.map_err(|_| Code::Unknown)?.ok_or(Code::SessionErased)?;
+        Ok(Transcript::read(&scan, masks, max_chars).await.map_err(|_| Code::Unknown)?)
     }
 
     /// Why it is waiting.

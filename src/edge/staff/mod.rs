@@ -7,6 +7,7 @@ pub mod board;
 pub(super) mod contacts;
 mod follow_ups;
 mod inbox;
+pub(super) mod knowledge;
 pub mod lookup;
 pub mod records;
 mod responses;
@@ -43,6 +44,7 @@ pub fn routes() -> Routes {
         .merge(inbox::routes())
         .merge(records::routes())
         .merge(statistics::routes())
+        .merge(knowledge::routes())
         .merge(threads::routes())
         .merge(webhooks::routes())
         .merge(workbins::routes())

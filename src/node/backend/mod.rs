@@ -9,6 +9,7 @@ mod erasure;
 mod export;
 mod figures;
 mod files;
+mod knowledge;
 #[cfg(test)]
 mod maps;
 mod pods;
@@ -131,6 +132,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     outside.connect(&channels);
     channels.start_binds();
     router.maintain(channels.mailbox_job());
+    shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
     shared.outbound.get_or_init(|| outside.clone());
     let health =
         edge::staff::admin::integrations::publish(outside, router.journals(), settings.node.name.clone());
@@ -210,7 +212,8 @@ async fn initialize(
         Initial::Sample(options) => {
             let Some(text) = sample::fill(&options, router, &**runtime).await? else { return Ok(()) };
             begin_with(router, runtime, Some(text)).await?;
-            begin_responses(router).await
+            begin_responses(router).await?;
+            knowledge::fill_demo(router).await
         }
     }
 }
@@ -245,6 +248,7 @@ async fn begin_with(
             Ok(_) => {
                 if text == demo::CENTER {
                     begin_responses(router).await?;
+                    knowledge::fill_demo(router).await?;
                 }
                 break;
             }

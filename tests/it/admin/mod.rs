@@ -18,4 +18,4 @@ mod provenance;
 mod records;
 mod redacted_copies;
 mod redaction;
-mod support;
+pub mod support;

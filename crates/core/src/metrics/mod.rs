@@ -8,6 +8,7 @@ mod contacts;
 mod copied;
 mod files;
 mod held;
+mod knowledge;
 mod messaging;
 mod page;
 mod privacy;
@@ -29,6 +30,7 @@ pub use contacts::Contacts;
 pub use copied::Copied;
 pub use files::Files;
 pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
+pub use knowledge::Knowledge;
 pub use messaging::Messaging;
 pub use page::page;
 pub use privacy::Privacy;
@@ -49,6 +51,7 @@ struct All {
     files: Files,
     contacts: Contacts,
     messaging: Messaging,
+    knowledge: Knowledge,
     reports: Reports,
     privacy: Privacy,
     restore: Restore,
@@ -72,6 +75,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         files: Files::register(&registry),
         contacts: Contacts::register(&registry),
         messaging: Messaging::register(&registry),
+        knowledge: Knowledge::register(&registry),
         reports: Reports::register(&registry),
         privacy: Privacy::register(&registry),
         restore: Restore::register(&registry),
@@ -175,6 +179,12 @@ pub fn privacy() -> &'static Privacy {
 #[must_use]
 pub fn restore() -> &'static Restore {
     &ALL.restore
+}
+
+/// The metrics of articles and models.
+#[must_use]
+pub fn knowledge() -> &'static Knowledge {
+    &ALL.knowledge
 }
 
 /// What is counted of files.

@@ -202,6 +202,14 @@ metrics! {
         "Disk space that the search index may still use before indexing pauses. 0 on nodes without an index.";
     EXPORT_AGE = Gauge "holdfast_export_age_seconds" [] "seconds"
         "Time since the nightly export was last up to date. 0 on nodes that do not run it.";
+    ARTICLE_SEARCHES = Counter "holdfast_article_searches_total" ["method"] "searches"
+        "Searches of the knowledge base: `keywords`, `hybrid`, or `fallback` to keywords because the embeddings \
+         are incomplete or the model did not respond.";
+    MODEL_REQUESTS = Counter "holdfast_model_requests_total" ["feature", "outcome"] "requests"
+        "Requests to models (`ok` or `failed`), by feature: `lookup`, `answer`, `search`, `draft`, `summary`, \
+         `translation`, `indexing`.";
+    MODEL_TOKENS = Counter "holdfast_model_tokens_total" ["feature", "kind"] "tokens"
+        "The `input` and `output` tokens that model servers report, by feature.";
     ERASURES_OPEN = Gauge "holdfast_erasures_open" [] "requests"
         "Erasure requests that are still running. 0 on nodes that do not run the maintenance task.";
     ERASURES_FAILING = Gauge "holdfast_erasures_failing" [] "requests"

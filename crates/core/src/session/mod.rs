@@ -32,6 +32,7 @@ pub mod event;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod follow_up;
 pub mod input;
+pub mod lookup;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod properties;
 pub mod redaction;

@@ -39,6 +39,8 @@ pub mod wire;
 mod worker;
 
 pub use config::accounts::security as account_security;
+pub use config::documents::Documents;
+pub use config::off_thread;
 pub use config::passwords::{password_mark, password_overrides, restore_password_overrides};
 pub use config::secrets::read_secret_files;
 pub use config::versions::stored_level;

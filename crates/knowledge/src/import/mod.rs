@@ -116,6 +116,7 @@ pub struct Imported {
 #[derive(Default)]
 pub struct Importer {
     base: Option<Url>,
+    units: Vec<String>,
     imported: Imported,
     /// Where each id was found.
     sources: BTreeMap<String, String>,
@@ -142,13 +143,14 @@ fn format_of(path: &str) -> Option<Format> {
 }
 
 impl Importer {
-    /// `base_url` is where the imported folder is published. It resolves relative links.
-    pub fn new(base_url: Option<&str>) -> Result<Self, ImportError> {
+    /// `base_url` is where the imported folder is published. It resolves relative links. `units` apply to the
+    /// articles that name none.
+    pub fn new(base_url: Option<&str>, units: Vec<String>) -> Result<Self, ImportError> {
         let folder = |url: &str| Url::parse(&format!("{}/", url.trim().trim_end_matches('/'))).ok();
         let parse =
             |url| folder(url).filter(|url| url.scheme().starts_with("http")).ok_or(ImportError::BaseUrl);
         let base = base_url.filter(|url| !url.trim().is_empty()).map(parse).transpose()?;
-        Ok(Self { base, ..Self::default() })
+        Ok(Self { base, units, ..Self::default() })
     }
 
     /// Adds a file by its path within the imported folder. `read` is called only for a supported format.
@@ -246,7 +248,10 @@ impl Importer {
     }
 
     fn accept(&mut self, source: String, article: Result<Article, Cause>) {
-        let checked = article.and_then(|article| {
+        let checked = article.and_then(|mut article| {
+            if article.units.is_empty() {
+                article.units.clone_from(&self.units);
+            }
             let article = article.validated()?;
             match self.sources.get(&article.id) {
                 Some(by) => Err(Cause::Duplicate { id: article.id, by: by.clone() }),

@@ -239,4 +239,6 @@ pub static BREAKDOWNS: &[Breakdown] = &[
         "Files by the sender's role."),
     breakdown("masked_values_by_role", "Masked values by sender", Count, MASKED_VALUES,
         "Masked values by the sender's role."),
+    breakdown("bot_lookups", "Article lookups", Count, Parts::Labeled(BotLookups),
+        "The questions that answer bots looked up, by what became of them."),
 ];

@@ -44,6 +44,7 @@ pub fn routes() -> Routes {
 pub fn ops_routes() -> Routes {
     OpenApiRouter::new()
         .merge(config::ops_routes())
+        .merge(super::knowledge::ops_routes())
         // One line per resource.
         .merge(privacy::ops_routes())
         .merge(store::routes())

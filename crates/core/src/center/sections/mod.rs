@@ -69,6 +69,12 @@ pub struct Center {
     /// An HTTP service that talks with customers during a flow step.
     #[key(named(), name = "bot")]
     pub bots: BTreeMap<String, integrations::Bot>,
+    /// A chat or embedding model behind an OpenAI-compatible API, for the answer bot and agent assist.
+    #[key(named(), name = "model")]
+    pub models: BTreeMap<String, integrations::Model>,
+    /// How articles are searched, and the messages of the answer bot.
+    #[key(nested::<integrations::KnowledgeSettings>())]
+    pub knowledge: Option<integrations::KnowledgeSettings>,
     /// An endpoint that flow steps can call, or that receives the events of conversations.
     #[key(named(), name = "webhook")]
     pub webhooks: BTreeMap<String, integrations::Webhook>,

@@ -35,6 +35,7 @@ fn configured(center: &Center) -> Vec<(Kind, &str)> {
         .chain(named(Kind::Webhook, center.webhooks.keys()))
         .chain(center.mail.as_ref().map(|_| (Kind::Mail, MAIL)))
         .chain(named(Kind::Channel, center.configured_channels().map(|(name, _)| name)))
+        .chain(named(Kind::Model, center.models.keys()))
         .chain(push)
         .chain(named(Kind::SignIn, center.sign_in.keys()))
         .collect();

@@ -59,6 +59,18 @@ pub struct Service {
     /// A custom flow. Without one the service sends its greeting and queues the customer.
     #[key(Reference("flow"), group = Automation)]
     pub flow: Option<String>,
+    /// A bot answers from your public articles before the customer is queued. It needs no flow and no model.
+    #[key(Flag, group = Automation)]
+    pub answer_bot: bool,
+    /// The chat model that words the bot's answers. Without one, the bot offers the articles themselves.
+    #[key(Reference("model"), group = Automation)]
+    pub answer_model: Option<String>,
+    /// Suggests articles to agents, and lets them search the knowledge base.
+    #[key(Flag, group = Automation)]
+    pub assist: bool,
+    /// The chat model that adds drafts, summaries and translations to `assist`.
+    #[key(Reference("model"), group = Automation)]
+    pub assist_model: Option<String>,
     /// Leave a message, settings with a flow, and the built-in survey.
     #[key(flatten)]
     pub features: FeatureKeys,

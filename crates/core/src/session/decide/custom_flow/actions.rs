@@ -61,7 +61,11 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     fn let_in(&mut self, bot: &str) {
-        let nick = self.rules.center.bots.get(bot).map_or_else(|| bot.to_owned(), |bot| bot.nick.clone());
+        let nick = self
+            .rules
+            .center
+            .bot(bot, self.rules.service)
+            .map_or_else(|| bot.to_owned(), |bot| bot.nick.clone());
         let party = self.new_party(Role::Bot, nick, None, Audience::All);
         self.system(Audience::All, EventKind::Joined(party));
     }

@@ -24,7 +24,7 @@ const NAME_BYTES_MAX: usize = 32;
 const MARKERS_PER_LINE_MAX: usize = 4;
 
 /// The reply without its markers, and the result that they ask for.
-pub(super) fn take(reply: &str) -> (String, Option<&'static str>) {
+pub fn take(reply: &str) -> (String, Option<&'static str>) {
     let (mut found, mut lines) = (Vec::new(), Vec::new());
     let mut reply = reply.trim();
     if let Some((rest, result)) = leading(reply) {
