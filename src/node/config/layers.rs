@@ -310,6 +310,7 @@ impl Reading {
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
         let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
         let (search, export, admin) = (self.section("search"), self.section("export"), self.section("admin"));
+        let decision_log = self.section("decision_log");
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
         Some(Settings {
@@ -327,7 +328,9 @@ impl Reading {
             admin: admin?,
             search: search?,
             export: export?,
+            decision_log: decision_log?,
             export_key: None,
+            decision_log_key: None,
             files_key: None,
             secret: None,
             edge_secret: None,
