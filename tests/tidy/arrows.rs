@@ -3,7 +3,7 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 22] = [
+const MAP: [&str; 23] = [
     "codec",
     "limits",
     "metrics",
