@@ -1,7 +1,12 @@
 //! The answer bot, and the report of what it could not answer.
 
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use futures_util::future::join_all;
+use holdfast_simulator::Kind;
+
 use super::*;
 use crate::api::outbound::Mock;
+use crate::messaging::support::Harness;
 use crate::reports::support::{around_now, column};
 use crate::support::Agent;
 
@@ -162,11 +167,30 @@ async fn the_report_lists_unanswered_questions_until_they_are_redacted_or_erased
     post(&node, &redacted, &format!("messages/{}/redact", all[2]["seq"]), json!({})).await.good();
     assert_eq!(column(&questions().await, "/text"), json!([QUESTION, "giraffe"]));
     let erasure = json!({"session": erased.session, "confirmed_count": 1, "reference": "R-1"});
-    let preview = admin(&node, "POST", "/v1/admin/erasures?dry_run=true").json(&erasure).send().await.good();
-    assert_eq!(preview["integrations"], json!(["model.chat"]));
-    admin(&node, "POST", "/v1/admin/erasures").json(&erasure).send().await.good();
-    until("the erasure", || async {
-        (column(&questions().await, "/text") == json!([QUESTION])).then_some(())
-    })
-    .await;
+    let request = admin(&node, "POST", "/v1/admin/erasures").json(&erasure).send().await.json();
+    let certificate = format!("/v1/admin/erasures/{}/certificate", request["id"].as_str().unwrap());
+    let certificate = until("the erasure", || async {
+        Some(admin(&node, "GET", &certificate).send().await).filter(|response| response.status == 200)
+    });
+    let signed = certificate.await.json();
+    let claims = URL_SAFE_NO_PAD.decode(signed["certificate"].as_str().unwrap().split('.').nth(1).unwrap());
+    assert!(String::from_utf8(claims.unwrap()).unwrap().contains("model.chat"));
+    assert_eq!(column(&questions().await, "/text"), json!([QUESTION]));
+}
+
+#[tokio::test]
+async fn it_answers_and_hands_over_on_every_channel() {
+    let harness = &Harness::builder(&Kind::ALL).service_keys("answer_bot = true").start().await;
+    put(&harness.node, "returns", json!({"title": "Returns", "text": RETURNS, "questions": [QUESTION]}))
+        .await;
+    let conversation = |kind| async move {
+        let phone = harness.phone(kind, 1);
+        for (text, expected) in [(QUESTION, "may help"), ("1", "Did this answer"), ("No", QUEUED)] {
+            phone.text(text).await;
+            harness.received(&phone, |message| message.text.contains(expected)).await;
+        }
+        harness.received(&phone, |message| message.text.contains(RETURNS)).await;
+    };
+    join_all(Kind::ALL.map(conversation)).await;
+    assert_eq!(harness.simulator.rejections(), [""; 0]);
 }
