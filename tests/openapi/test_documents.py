@@ -10,6 +10,7 @@ import asynchronous
 import collaboration
 import contacts
 import delivery
+import knowledge
 import notifications
 import reports
 import sending
@@ -202,6 +203,7 @@ class Documents(unittest.TestCase):
             tour.administration()
             tour.ending()
         routing(all_documents)
+        knowledge.articles_and_assist(all_documents)
         tags_and_deadlines(all_documents)
         blocking_and_retraction(all_documents)
         sending.channel_status(all_documents)
