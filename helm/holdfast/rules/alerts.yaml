@@ -396,6 +396,14 @@ groups:
           summary: Nodes are serving different configuration versions.
           description: Some processes of {{ $labels.job }} are {{ $value }} versions behind.
           runbook_url: docs/runbook/alerts.md#holdfastconfigurationsdiffer
+      - alert: HoldfastRevocationsStale
+        expr: holdfast_config_behind_seconds > 10
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A node cannot read revocations.
+          description: The node {{ $labels.instance }} may accept revoked tokens and keys.
+          runbook_url: docs/runbook/alerts.md#holdfastrevocationsstale
   - name: holdfast-watchdog
     rules:
       - alert: HoldfastWatchdog

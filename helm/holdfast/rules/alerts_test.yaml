@@ -501,6 +501,17 @@ tests:
         eval_time: 58m
         exp_samples:
           - {labels: '{alertname="HoldfastConfigurationsDiffer", severity="warning", job="bad"}', value: 1}
+  - name: a node that cannot read revocations
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x10}
+      - {series: 'holdfast_config_behind_seconds{instance="1",job="bad"}', values: 0+60x10}
+      - {series: 'holdfast_config_behind_seconds{instance="1",job="good"}', values: 2+0x10}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="HoldfastRevocationsStale", severity="warning", job="bad"}', value: 1}
   - name: a certificate that ends in six days, and one in eight
     interval: 1m
     input_series:
