@@ -3,7 +3,7 @@
 use holdfast::edge::auth::token::{Claim, Signer};
 use holdfast::runtime::Real;
 use holdfast::store::rows::embedded::{self, Options};
-use holdfast::store::status::{KeyRing, StatusCell, StoreStatus};
+use holdfast::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
 use holdfast::types::{PartyId, SessionId, Time};
 
 use super::command;
@@ -56,5 +56,22 @@ async fn only_unsubscribe_links_outlive_their_key() {
     let rotate = |status: &mut StoreStatus| status.customer_keys.rotate([8; 32], now, 0);
     status.update(&*rows, now, rotate).await.unwrap();
     assert_eq!(links.map(|link| signer.open(&link, now).is_ok()), [false, true]);
+    rows.close();
+}
+
+#[tokio::test]
+async fn the_keys_of_invitation_links_survive_an_overlap_but_not_a_restore() {
+    let directory = tempfile::tempdir().unwrap();
+    let rows = embedded::open(Options::new(directory.path())).unwrap();
+    let (status, runtime) = (StatusCell::default(), Real::start());
+    let (now, signer) = (runtime.now(), Signer::new(&[7; 32]).rotating(status.clone(), runtime));
+    let key = signer.derive("link", &["ann"]);
+    let rotate = |status: &mut StoreStatus| status.staff_keys.rotate([8; 32], now.moved(-60_000), 3_600_000);
+    status.update(&*rows, now, rotate).await.unwrap();
+    assert!(signer.derive("link", &["ann"]) != key && signer.has_derived(key, "link", &["ann"]));
+    let restore =
+        |status: &mut StoreStatus| status.begin_restore([9; 32], LostPeriod { from: now, to: now }, true);
+    status.update(&*rows, now, restore).await.unwrap();
+    assert!(!signer.has_derived(key, "link", &["ann"]));
     rows.close();
 }

@@ -5,11 +5,11 @@ use super::super::profile::StaffLanguage;
 use crate::center::Agent;
 use crate::center::integrations::Mail;
 use crate::edge::ApiState;
-use crate::edge::auth::token::Claim;
 use crate::session::outbound::Email;
 use crate::types::{AgentId, Time};
 
 const HOUR: u64 = 3_600_000;
+const KEY_PURPOSE: &str = "account link";
 
 #[derive(Clone, Copy)]
 pub(super) enum Purpose {
@@ -62,14 +62,21 @@ pub(super) struct Link<'a> {
 }
 
 impl Link<'_> {
-    pub(super) fn key(&self, shared: &ApiState) -> String {
-        // An expired token stands for the staff signing key, so that a rotation or a restore ends the link.
-        let claim =
-            Claim::Staff { agent: self.agent.clone(), device: String::new(), password: 0, until: None };
-        let state = format!("{}/{}/{}", self.generation, self.expires.0, shared.signer.seal(&claim, Time(0)));
+    /// Passes what the key is derived from, besides the staff signing key.
+    fn with_parts<T>(&self, run: impl FnOnce(&[&str]) -> T) -> T {
+        let state = format!("{}/{}", self.generation, self.expires.0);
         let address = self.account.email_address(self.agent).unwrap_or_default();
-        let parts = [self.agent.0.as_str(), self.account.effective_password(), address, state.as_str()];
-        format!("{:032x}", shared.signer.derive("account link", &parts))
+        run(&[self.agent.0.as_str(), self.account.effective_password(), address, state.as_str()])
+    }
+
+    fn key(&self, shared: &ApiState) -> String {
+        format!("{:032x}", self.with_parts(|parts| shared.signer.derive(KEY_PURPOSE, parts)))
+    }
+
+    /// A link survives the overlap of a key rotation, but not a restore.
+    pub(super) fn has_key(&self, shared: &ApiState, key: &str) -> bool {
+        u128::from_str_radix(key, 16)
+            .is_ok_and(|key| self.with_parts(|parts| shared.signer.has_derived(key, KEY_PURPOSE, parts)))
     }
 
     /// The key is in the fragment, which browsers send neither to proxies nor as a referrer.

@@ -6,7 +6,6 @@ mod link;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aws_lc_rs::constant_time::verify_slices_are_equal;
 use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::{StatusCode, Uri};
@@ -299,10 +298,8 @@ async fn verify(
     let generation = roster.security(&agent).await?.link_generation;
     let center = shared.center();
     let account = center.agents.get(&agent).cloned().unwrap_or_default();
-    let key = Link { agent: &agent, account: &account, generation, expires }.key(shared);
-    if verify_slices_are_equal(key.as_bytes(), given.key.as_bytes()).is_ok()
-        && center.takes_password(&account)
-    {
+    let link = Link { agent: &agent, account: &account, generation, expires };
+    if link.has_key(shared, &given.key) && center.takes_password(&account) {
         attempt.untried();
         return Ok(account);
     }
