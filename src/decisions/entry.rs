@@ -119,6 +119,7 @@ impl fmt::Display for Name {
 }
 
 impl Name {
+    /// `None` for any other file.
     pub fn parse(text: &str) -> Option<Self> {
         let (at, rest) = text.split_once('-')?;
         let (restored_at, random) = rest.split_once('-')?;

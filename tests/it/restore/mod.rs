@@ -124,7 +124,7 @@ async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
     customer.send("m2", "my token still works").await.good();
     post(&node, "admin/retention/passes", json!({})).await.good();
     until("the new index", || async {
-        (get(&node, "records?q=works").await.json()["total"] == 1).then_some(())
+        (get(&node, "records?q=quokka").await.json()["total"] == 1).then_some(())
     })
     .await;
     assert_eq!(get(&node, "records?q=belongs").await.good()["total"], 1);

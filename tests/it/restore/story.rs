@@ -102,6 +102,20 @@ pub async fn hold(node: &Node, session: &str) -> String {
     )
 }
 
+/// Returns whether the device was registered. Its removal is a hidden event, which leaves a gap between seqs.
+async fn remove_device(node: &Node, customer: &Customer) -> bool {
+    let mark = || async {
+        let sent = customer.ask("POST", "/messages").json(&json!({"text": "mark"})).send().await;
+        sent.good()["seq"].as_u64().expect("a seq")
+    };
+    let first = mark().await;
+    customer.ask("DELETE", "/push/phone").send().await.good();
+    let last = mark().await;
+    let page = get(node, &format!("sessions/{}/events", customer.session)).await.good();
+    let visible = page["events"].as_array().expect("events");
+    (first..last).any(|seq| visible.iter().all(|event| event["seq"] != seq))
+}
+
 /// A phone and its conversation.
 async fn sms(node: &Node, simulator: &Simulator, number: u32) -> (Phone, String) {
     let (phone, greeting) = (simulator.phone(Kind::Twilio, number), format!("this is phone {number}"));
@@ -153,7 +167,7 @@ impl Round {
 
     /// After the backup.
     pub async fn decide(&mut self, node: &Node) {
-        self.redacted[0].0.ask("DELETE", "/push/phone").send().await.good();
+        assert!(remove_device(node, &self.redacted[0].0).await);
         post(node, "admin/agents/sue/sign-out", json!({})).await.good();
         let change = json!({"current": PASSWORD, "new": NEW_PASSWORD});
         let agent = Agent::sign_in(node, AGENTS[self.number]).await;
@@ -180,7 +194,7 @@ impl Round {
             let events = events(node, &customer.session).await;
             assert!(!events.contains(SECRET) && events.contains("******* belongs to"), "{events}");
         }
-        assert!(events(node, &self.redacted[0].0.session).await.contains("delivery_target_removed"));
+        assert!(!remove_device(node, &self.redacted[0].0).await, "the device is registered again");
         assert_eq!(
             get(node, &format!("sessions/{}/events", self.kept)).await.good()["events"],
             self.transcript
