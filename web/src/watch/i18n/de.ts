@@ -4,6 +4,7 @@ import type { WatchTexts } from "../i18n.ts";
 const de: WatchTexts = {
   title: "Monitor",
   "filter.unit": "Bereich",
+  "filter.units": "Alle Bereiche",
   "filter.limit": "So lange darf jemand höchstens warten",
   "filter.limitIs": "Grenze {time}",
   "wall.open": "Wandanzeige",
