@@ -31,15 +31,14 @@ function named(label) {
 /** From the sign-in page to an answered chat. Each click, entry and change of tab goes through `act`. */
 async function firstChat(ann, act) {
   const { page } = ann;
-  const inspect = (name) => ann.seesNoKeys().then(() => ann.inspect(name));
   await act(page.getByLabel("Name").fill("ann"));
   await act(page.getByLabel("Password").fill(PASSWORD));
   await act(ann.press("Sign in"));
   await act(ann.field(named("Company name")).fill("Plum Bikes"));
-  await inspect("setup-company");
+  await ann.checkpoint("setup-company");
   await act(ann.press(named("Save and continue")));
   await expect(page.getByRole("heading", { name: "Who answers chats?" })).toBeFocused();
-  await ann.seesNoKeys();
+  await ann.checkpoint("setup-team");
   await act(ann.press(named("Continue")));
 
   await act(ann.field(named("Logo")).setInputFiles(path.join(import.meta.dirname, "logo.svg")), 2);
@@ -47,7 +46,8 @@ async function firstChat(ann, act) {
   await widget.locator(".logo").waitFor();
   await act(ann.field(named("Color")).fill(COLOR));
   await expect(widget.getByRole("button", { name: "Start chat" })).toHaveCSS("background-color", RGB);
-  await inspect("setup-widget");
+  await ann.seesNoKeys();
+  await ann.inspect("setup-widget");
   await act(ann.press("Save and continue"));
 
   const [tab] = await Promise.all([page.waitForEvent("popup"), act(page.getByRole("link", { name: named("Open the desk") }).click())]);
@@ -63,10 +63,10 @@ async function firstChat(ann, act) {
   await act(desk.accept());
   await act(desk.say("It arrives tomorrow."));
   await widget.getByText("It arrives tomorrow.").first().waitFor();
-  await page.getByText("Your first chat has reached an agent.").waitFor();
-  await inspect("setup-test");
+  await ann.checkpoint("setup-test");
   await widget.getByRole("button", { name: "Menu" }).click();
   await widget.getByRole("button", { name: "End chat" }).click();
+  await page.getByText("Your first chat has reached an agent.").waitFor();
   await desk.conclude("solved", "");
   assert.deepEqual(desk.errors, []);
   await tab.close();

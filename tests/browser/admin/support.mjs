@@ -90,6 +90,12 @@ export class Admin extends Agent {
     await look(this.page, name);
   }
 
+  /** A stop on a manager's way. Inspecting each takes too long for CI, so it needs `INSPECT_ALL=1`. */
+  async checkpoint(name) {
+    await this.seesNoKeys();
+    if (process.env.INSPECT_ALL) await this.inspect(name);
+  }
+
   /** Waits until the server has accepted the draft. */
   checked() {
     return this.change().getByText("Checked by the server: no errors").waitFor();

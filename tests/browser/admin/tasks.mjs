@@ -15,6 +15,10 @@ export async function servicePage(ann, greeting) {
   const { page } = ann;
   const preview = page.frameLocator("iframe");
   await expect(page.locator(".admin-areas > li")).toHaveCount(10);
+  await page.getByRole("searchbox").fill("hours");
+  await page.keyboard.press("ArrowDown");
+  await expect(page.locator(".admin-results a").first()).toBeFocused();
+  await ann.checkpoint("admin-search");
   await ann.find("headline");
   await expect(ann.field("Headline")).toBeFocused();
   await page.keyboard.type("Ride on!");
@@ -32,6 +36,7 @@ export async function servicePage(ann, greeting) {
   await page.keyboard.type("Order number");
   await preview.getByLabel("Order number").waitFor();
   await preview.getByRole("button", { name: "Start chat" }).press("Enter");
+  await ann.checkpoint("admin-question");
   await ann.find("survey stars");
   await expect(ann.field("Survey: stars and a comment")).toBeFocused();
   await expect(ann.field("Survey: stars and a comment")).toBeChecked();
@@ -63,6 +68,7 @@ export async function secondService(ann) {
   await ann.field("Monday: closes at").fill("18:30");
   await ann.field("While closed").check();
   await page.frameLocator("iframe").getByRole("heading", { name: "Leave us a message" }).waitFor();
+  await ann.checkpoint("admin-hours");
   await apply(ann, 7);
 }
 
@@ -82,7 +88,13 @@ export async function importAndRetention(ann) {
   await expect(ann.field("Keep contacts for")).toBeFocused();
   await ann.seesNoKeys();
   await page.keyboard.insertText("730");
-  await apply(ann, 9);
+  await ann.checked();
+  await ann.review();
+  await ann.checkpoint("admin-retention");
+  await ann.apply(9);
+  await ann.go("Agents");
+  await page.getByRole("link", { name: "Dee Roy" }).waitFor();
+  await ann.checkpoint("admin-team");
 }
 
 /** Checks the exported configuration. */

@@ -54,7 +54,7 @@ export default {
   "status.version": "Version {version} ist aktiv",
   "status.readOnly": "schreibgeschützt",
 
-  "home.steps": "Contact Center einrichten",
+  "home.steps": "Erste Schritte",
   "home.show": "Checkliste zur Einrichtung",
   "home.hide": "Checkliste ausblenden",
   "home.latest": "Letzte Änderung",

@@ -52,7 +52,7 @@ export default {
   "status.version": "Version {version} is active",
   "status.readOnly": "read-only",
 
-  "home.steps": "Set up your contact center",
+  "home.steps": "Get started",
   "home.show": "Set-up checklist",
   "home.hide": "Hide checklist",
   "home.latest": "Latest change",

@@ -45,14 +45,10 @@ export function Snippet({ service }: { service: string }) {
   );
 }
 
-export function Preview({ name, values }: { name: string; values: Values }) {
+/** The customer's page. `message` is sent whenever it changes or the page loads. */
+export function WidgetFrame({ title, address, message }: { title: string; address: string; message: object }) {
   const frame = useRef<HTMLIFrameElement>(null);
   const loads = useSignal(0);
-  const isClosed = useSignal(false);
-  const address = chatAddress(PREVIEW_SERVICE);
-  const hasHours = values["hours"] !== undefined;
-  const shown = serviceShown(name, values, language.value);
-  const service = { ...shown, open: !(hasHours && isClosed.value), reply_by_email: shown.leave_message && countOf("mail") > 0 };
   useLayoutEffect(() => {
     const onMessage = ({ source, data }: MessageEvent) => {
       if (source === frame.current?.contentWindow && data?.holdfast === "ready") loads.value += 1;
@@ -61,8 +57,22 @@ export function Preview({ name, values }: { name: string; values: Values }) {
     return () => removeEventListener("message", onMessage);
   }, []);
   useEffect(() => {
-    if (address && loads.value) frame.current?.contentWindow?.postMessage({ holdfast: "preview", service }, address);
-  }, [loads.value, JSON.stringify(service)]);
+    if (loads.value > 0) frame.current?.contentWindow?.postMessage(message, address);
+  }, [loads.value, JSON.stringify(message)]);
+  return (
+    <div class="service-frame">
+      {loads.value === 0 && <p class="soft">{t("preview.loading", { url: overview.data.value?.public_url ?? "" })}</p>}
+      <iframe ref={frame} title={title} src={address} hidden={loads.value === 0} />
+    </div>
+  );
+}
+
+export function Preview({ name, values }: { name: string; values: Values }) {
+  const isClosed = useSignal(false);
+  const address = chatAddress(PREVIEW_SERVICE);
+  const hasHours = values["hours"] !== undefined;
+  const shown = serviceShown(name, values, language.value);
+  const service = { ...shown, open: !(hasHours && isClosed.value), reply_by_email: shown.leave_message && countOf("mail") > 0 };
   if (!address) return <NoPublicUrl />;
   const color = parseColor(shown.appearance?.accent ?? "");
   const isAtStart = valueAt(values, ["appearance", "side"]) === "start";
@@ -76,10 +86,7 @@ export function Preview({ name, values }: { name: string; values: Values }) {
           </Checkbox>
         )}
       </div>
-      <div class="service-frame">
-        {loads.value === 0 && <p class="soft">{t("preview.loading", { url: overview.data.value?.public_url ?? "" })}</p>}
-        <iframe ref={frame} title={t("preview")} src={address} hidden={loads.value === 0} />
-      </div>
+      <WidgetFrame key={address} title={t("preview")} address={address} message={{ holdfast: "preview", service }} />
       <span
         class="face big ours"
         aria-hidden="true"

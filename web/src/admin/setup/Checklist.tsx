@@ -34,8 +34,8 @@ function useAnswered(service: string): boolean {
   const answered = useResource(read, service);
   useEffect(() => {
     const reload = () => void (answered.data.peek() || answered.load());
-    // The test chat reports each unread message.
-    const onMessage = ({ data }: MessageEvent) => data?.holdfast === "unread" && data.count > 0 && reload();
+    // The test chat reports unread messages and its end.
+    const onMessage = ({ data }: MessageEvent) => ["unread", "talking"].includes(data?.holdfast) && reload();
     const listening = new AbortController();
     document.addEventListener("visibilitychange", reload, listening);
     addEventListener("message", onMessage, listening);

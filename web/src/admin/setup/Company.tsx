@@ -7,6 +7,7 @@ import { Button } from "../../ui/index.tsx";
 import { Findings } from "../change/Consequences.tsx";
 import { FormContext } from "../form/context.ts";
 import { Fields } from "../form/Fields.tsx";
+import { tAdmin } from "../i18n.ts";
 import { countOf, entrySchema, findEntry, level, listEntries, readEntry } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import type { EntryDraft } from "../model/edits.ts";
@@ -73,9 +74,10 @@ export function Company() {
   return (
     <form class="admin-fields" onSubmit={submit}>
       <div class="admin-field">
-        <label class="name" for="company">
-          {t("company.name")}
-        </label>
+        <div class="name">
+          <label for="company">{t("company.name")}</label>
+          <span class="soft small-text">{tAdmin("form.required")}</span>
+        </div>
         <div>
           <div class="control">
             <input

@@ -15,7 +15,7 @@ import { type Values, withKey } from "../model/values.ts";
 import { entryName } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { APPEARANCE_CONTROLS } from "../service/Appearance.tsx";
-import { chatAddress, NoPublicUrl, Preview, Snippet } from "../service/Preview.tsx";
+import { chatAddress, NoPublicUrl, Preview, Snippet, WidgetFrame } from "../service/Preview.tsx";
 import { tSetup as t } from "./i18n.ts";
 import { setupStep } from "./progress.ts";
 import { changed, useSave } from "./save.ts";
@@ -117,9 +117,7 @@ export function TestChat({ service: { name, base }, isDone }: { service: StoredE
       {address ? (
         <div class="service-preview">
           <b class="row">{t("test.frame")}</b>
-          <div class="service-frame">
-            <iframe title={t("test.frame")} src={address} />
-          </div>
+          <WidgetFrame title={t("test.frame")} address={address} message={{ holdfast: "shown", on: true }} />
         </div>
       ) : (
         <NoPublicUrl />
