@@ -12,6 +12,7 @@ import { GroupTable } from "./parts/GroupTable.tsx";
 import { Tiles } from "./parts/Tiles.tsx";
 import type { View } from "./view.ts";
 
+const Unanswered = deferred(async () => (await import("./parts/Unanswered.tsx")).Unanswered);
 const Comments = deferred(async () => (await import("./parts/Comments.tsx")).Comments);
 
 /** Statistics normally lag by seconds, or by a few minutes at a very large site. */
@@ -36,7 +37,7 @@ export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
 function Figures({ view }: { view: View }) {
   const { volume, trends, heatMap, tables, breakdowns } = view.tab;
   const beside = trends.length && !volume ? 1 : 0;
-  const below = breakdowns.slice(beside);
+  const below = breakdowns.slice(beside).filter((metric) => metric !== "bot_lookups");
   const { selection, total } = view.data;
   const sharesRow = selection.tab === "satisfaction";
   return (
@@ -54,6 +55,12 @@ function Figures({ view }: { view: View }) {
       {below.map((metric) => (
         <Breakdown key={metric} view={view} metric={metric} half={sharesRow || below.length > 1} />
       ))}
+      {Object.keys(total.breakdowns["bot_lookups"] ?? {}).length > 0 && (
+        <>
+          <Breakdown view={view} metric="bot_lookups" half={false} />
+          <Unanswered selection={selection} />
+        </>
+      )}
       {selection.tab === "satisfaction" && !!total.metrics["survey_answers"] && (
         <Comments key={queryString(baseQuery(selection))} selection={selection} />
       )}

@@ -28,6 +28,7 @@ export default {
   "page.privacy": "Datenschutz",
   "page.failed": "Diese Seite konnte nicht geladen werden. Laden Sie sie neu.",
   "nav.menu": "Menü",
+  "nav.articles": "Artikel",
   "nav.responses": "Standardantworten",
   "nav.technical": "Technische Details",
   "search.label": "Einstellung finden",

@@ -26,6 +26,7 @@ export default {
   "page.privacy": "Privacy",
   "page.failed": "This page could not be loaded. Reload to try again.",
   "nav.menu": "Menu",
+  "nav.articles": "Articles",
   "nav.responses": "Standard responses",
   "nav.technical": "Technical details",
   "search.label": "Find a setting",

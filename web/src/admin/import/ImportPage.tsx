@@ -3,10 +3,10 @@
 import { effect, signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { ImportPreview, ImportResult } from "../../api/index.ts";
+import { saveCsv, savePasswords } from "../../staff/csv.ts";
 import { me } from "../../staff/index.ts";
 import { Button, DownloadIcon, Field } from "../../ui/index.tsx";
 import { tAdmin } from "../i18n.ts";
-import { saveCsv, savePasswords } from "../parts/csv.ts";
 import { Notice } from "../parts/Notice.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
 import { Columns, Format } from "./Format.tsx";

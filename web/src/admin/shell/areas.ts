@@ -27,7 +27,7 @@ const AREAS = [
   { name: "team", Icon: PersonIcon, ids: ["agent", "page:import", "accounts", "sign_in"] },
   { name: "routing", Icon: TransferIcon, ids: ["queue", "skill", "workbin", "routing"] },
   { name: "automation", Icon: BotIcon, ids: ["flow", "bot", "model"] },
-  { name: "content", Icon: TagIcon, ids: ["tag", "knowledge", "link:responses"] },
+  { name: "content", Icon: TagIcon, ids: ["tag", "link:articles", "knowledge", "link:responses"] },
   { name: "integrations", Icon: GlobeIcon, ids: ["page:integrations", "webhook", "key", "crm_link", "gms"] },
   { name: "privacy", Icon: VerifiedIcon, ids: ["privacy", "page:privacy", "mask", "page:audit"] },
   { name: "settings", Icon: SlidersIcon, ids: ["page:versions", "unit", "contacts", "reports", "storage"] },
@@ -53,6 +53,7 @@ function places(): Place[] {
     page("", "page.home"),
     page("versions", "page.versions"),
     page("integrations", "page.integrations"),
+    { id: "link:articles", title: t("nav.articles"), to: {}, href: `${pageAddress("responses")}?tab=articles` },
     { id: "link:responses", title: t("nav.responses"), to: {}, href: pageAddress("responses") },
   ];
 }

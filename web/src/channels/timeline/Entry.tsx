@@ -1,7 +1,7 @@
 /** A row of the staff timeline: the message or file, its quote above, and its reactions and status below. */
 
 import { useSignal } from "@preact/signals";
-import { createContext } from "preact";
+import { type ComponentType, createContext } from "preact";
 import { useContext, useEffect } from "preact/hooks";
 import type { Event, FileNoticeEvent } from "../../api/index.ts";
 import { SharedFile } from "../../conversation/files/SharedFile.tsx";
@@ -28,6 +28,8 @@ export interface EntryOptions {
   canWrite?: boolean | undefined;
   /** Quotes a message in the composer. Absent if the channel has no quotes. */
   onQuote?: ((seq: number) => void) | undefined;
+  /** Shown below each of the customer's entries. */
+  Below?: ComponentType<{ model: ConversationModel; event: Event }> | undefined;
   lacksReceipts?: boolean;
   /** Absent if the user may not redact. */
   onRedact?: ((message: Redactable) => void) | undefined;
@@ -85,6 +87,7 @@ export function Entry(props: RowProps) {
         {options.onRedact && <Redact event={event} amendment={amendment} onRedact={options.onRedact} />}
       </div>
       {amendment.caption && <Caption text={amendment.caption} />}
+      {options.Below && isCustomer && <options.Below model={model} event={event} />}
       <div class="entry-notes">
         <Notes event={event} amendment={amendment} />
         {delivery && (

@@ -22,7 +22,7 @@ import {
   WarningIcon,
 } from "../../ui/index.tsx";
 import { colleagueErrorText } from "../collaboration/invitees.ts";
-import { InviteDialog, ParkDialog } from "../deferred.ts";
+import { InviteDialog, ParkDialog, Translation } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
@@ -131,6 +131,7 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
           describe={describeOnDesk}
           canWrite={canWrite}
           onQuote={canWrite && channel?.capabilities?.quotes ? quote : undefined}
+          Below={one.hasModel ? Translation : undefined}
           unread={one.fresh.value}
         >
           <TypingIndicator model={model} />

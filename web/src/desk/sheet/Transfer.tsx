@@ -8,6 +8,7 @@ import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, Field, TransferIcon } from "../../ui/index.tsx";
 import { transferTargets, useAvailability } from "../collaboration/invitees.ts";
+import { Summary } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
@@ -109,6 +110,7 @@ export function Transfer({ one }: { one: Conversation }) {
           value={note.value}
           onInput={({ currentTarget }: { currentTarget: { value: string } }) => (note.value = currentTarget.value)}
         />
+        {one.hasModel && isOpen.value && <Summary session={one.session} note={note} isAutomatic isTemporary />}
         <Button type="submit" primary>
           {tDesk("transfer.go")}
         </Button>

@@ -16,6 +16,7 @@ import { Attach, Composer, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import { Button, CloseIcon, EyeOffIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
+import { AssistBar } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Attached, attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
@@ -57,6 +58,19 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit();
     parks.current = false;
   };
+  const send = (said: string) => {
+    one.fresh.value = undefined;
+    const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
+    const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...(content ? { content } : {}) });
+    if (isWhisper) return;
+    if (file.value) one.model.files?.addFromResponse(...attached(file.value));
+    if (parks.current) one.parkAfter(id);
+    quote.value = "";
+    file.value = "";
+    shown.value = "";
+    lines.value = "";
+    choosing.value = false;
+  };
   // A consultant can be made visible at any moment. The rest of a half-typed note must not go to the customer.
   useLayoutEffect(() => {
     if (isCoach) one.to.value = one.draft("staff").value ? "staff" : "all";
@@ -64,6 +78,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   return (
     <div class="writes">
       {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
+      {one.hasModel && !found && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
       {found && <Responses finder={finder} customer={customer} channel={channel} onTake={() => void take()} />}
       <Composer
         id="write"
@@ -84,19 +99,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         disabled={obstacle === "optedOut"}
         focus={desk.wantsToWrite}
         hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : t("write.hint")}
-        onSend={(said) => {
-          one.fresh.value = undefined;
-          const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
-          const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...(content ? { content } : {}) });
-          if (isWhisper) return;
-          if (file.value) one.model.files?.addFromResponse(...attached(file.value));
-          if (parks.current) one.parkAfter(id);
-          quote.value = "";
-          file.value = "";
-          shown.value = "";
-          lines.value = "";
-          choosing.value = false;
-        }}
+        onSend={send}
         onTyping={(on) => {
           if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
         }}

@@ -2,6 +2,7 @@
 import type { ResponsesTexts } from "../i18n.ts";
 
 const de: ResponsesTexts = {
+  articles: "Artikel",
   title: "Standardantworten",
   find: "Antwort finden",
   "new": "Neue Antwort",

@@ -1,5 +1,6 @@
 /** English texts of the standard responses page. */
 const en = {
+  articles: "Articles",
   title: "Responses",
   find: "Search responses",
   "new": "New response",

@@ -1,6 +1,6 @@
-/** Small CSV files that the console hands to the admin. */
+/** Small CSV files that a page hands to its user. */
 
-import { language } from "../../i18n/translate.ts";
+import { language } from "../i18n/translate.ts";
 import { saveFile } from "./saveFile.ts";
 
 /** Spreadsheets expect semicolons where numbers have a decimal comma, and take a leading sign for a formula. */
