@@ -75,7 +75,8 @@ export class Admin extends Agent {
 
   /** Fails if the page shows a key, a table header or a command, or with `oneUnit` the word "unit". */
   async seesNoKeys({ oneUnit = true } = {}) {
-    const text = await this.page.locator("main").innerText();
+    // These are claims of identity providers.
+    const text = (await this.page.locator("main").innerText()).replace(/phone_number\b|realm_access/g, "");
     assert.deepEqual(text.match(/.*(\b[a-z]+_[a-z]|\[[a-z]|\w = |TOML|holdfast [a-z]).*/g), null);
     if (oneUnit) assert.deepEqual(text.match(/.*\bunits?\b.*/gi), null);
   }

@@ -29,6 +29,8 @@ export default {
   "help.service.with_flow": "Behält Öffnungszeiten, Begrüßung und `leave_message` bei, wenn ein Ablauf läuft.",
   "help.service.dispositions": "Die Ergebnisse, aus denen Agenten nach einem Chat wählen. Die Berichte zählen jedes davon.",
   "help.service.track_page": "Zeigt Agenten, auf welcher Seite Ihrer Website der Kunde ist.",
+  "help.service.masks": "Was vor dem Speichern verborgen wird. Standardmäßig Kartennummern und IBANs.",
+  "help.texts.full": "Wird gesendet, wenn die Warteschlange ihre größte Länge erreicht hat.",
   "help.appearance.logo": "PNG, JPEG, WebP oder SVG. Es wird auf die Kopfzeile des Widgets verkleinert.",
   "help.appearance.accent": "Ihre Markenfarbe. Sie wird angepasst, wo Text schwer lesbar wäre.",
   "help.appearance.headline": "Standardmäßig eine Begrüßung in der Sprache des Kunden.",

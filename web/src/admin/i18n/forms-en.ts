@@ -26,6 +26,8 @@ export default {
   "help.service.with_flow": "Keeps the opening hours, the greeting and `leave_message` when a flow runs.",
   "help.service.dispositions": "The outcomes that agents choose from after a chat. Reports count each of them.",
   "help.service.track_page": "Shows agents which page of your website the customer is on.",
+  "help.service.masks": "What is hidden before a message is stored. By default card numbers and IBANs.",
+  "help.texts.full": "Sent when the queue has reached its maximum length.",
   "help.appearance.logo": "PNG, JPEG, WebP or SVG. It is scaled to fit the widget's header.",
   "help.appearance.accent": "Your brand color. It is adjusted where text would be hard to read.",
   "help.appearance.headline": "By default a welcome in the customer's language.",

@@ -77,7 +77,6 @@ export default {
   "service.keep":
     "Wie lange Gespräche nach ihrem Ende aufbewahrt werden. Danach werden sie endgültig gelöscht. Standardmäßig unbegrenzt.",
   "service.at_closing": "Was bei Geschäftsschluss mit wartenden Kunden geschieht.",
-  "service.masks": "Die Maskierungen, die vor dem Speichern angewendet werden. Standardmäßig `card` und `iban`.",
   "service.bot_masks": "Zusätzliche Maskierungen für das, was Bots erhalten. Standardmäßig `email` und `phone`.",
   "service.anonymous": "Ob Kunden ohne signierte Identität chatten dürfen.",
   "service.identity_key":
@@ -115,7 +114,6 @@ export default {
   "timers.on_unanswered": "Was geschieht, wenn der Agent dem Kunden bis zum Inaktivitätshinweis nichts schreibt.",
   "service.texts": "Standardnachrichten an Kunden. Jede ist eine Vorlage und kann übersetzt werden.",
   "texts.closed": "Wird außerhalb der Öffnungszeiten gesendet.",
-  "texts.full": "Wird gesendet, wenn die Warteschlange voll ist.",
   "texts.nobody": "Wird gesendet, wenn kein Agent für die Warteschlange angemeldet ist.",
   "texts.waited": "Wird nach der längsten Wartezeit gesendet.",
   "texts.idle": "Wird gesendet, bevor ein Chat wegen Inaktivität beendet wird.",

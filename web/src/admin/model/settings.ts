@@ -27,7 +27,7 @@ export const allSettings = (root: Schema): Setting[] =>
 const REWRITES: [RegExp, string][] = [
   [/ \(or (false to keep it so|the setting [\w.]+)\)|, unless every node has the setting .*/g, ""],
   [/(?<=\.) [^.]*(empty table|`holdfast |process setting `[\w.]+`)[^.]*\./g, ""],
-  [/: `\{ [^`]*\}`\.$/, "."],
+  [/: `\{ [^`]*\}`\./, "."],
   [/`(\[[\w.]+\])`/g, "$1"],
   [/\[(\w+)\.NAME\]/g, "[$1]"],
   [/add \[(\w+)\] with `(\w+)`/g, "set `$1.$2`"],
