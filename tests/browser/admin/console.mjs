@@ -196,7 +196,7 @@ async function twoAdmins(ann, bob, stored) {
   await bob.page.route(isApply, (route) => ann.apply(4).then(() => route.continue()), { times: 1 });
   await bob.press("Apply as version 4");
   await bob.change().getByText("Someone else also changed “Priority”").waitFor();
-  await bob.change().getByText("Queue desk · Title: Front desk").waitFor();
+  await bob.change().getByText("Queue Front desk · Title: Front desk").waitFor();
   await look(bob.page, "admin-conflict");
   await bob.press("Keep mine: 7");
   await bob.apply(5);

@@ -123,7 +123,7 @@ async function adminConsole(page, node) {
   await sue.edit("Services", "support");
   await brand();
   await sue.checked();
-  await shoot(page, "console", { width: 1440, height: 1000 });
+  await shoot(page, "console", { width: 1366, height: 768 });
 }
 
 async function referencePages(page, node, token) {

@@ -25,9 +25,7 @@ export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entr
       {retention.map(({ kind, service = "", keep, count, capped, effective_at }) => (
         <Notice key={`${kind} ${service}`} kind="warning">
           {t(`retention.deletes.${kind}`, {
-            service: entryName(
-              entries.find((one) => one.section === "service" && one.name === service) ?? { section: "service", name: service },
-            ),
+            service: entryName({ section: "service", name: service }),
             keep: valueText({ "x-kind": "duration" }, keep),
             time: fullTime(effective_at),
           })}{" "}

@@ -13,7 +13,7 @@ import { Columns, Format } from "./Format.tsx";
 import { fieldLabel, t } from "./i18n.ts";
 import { Job, KINDS, type Kind } from "./job.ts";
 import { Rows } from "./Rows.tsx";
-import { TEMPLATES } from "./templates.ts";
+import { isRelevant, TEMPLATES } from "./templates.ts";
 
 import "./import.css";
 
@@ -54,7 +54,7 @@ export default function ImportPage() {
 }
 
 function Choose({ job }: { job: Job }) {
-  const template = TEMPLATES[job.kind];
+  const template = Object.fromEntries(Object.entries(TEMPLATES[job.kind]).filter(([field]) => isRelevant(field)));
   const counts = job.preview.value?.counts;
   return (
     <section>

@@ -8,7 +8,7 @@ import { tStaff } from "../../i18n/staff.ts";
 import labels from "../i18n/labels-en.ts";
 import { tAdmin as t, tLabel } from "../i18n.ts";
 import { readAmount, unitsOf } from "./amounts.ts";
-import { entrySchema, hasOneUnit } from "./center.ts";
+import { entrySchema, hasOneUnit, titles } from "./center.ts";
 import type { EntryId } from "./edits.ts";
 import { entryOf, isSecret, type Schema, schemaAt } from "./schema.ts";
 import { asFlag, child, isFileReference, isTable, type Path, type Value, type Values } from "./values.ts";
@@ -34,7 +34,7 @@ type Titled = EntryId & { values?: Values; base?: Values };
 
 /** An entry's title, or else its name as words. */
 export function entryName({ section, name, base, values = base }: Titled): string {
-  const title = values?.["title"] ?? values?.["nick"];
+  const title = values ? (values["title"] ?? values["nick"]) : titles.data.value?.get(`${section} ${name}`);
   if (typeof title === "string" && name) return isTechnical.value && title !== name ? `${title} (${name})` : title;
   return isTechnical.value || section === "agent" ? name : label(name.replaceAll("-", " "), `[${section}.${name}]`);
 }

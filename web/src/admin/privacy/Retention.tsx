@@ -6,6 +6,7 @@ import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { tAdmin } from "../i18n.ts";
+import { entryName } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
@@ -64,7 +65,7 @@ function Rules({ rules }: { rules: RetentionRule[] }) {
     <Table label={t("retention.title")} columns={[t("retention.data"), t("retention.keep"), t("retention.pending")]}>
       {rules.map(({ kind, service = "", keep, pending }) => (
         <tr key={`${kind} ${service}`}>
-          <td>{t(`retention.${kind}`, { service })}</td>
+          <td>{t(`retention.${kind}`, { service: entryName({ section: "service", name: service }) })}</td>
           <td>{keep ? period(keep) : t("retention.forever")}</td>
           <td>{pending && <b>{t("retention.from", { keep: period(pending.keep), time: dateTime(pending.effective_at) })}</b>}</td>
         </tr>

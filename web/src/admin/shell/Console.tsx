@@ -8,7 +8,17 @@ import { Store } from "../../transport/index.ts";
 import { NewKeys, Panel } from "../change/Panel.tsx";
 import { Version, Versions } from "../change/Versions.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, followCenter, isReadOnly, isSingle, level, overview, schema, sectionSchema } from "../model/center.ts";
+import {
+  activeVersion,
+  followCenter,
+  isReadOnly,
+  isSingle,
+  level,
+  overview,
+  schema,
+  sectionSchema,
+  titles,
+} from "../model/center.ts";
 import { Draft, DraftContext, useDraft } from "../model/draft.ts";
 import { PAGES } from "../pages.ts";
 import { Loaded } from "../parts/Loaded.tsx";
@@ -75,6 +85,7 @@ function Status() {
 function Main() {
   const draft = useDraft();
   useEffect(() => draft.start(), []);
+  useEffect(() => void titles.load(), [activeVersion.value]);
   useHealth();
   return (
     <main class="admin">

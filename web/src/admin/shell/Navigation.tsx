@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { asked } from "../../staff/address.ts";
-import { Button, ListIcon } from "../../ui/index.tsx";
+import { Button, EditIcon, ListIcon } from "../../ui/index.tsx";
 import { Checkbox } from "../form/Collections.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { countOf, isSingle } from "../model/center.ts";
@@ -97,8 +97,8 @@ function Item({ place }: { place: Place }) {
   return (
     <li>
       <Link to={href ?? to} aria-current={isOpen(place) ? "page" : undefined}>
-        <span class="cut grow">{title}</span>{" "}
-        <span class="soft small-text">{isChanged ? t("state.changed") : (!isSingle(id) && countOf(id)) || ""}</span>
+        <span class="cut grow">{title}</span> {isChanged && <span class="unseen">{t("state.changed")}</span>}
+        {isChanged ? <EditIcon size="small" /> : <span class="soft small-text">{(!isSingle(id) && countOf(id)) || ""}</span>}
       </Link>
     </li>
   );
