@@ -35,21 +35,11 @@ pub enum HtmlError {
     Invalid,
 }
 
-/// Checks that `htmd` can convert a document quickly and within a thread's stack.
-pub fn check(html: &str) -> Result<(), HtmlError> {
-    parse(html).map(drop)
-}
-
-/// Parses a document that passes [`check`].
+/// Parses a document, if `htmd` can convert it quickly and within a thread's stack.
 pub fn parse(html: &str) -> Result<Tree, HtmlError> {
     check_tags(html)?;
     let tree = HtmlToMarkdown::new().html_to_tree(html).map_err(|_| HtmlError::Invalid)?;
     if is_deeper(&tree.root(), DEPTH_MAX) { Err(HtmlError::TooDeep) } else { Ok(tree) }
-}
-
-/// Converts a document, without scripts, styles, images and the elements in `skip_tags`.
-pub fn to_markdown(html: &str, skip_tags: &[&str]) -> Result<String, HtmlError> {
-    convert(&parse(html)?.root(), skip_tags, None)
 }
 
 fn is_deeper(node: &Node<'_>, depth: usize) -> bool {
@@ -123,7 +113,7 @@ fn tag_length(tag: &str) -> Result<usize, HtmlError> {
             (None, b'"' | b'\'') if last == b'=' => quote = Some(byte),
             (None, _) if byte.is_ascii_whitespace() || byte == b'/' => is_separated = true,
             (None, _) => {
-                (attributes, last) = (attributes + usize::from(std::mem::take(&mut is_separated)), byte)
+                (attributes, last) = (attributes + usize::from(std::mem::take(&mut is_separated)), byte);
             }
         }
         if attributes > ATTRIBUTES_MAX {

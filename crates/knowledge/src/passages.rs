@@ -5,8 +5,12 @@ use crate::Article;
 const PASSAGE_BYTES: usize = 800;
 /// A shorter passage says too little, so a later break of a weaker kind is preferred.
 const PASSAGE_BYTES_MIN: usize = 200;
-/// Where a passage may end, best first.
-const BREAKS: [&[&str]; 4] = [&["\n\n"], &["\n"], &[". ", "? ", "! ", "。"], &[" "]];
+/// Where a passage may end, best first, and from what length. A paragraph is split as late as possible.
+const BREAKS: [(&[&str], usize); 3] = [
+    (&["\n\n"], PASSAGE_BYTES_MIN),
+    (&["\n", ". ", "? ", "! ", "。"], 600),
+    (&[" ", "。"], PASSAGE_BYTES_MIN),
+];
 
 impl Article {
     /// The parts of its text, in order.
@@ -33,7 +37,10 @@ impl Article {
 fn first_length(text: &str) -> usize {
     let [from, to] = [PASSAGE_BYTES_MIN, PASSAGE_BYTES].map(|at| text.floor_char_boundary(at));
     let window = &text[from..to];
-    let last = |marks: &&[&str]| marks.iter().filter_map(|mark| Some(window.rfind(mark)? + mark.len())).max();
+    let last = |(marks, min): &(&[&str], usize)| {
+        let ends = marks.iter().filter_map(|mark| Some(window.rfind(mark)? + mark.len()));
+        ends.max().filter(|at| from + at >= *min)
+    };
     let cut = window.find("\n#").or_else(|| BREAKS.iter().filter(|_| to < text.len()).find_map(last));
     cut.map_or(to, |at| from + at)
 }

@@ -19,7 +19,7 @@ use crate::session::lookup::{self, Lookup, Outcome};
 use crate::session::outbound::{EntryKind, TranscriptEntry, Turn};
 use crate::shard::api::outbound::Answer;
 use crate::text::courtesy::{is_courtesy, is_greeting};
-use crate::text::matching::contains_phrase;
+use crate::text::matching::{Match, contains_phrase, match_choice};
 use crate::types::Role;
 
 // The ids of choices. That of an article is its handle and the position of a passage, joined by a dot.
@@ -174,7 +174,11 @@ impl Dialog<'_> {
         let is_exhausted = turn.transcript.iter().filter(is_own_question).count() >= bot.turns as usize;
         let wants_agent =
             bot.words.iter().map(String::as_str).chain([texts.person]).any(|it| contains_phrase(text, it));
-        Some(match picked {
+        let says_no = text.contains('👎') || !matches!(match_choice(text, &[texts.no, "none"]), Match::None);
+        let rejects = says_no && (self.has_asked(NO) || self.has_asked(NONE));
+        // Any emoji counts as a courtesy, but most of them do not confirm an answer.
+        let thanks = is_courtesy(text) && text.contains(|c: char| c.is_alphabetic() || c == '👍');
+        Some(match picked.or(rejects.then_some(NO)) {
             Some(YES) => self.solved(),
             Some(NO | NONE) => self.hand_over().recording(self.verdict(Outcome::Rejected)),
             Some(PERSON | PERSON_AFTER_MISS) => self.hand_over(),
@@ -183,7 +187,7 @@ impl Dialog<'_> {
             Some(_) => self.welcome(),
             None if wants_agent || is_exhausted => self.hand_over(),
             None if is_question(message) => return None,
-            None if self.has_asked(YES) && message.is_message() && !is_greeting(text, []) => self.solved(),
+            None if self.has_asked(YES) && message.is_message() && thanks => self.solved(),
             None if self.asked.choices.is_empty() && turn.waiting == 0 => self.welcome(),
             None => self.miss(),
         })

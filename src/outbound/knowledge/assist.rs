@@ -59,7 +59,9 @@ impl Transcript {
             }
             let is_public = event.audience == Audience::All && !amendments.is_retracted(event.seq);
             let Some(event) = amendments.apply(event).filter(|_| is_public) else { return };
-            let EventKind::Message { text, rich, .. } = &event.what else { return };
+            let (EventKind::Message { rich, .. }, Some(text)) = (&event.what, event.what.new_text()) else {
+                return;
+            };
             let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
             let role = party.and_then(|party| roles.get(&party).copied()).unwrap_or(Role::System);
             // Of the structured part, only the fact that a button was pressed is kept.
@@ -72,7 +74,7 @@ impl Transcript {
                 party,
                 role,
                 nick: String::new(),
-                text: text.clone(),
+                text: text.to_owned(),
                 kind,
             });
             is_cut |= chars > max_chars;

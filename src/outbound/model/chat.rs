@@ -9,6 +9,7 @@ use crate::outbound::{Failure, transcript};
 use crate::session::outbound::TranscriptEntry;
 use crate::types::Role;
 
+/// The endpoint, below a model's `url`.
 pub const PATH: &str = "/chat/completions";
 
 /// Roles and texts, oldest first.

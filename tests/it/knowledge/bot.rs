@@ -31,6 +31,8 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
 
     for (first, reply, second) in [
         (QUESTION, OFFER, "None of these"),
+        (QUESTION, OFFER, "no"),
+        (QUESTION, OFFER, "👎"),
         (QUESTION, OFFER, "I want a human"),
         ("zebra", "more detail", "giraffe"),
         ("zebra", "more detail", "Talk to a person"),
@@ -40,6 +42,13 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
         customer.send("m", second).await.good();
         hears(&customer, QUEUED).await;
     }
+
+    let customer = chat(&node, QUESTION).await;
+    for (heard, text) in [(OFFER, "1"), ("Did this answer", "😡")] {
+        hears(&customer, heard).await;
+        customer.send(&format!("m{}", text.len()), text).await.good();
+    }
+    hears(&customer, "more detail").await;
 
     let customer = chat(&node, QUESTION).await;
     hears(&customer, OFFER).await;

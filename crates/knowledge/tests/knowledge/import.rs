@@ -42,19 +42,20 @@ fn a_page_loses_its_navigation_scripts_and_unsafe_links() {
 
 #[test]
 fn html_is_bounded_but_sloppy_markup_passes() {
+    let check = |html: &str| html::parse(html).map(drop);
     for nested in
         ["<div>", "<span><div></span>", "<li><dd>", "<div title='</div>'>", "<b><!--</b>-->", "<div/>"]
     {
-        assert_eq!(html::check(&nested.repeat(20_000)), Err(HtmlError::TooDeep), "{nested}");
+        assert_eq!(check(&nested.repeat(20_000)), Err(HtmlError::TooDeep), "{nested}");
     }
-    assert_eq!(html::check(&format!("<p {}>", "a ".repeat(300))), Err(HtmlError::TooComplex));
-    assert_eq!(html::check(&" ".repeat(html::BYTES_MAX + 1)), Err(HtmlError::TooLarge));
+    assert_eq!(check(&format!("<p {}>", "a ".repeat(300))), Err(HtmlError::TooComplex));
+    assert_eq!(check(&" ".repeat(html::BYTES_MAX + 1)), Err(HtmlError::TooLarge));
     for sloppy in
         ["<p>a<br>", "<ul><li>a<li>b</ul>", "<table><tr><td><font>a<td>b</table>", "<svg><path/></svg>"]
     {
-        assert_eq!(html::check(&sloppy.repeat(300)), Ok(()), "{sloppy}");
+        assert_eq!(check(&sloppy.repeat(300)), Ok(()), "{sloppy}");
     }
-    assert!(html::to_markdown(&format!("{}a", "<ul><li>".repeat(62)), &[]).is_ok());
+    assert_eq!(imported("deep.html", format!("<h1>Deep</h1>{}a", "<ul><li>".repeat(62))).1, "");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! so access, redaction, retention and erasure apply to it.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use axum::Json;
 use holdfast_indexer::{Key, unanswered_filter};
@@ -19,7 +19,6 @@ use crate::edge::staff::knowledge::problem;
 use crate::edge::staff::search::run;
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
-use crate::session::event::EventKind;
 use crate::session::lookup::Lookup;
 use crate::shard::api::RecordQuery;
 use crate::shard::api::background::{Scan, SourceError};
@@ -60,7 +59,7 @@ struct UnansweredQuestion {
 /// List unanswered questions
 ///
 /// The latest 200 questions that answer bots could not answer, in conversations that started in the period and
-/// that the caller may list. A redacted or unsent question is omitted.
+/// that the caller may list. A question that was unsent or entirely redacted is omitted.
 #[utoipa::path(get, path = "/v1/knowledge/unanswered", tag = "knowledge",
     params(("from" = String, Query), ("to" = String, Query), ("zone" = Option<String>, Query),
         ("unit" = Option<String>, Query), ("service" = Option<String>, Query), ("channel" = Option<String>, Query)),
@@ -104,22 +103,20 @@ async fn questions_of(
 }
 
 async fn read(scan: &Scan) -> Result<Vec<UnansweredQuestion>, SourceError> {
-    let (mut lookups, mut redacted) = (BTreeMap::<Seq, Lookup>::new(), BTreeSet::new());
+    let mut lookups = BTreeMap::<Seq, Lookup>::new();
     let collecting = scan.for_each(|event| {
         if let Some(lookup) = Lookup::of(event) {
             let outcome = lookup.outcome;
             lookups.entry(lookup.question).or_insert(lookup).outcome = outcome;
-        } else if let EventKind::MessageRedacted(redaction) = &event.what {
-            redacted.insert(redaction.seq);
         }
     });
     collecting.await?;
-    lookups.retain(|seq, lookup| lookup.outcome.is_unanswered() && !redacted.contains(seq));
+    lookups.retain(|_, lookup| lookup.outcome.is_unanswered());
     let (amendments, mut questions) = (scan.amendments().await?, Vec::new());
     let reading = scan.for_each(|event| {
         if let Some(lookup) = lookups.get(&event.seq).filter(|_| event.audience == Audience::All)
             && let Some(event) = amendments.apply(event).filter(|_| questions.len() < QUESTIONS_MAX)
-            && let EventKind::Message { text, .. } = &event.what
+            && let Some(text) = event.what.new_text().filter(|text| text.contains(char::is_alphanumeric))
         {
             questions.push(UnansweredQuestion {
                 session: scan.state.id().to_string(),
