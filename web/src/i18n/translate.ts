@@ -14,6 +14,8 @@ type Load<English> = () => Promise<{ default: Texts<English> }>;
 
 /** The page's language, as a BCP 47 tag. */
 export const language = signal("en");
+/** The language that the user chose. It takes precedence over the wanted ones. */
+export const preferredLanguage = signal<string | null>(null);
 
 const RIGHT_TO_LEFT = ["ar", "fa", "he", "ur"];
 let requested = "en";
@@ -64,7 +66,7 @@ export function chooseLanguage(wanted: readonly string[], available: readonly st
 
 /** Sets the page's language and text direction. Falls back to English if a catalog fails to load. */
 export async function setLanguage(wanted: readonly string[], available: readonly string[]): Promise<void> {
-  const code = chooseLanguage(wanted, available);
+  const code = chooseLanguage([preferredLanguage.peek() ?? "", ...wanted], available);
   requested = code;
   try {
     await Promise.all(loaders.map((load) => load(code)));

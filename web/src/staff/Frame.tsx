@@ -1,14 +1,11 @@
 /** What all staff pages have around them: the rail with the pages, and the status bar that says how current they are. */
 
-import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { clockTime } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { base, type ConnectionState } from "../transport/index.ts";
 import {
-  Avatar,
-  Button,
   ChartIcon,
   DeskIcon,
   GaugeIcon,
@@ -20,8 +17,8 @@ import {
   SlidersIcon,
   TrayIcon,
 } from "../ui/index.tsx";
-import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
-import { PasswordDialog } from "./parts/Password.tsx";
+import { AccountMenu } from "./account/Menu.tsx";
+import { isAdmin, isSupervisor, me } from "./me.ts";
 import type { StaffSocket } from "./socket.ts";
 import { asOf, isCurrent, keepTime } from "./time.ts";
 
@@ -87,7 +84,7 @@ export function Frame({ page, socket, status, onKeys, class: more, children }: F
             <span>{tStaff(word)}</span>
           </a>
         ))}
-        <Self />
+        <AccountMenu />
       </nav>
       {children}
       <footer class={`status ${isCurrent.value ? "" : "lost"}`}>
@@ -117,30 +114,5 @@ export function AsOf({ state }: { state?: ConnectionState }) {
         {isCurrent.value ? "" : tStaff("status.away")}
       </span>
     </>
-  );
-}
-
-/** The reader, and the way out. */
-function Self() {
-  const name = me.value?.nick ?? me.value?.agent ?? "";
-  const isChangingPassword = useSignal(false);
-  return (
-    <div class="self">
-      <button type="button" popovertarget="self" aria-label={tStaff("self.menu", { name })} title={name}>
-        <Avatar name={name} highlighted />
-      </button>
-      <div id="self" popover="auto" class="menu">
-        <p>
-          <b dir="auto">{name}</b>
-        </p>
-        <Button small popovertarget="self" onClick={() => (isChangingPassword.value = true)}>
-          {tStaff("password.change")}
-        </Button>
-        <Button small onClick={() => void signOut()}>
-          {tStaff("self.signOut")}
-        </Button>
-      </div>
-      {isChangingPassword.value && <PasswordDialog onClose={() => (isChangingPassword.value = false)} />}
-    </div>
   );
 }

@@ -166,6 +166,12 @@ export default {
   "agent.resume_allowance": "So viele Gespräche darf der Agent über seine Kapazität hinaus aus seiner Ablage fortsetzen.",
   "agent.temporary_password": "Ob der Agent das Passwort bei der nächsten Anmeldung ändern muss.",
   "key.units": "Die Einheiten, auf deren Gespräche der Schlüssel zugreifen kann.",
+  "agent.email": "Wohin Einladungen und Links zum Zurücksetzen gehen. Standardmäßig der Anmeldename, wenn er eine Adresse ist.",
+  accounts: "Zweistufige Anmeldung und vergessene Passwörter der Mitarbeitenden.",
+  "accounts.second_factor":
+    "Wer ab der nächsten Anmeldung neben dem Passwort eine Authenticator-App braucht. Gilt nicht für Bots, API-Schlüssel und Single Sign-on.",
+  "accounts.staff_url":
+    "Wo Mitarbeitende Holdfast öffnen, etwa `https://desk.example.com`. Damit und mit einem Mailserver können sie ihr Passwort selbst zurücksetzen.",
   "sign_in.issuer": "Die Aussteller-URL, genau wie im Discovery-Dokument des Anbieters.",
   "sign_in.client": "Die Client-ID beim Anbieter.",
   "sign_in.title": "Die Beschriftung der Anmeldeschaltfläche. Standardmäßig der Name.",

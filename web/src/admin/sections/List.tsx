@@ -21,7 +21,7 @@ import { Pager, usePages } from "../parts/Pager.tsx";
 import { Help } from "../parts/Prose.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
-import { ResetPasswords } from "./Agent.tsx";
+import { Invite, ResetPasswords } from "./Agent.tsx";
 import { NewEntry } from "./NewEntry.tsx";
 
 import "./sections.css";
@@ -56,7 +56,15 @@ export function List({ section }: { section: string }) {
     </Button>
   );
   return (
-    <Sheet title={sectionTitle(section)} actions={create}>
+    <Sheet
+      title={sectionTitle(section)}
+      actions={
+        <>
+          {create}
+          {section === "agent" && <Invite primary />}
+        </>
+      }
+    >
       <Help section={section} path={[]} schema={sectionSchema(section)} />
       {field && <Notice>{t("list.choose", { label: keyLabel(section, field.split(".")) })}</Notice>}
       <div class="row wrap admin-search">

@@ -5,6 +5,8 @@ export default {
   responses_change: "Standardantworten geändert",
   response_file_add: "Datei für Antworten hinzugefügt",
   response_import: "Standardantworten importiert",
+  account_link: "Einladung oder Link zum Zurücksetzen angefordert",
+  second_factor_change: "Zweistufige Anmeldung geändert",
   password_change: "Eigenes Passwort geändert",
   identity_change: "Single-Sign-on-Verknüpfung geändert",
   agent_sign_out: "Agenten überall abgemeldet",

@@ -5,6 +5,8 @@ export default {
   responses_change: "Changed the standard responses",
   response_file_add: "Added a file for responses",
   response_import: "Imported standard responses",
+  account_link: "Requested an invitation or reset link",
+  second_factor_change: "Changed two-step verification",
   password_change: "Changed their password",
   identity_change: "Changed a single sign-on link",
   agent_sign_out: "Signed an agent out everywhere",

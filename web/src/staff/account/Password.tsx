@@ -1,14 +1,15 @@
 /** Changing one's own password: the dialog of the staff menu, and the form that follows a temporary password. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
 import type { ProblemDetails } from "../../api/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { tStaff } from "../../i18n/staff.ts";
-import { Button, Field } from "../../ui/index.tsx";
-import { changePassword, me, type TemporarySignIn, temporarySignIn } from "../me.ts";
+import { Field } from "../../ui/index.tsx";
+import { callStaff, cancelSignIn, me, replaceToken } from "../me.ts";
+import { FormDialog } from "../parts/FormDialog.tsx";
 import { useAction } from "../requests.ts";
-import { ErrorLine, FormDialog } from "./FormDialog.tsx";
+import type { Credentials } from "../steps.ts";
+import { PageForm, textOf } from "./parts.tsx";
 
 /** The server's minimum, in characters. */
 const MIN_LENGTH = 8;
@@ -18,21 +19,25 @@ function explain(problem: ProblemDetails): string {
   return problem.code === "no_password" ? tStaff("password.none") : staffErrorText(problem);
 }
 
+/** Empty if the entries of `NewPasswordFields` are acceptable. */
+export function newPasswordError(fields: FormData): string {
+  const next = textOf(fields, "new");
+  if ([...next].length < MIN_LENGTH) return tStaff("password.short", { length: MIN_LENGTH });
+  return next === fields.get("again") ? "" : tStaff("password.differs");
+}
+
 function usePasswordChange() {
   const { busy, error, run } = useAction(explain);
   const submit = async (fields: FormData, current: string, token: string): Promise<boolean> => {
-    const next = String(fields.get("new") ?? "");
-    if ([...next].length < MIN_LENGTH) error.value = tStaff("password.short", { length: MIN_LENGTH });
-    else if (next !== fields.get("again")) error.value = tStaff("password.differs");
-    else if (next === current) error.value = tStaff("password.same");
-    else return run(() => changePassword(token, current, next));
-    return false;
+    const body = { current, new: textOf(fields, "new") };
+    error.value = newPasswordError(fields) || (body.new === current ? tStaff("password.same") : "");
+    return !error.value && run(() => replaceToken(callStaff("POST /v1/agents/me/password", { token, body })));
   };
   return { busy, error, submit };
 }
 
 /** Password managers store the new password under the name in the hidden field. */
-const NewPasswordFields = ({ agent }: { agent: string }) => (
+export const NewPasswordFields = ({ agent }: { agent: string }) => (
   <>
     <input hidden readOnly name="agent" autocomplete="username" value={agent} />
     <Field
@@ -75,26 +80,19 @@ export function PasswordDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-export function TemporaryPasswordForm({ signIn: { agent, token, password } }: { signIn: TemporarySignIn }) {
+export function TemporaryPasswordForm({ credentials, token }: { credentials: Credentials; token: string }) {
   const { busy, error, submit } = usePasswordChange();
-  const form = useRef<HTMLFormElement>(null);
-  useEffect(() => form.current?.querySelector<HTMLInputElement>("[name=new]")?.focus(), []);
   return (
-    <form
-      ref={form}
-      id="sign-in"
-      onSubmit={(event) => {
-        event.preventDefault();
-        void submit(new FormData(event.currentTarget), password, token);
-      }}
+    <PageForm
+      title={tStaff("password.choose")}
+      action={tStaff("password.save")}
+      disabled={busy.value}
+      error={error.value}
+      onSubmit={(fields) => void submit(fields, credentials.password, token)}
+      onClose={cancelSignIn}
     >
       <p>{tStaff("password.temporary")}</p>
-      <NewPasswordFields agent={agent} />
-      <ErrorLine text={error.value} />
-      <Button type="submit" primary disabled={busy.value}>
-        {tStaff("password.save")}
-      </Button>
-      <Button onClick={() => (temporarySignIn.value = null)}>{tStaff("form.cancel")}</Button>
-    </form>
+      <NewPasswordFields agent={credentials.agent} />
+    </PageForm>
   );
 }
