@@ -5,6 +5,7 @@ import { way } from "../../staff/Frame.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useResource } from "../../staff/requests.ts";
 import { Avatar, Button, CheckIcon, ExternalIcon } from "../../ui/index.tsx";
+import Invite from "../accounts/Invite.tsx";
 import { Findings } from "../change/Consequences.tsx";
 import { FormContext } from "../form/context.ts";
 import { Fields } from "../form/Fields.tsx";
@@ -40,7 +41,8 @@ export function Team({ service }: { service: StoredEntry }) {
         })}
         {total > entries.length && <li class="soft">{tAdmin("words.more", { count: total - entries.length })}</li>}
       </ul>
-      <div class="row wrap" key={service.name}>
+      <div class="row wrap">
+        <Invite values={{ units: [String(service.base?.["unit"])], queues: [String(service.base?.["queue"])] }} />
         <Link class="button" to={{ page: "import" }}>
           {t("team.import")}
         </Link>
