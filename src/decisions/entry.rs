@@ -72,7 +72,13 @@ impl LoggedTable {
         let logged = [Self::Config, Self::ChannelAddresses, Self::Privacy]
             .into_iter()
             .find(|own| own.table() == table)?;
-        (logged != Self::Privacy || holdfast_privacy::has_decisions(partition)).then_some(logged)
+        let has_decisions = match logged {
+            // A version of the knowledge base names articles, which are plain writes and would be missing.
+            Self::Config => !partition.strip_prefix(b"\xff").unwrap_or(partition).starts_with(b"knowledge"),
+            Self::ChannelAddresses => true,
+            Self::Privacy => holdfast_privacy::has_decisions(partition),
+        };
+        has_decisions.then_some(logged)
     }
 
     pub(super) const fn table(self) -> Table {

@@ -180,6 +180,8 @@ impl Round {
             let ranges = json!({"ranges": [{"start": 0, "end": SECRET.len()}]});
             post(node, &format!("sessions/{}/messages/{seq}/redact", customer.session), ranges).await.good();
         }
+        let article = Agent::with_token(node, KEY).ask("PUT", "/v1/knowledge/articles/lost");
+        article.json(&json!({"title": "Lost", "text": "Text", "units": ["demo"]})).send().await.good();
         self.opted_out.0.text("STOP").await;
         self.placed_hold = hold(node, &self.redacted[1].0.session).await;
         node.admin("DELETE", &format!("/v1/admin/holds/{}", self.released_hold)).send().await.good();
@@ -207,6 +209,7 @@ impl Round {
             let response = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
             assert_eq!(response.status < 300, is_valid, "{}", response.text);
         }
+        assert_eq!(get(node, "knowledge/articles/lost").await.status, 404);
         let holds = get(node, "admin/holds").await.text;
         assert!(holds.contains(&self.placed_hold) && !holds.contains(&self.released_hold), "{holds}");
         assert_eq!(
