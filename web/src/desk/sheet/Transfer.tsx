@@ -38,7 +38,8 @@ export function Transfer({ one }: { one: Conversation }) {
   const isOpen = useSignal(false);
   useAvailability(isOpen.value);
   const staff = transferTargets(choices.value, me.value?.agent);
-  const all = [...stepsOf(one.facts.value.service), ...staff];
+  const ofKind = (kind: string) => staff.filter(({ value }) => value.startsWith(kind));
+  const all = [...ofKind(QUEUE), ...stepsOf(one.facts.value.service), ...ofKind(AGENT)];
   const hasSteps = all.some(({ value }) => value.startsWith(STEP));
   const submit = (form: HTMLFormElement) => {
     // Read from the form, so that it counts however it came there.

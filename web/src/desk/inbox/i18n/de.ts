@@ -50,7 +50,7 @@ const de: InboxTexts = {
   "tag.name": "Tag",
   "close.title": { one: "{count} Gespräch schließen", other: "{count} Gespräche schließen" },
   "close.hint":
-    "Offene Chats enden auch für die Kunden, und Nachverfolgungen werden verworfen. Das lässt sich nicht rückgängig machen.",
+    "Offene Chats enden auch für die Kunden; unbeantwortete stehen danach unter „Nachzuverfolgen“. Ausgewählte Nachverfolgungen werden verworfen. Das lässt sich nicht rückgängig machen.",
   "close.none": "Keines",
   results: "Ergebnisse",
   "results.running": "{number} von {total} wird bearbeitet…",

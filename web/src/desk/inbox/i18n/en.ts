@@ -48,7 +48,8 @@ const en = {
   "tag.title": { one: "Tag {count} conversation", other: "Tag {count} conversations" },
   "tag.name": "Tag",
   "close.title": { one: "Close {count} conversation", other: "Close {count} conversations" },
-  "close.hint": "Open chats end for the customer too, and follow-ups are dismissed. This cannot be undone.",
+  "close.hint":
+    "Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. This cannot be undone.",
   "close.none": "None",
   results: "Results",
   "results.running": "Working on {number} of {total}…",
