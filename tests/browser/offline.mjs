@@ -46,7 +46,7 @@ async function setUp(page, node, smtp) {
   await ann.create("Opening hours", "Office");
   await ann.edit("Agents", "ann");
   await ann.select("Queues", "Support");
-  await ann.go("Email");
+  await ann.go("Mail server");
   await ann.press("Set up");
   await ann.field("SMTP server").fill(smtp);
   await ann.field("Sender").fill("Boutique <chat@example.com>");

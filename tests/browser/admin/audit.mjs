@@ -87,7 +87,8 @@ async function auditLog(cluster, page) {
   await sue.press("Search");
   await page.getByText("No entry matches.").waitFor();
   await page.getByRole("link", { name: "Clear filters" }).click();
-  await shown(100);
+  // The two entries of the export share a row.
+  await shown(99);
   assert.equal(await page.getByLabel("Who").inputValue(), "");
 }
 

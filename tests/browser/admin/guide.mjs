@@ -50,10 +50,14 @@ async function firstChat(ann, act) {
   await ann.inspect("setup-widget");
   await act(ann.press("Save and continue"));
 
-  const [tab] = await Promise.all([page.waitForEvent("popup"), act(page.getByRole("link", { name: named("Open the desk") }).click())]);
+  const [tab] = await Promise.all([
+    page.waitForEvent("popup"),
+    act(page.getByRole("link", { name: named("Open the desk") }).click()),
+  ]);
   const desk = new Agent(tab, "Ann's desk");
   await desk.connected();
   await act(tab.getByRole("button", { name: "Unavailable" }).click());
+  await tab.locator('#ready[aria-pressed="true"]').waitFor();
   await act(page.bringToFront());
   await expect(widget.locator(".logo")).toHaveJSProperty("naturalHeight", 72);
   await act(widget.getByLabel("Your question").fill("Where is my order?"));
@@ -86,11 +90,16 @@ async function visit(page, node, snippet) {
   const policy = `default-src 'none'; script-src ${node.public}; frame-src ${node.public}; require-trusted-types-for 'script'`;
   const site = http.createServer(({ url }, response) => {
     const tag = url === "/own" ? snippet.replace("async", 'data-accent="#8a3f22" data-side="end"') : snippet;
-    response.writeHead(200, { "Content-Type": "text/html", "Content-Security-Policy": policy }).end(`<!doctype html><h1>Shop</h1>${tag}`);
+    response
+      .writeHead(200, { "Content-Type": "text/html", "Content-Security-Policy": policy })
+      .end(`<!doctype html><h1>Shop</h1>${tag}`);
   });
   const url = await listen(site);
   const [button, widget] = [page.getByRole("button", { name: "Chat with us" }), page.frameLocator("iframe")];
-  for (const [address, color, side] of [["/", RGB, "left"], ["/own", "rgb(138, 63, 34)", "right"]]) {
+  for (const [address, color, side] of [
+    ["/", RGB, "left"],
+    ["/own", "rgb(138, 63, 34)", "right"],
+  ]) {
     await page.goto(url + address);
     await expect(button).toHaveCSS("background-color", color);
     await expect(button).toHaveCSS(side, "24px");

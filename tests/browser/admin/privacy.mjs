@@ -117,7 +117,7 @@ async function holdAndExport(history) {
 
   console.log("privacy: retention and the access export");
   await openTab(page, "Retention");
-  await page.getByRole("row", { name: /Conversations of support.*730 days/ }).waitFor();
+  await page.getByRole("row", { name: /Conversations of Support.*730 days/ }).waitFor();
   await look(page, "privacy-retention");
   await openTab(page, "Access export");
   await page.getByLabel(/^Name, email/).fill("kim@example.com");
@@ -147,7 +147,10 @@ async function erase(admin, history) {
   await openTab(page, "Erasure");
   await page.getByText("Complete", { exact: true }).waitFor();
   await admin.press("Certificate");
-  await page.getByRole("dialog").getByText(/^Conversations: \d+, messages and events: \d+/).waitFor();
+  await page
+    .getByRole("dialog")
+    .getByText(/^Conversations: \d+, messages and events: \d+/)
+    .waitFor();
   await look(page, "privacy-certificate");
   await page.emulateMedia({ media: "print" });
   assert.ok((await page.getByText("What erasure does not remove").isVisible()) && (await page.locator(".admin-nav").isHidden()));

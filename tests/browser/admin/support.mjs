@@ -1,7 +1,7 @@
 // Drives the admin console by its labels and roles, as a user would.
 
-import { readFile } from "node:fs/promises";
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { look } from "../support/browser.mjs";
 import { Agent } from "../support/pages.mjs";
 
@@ -36,7 +36,10 @@ export class Admin extends Agent {
   /** Opens an entry of a section, by the name that it has in the configuration. */
   async edit(section, name) {
     await this.go(section);
-    await this.page.getByRole("table").locator(`a[href$="name=${encodeURIComponent(name)}"]`).click();
+    await this.page
+      .getByRole("table")
+      .locator(`a[href$="name=${encodeURIComponent(name)}"]`)
+      .click();
     await this.form();
   }
 
@@ -70,7 +73,9 @@ export class Admin extends Agent {
 
   /** Opens the list of pending changes. */
   review() {
-    return this.change().getByRole("button", { name: /^Review/ }).click();
+    return this.change()
+      .getByRole("button", { name: /^Review/ })
+      .click();
   }
 
   /** Fails if the page shows a key, a table header or a command, or with `oneUnit` the word "unit". */

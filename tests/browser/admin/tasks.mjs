@@ -75,7 +75,9 @@ export async function secondService(ann) {
 export async function importAndRetention(ann) {
   const { page } = ann;
   await ann.go("Import");
-  const buffer = Buffer.from("Name,Email,Role,Team\nCy Lee,cy@example.com,Agent,Support\nDee Roy,dee@example.com,Agent,Workshop\n");
+  const buffer = Buffer.from(
+    "Name,Email,Role,Team\nCy Lee,cy@example.com,Agent,Support\nDee Roy,dee@example.com,Agent,Workshop\n",
+  );
   await page.locator("input[type=file]").setInputFiles({ name: "team.csv", mimeType: "text/csv", buffer });
   await page.getByText("2 new, 0 changed").waitFor();
   await ann.seesNoKeys();
@@ -94,7 +96,8 @@ export async function importAndRetention(ann) {
   await ann.apply(9);
   await ann.go("Agents");
   await page.getByRole("link", { name: "Dee Roy" }).waitFor();
-  await ann.checkpoint("admin-team");
+  await ann.seesNoKeys();
+  await ann.inspect("admin-team");
 }
 
 /** Checks the exported configuration. */

@@ -32,6 +32,6 @@ export function columns(table: Schema, keys: Key[]): Key[] {
     !schema["x-secret"] && !["secret", "localized", "named", "table", "tables"].includes(schema["x-kind"] ?? "");
   return arrange(table, keys)
     .flatMap((group) => group.keys.filter(({ schema }) => group.name === BASICS || schema["x-kind"] === "reference"))
-    .filter((key) => !key.ofVariant && isBrief(key) && !["title", "nick"].includes(key.name))
+    .filter((key) => !key.ofVariant && isBrief(key) && !["title", "nick", "email"].includes(key.name))
     .slice(0, 4);
 }

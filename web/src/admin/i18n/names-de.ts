@@ -29,7 +29,7 @@ export default {
   "[bot.]": "Bot",
   "[webhook]": "Webhooks",
   "[webhook.]": "Webhook",
-  "[mail]": "E-Mail",
+  "[mail]": "Mailserver",
   "[mask]": "Maskierungen",
   "[mask.]": "Maskierung",
   "[contacts]": "Kontakterkennung",

@@ -29,7 +29,7 @@ export default {
   "[bot.]": "Bot",
   "[webhook]": "Webhooks",
   "[webhook.]": "Webhook",
-  "[mail]": "Email",
+  "[mail]": "Mail server",
   "[mask]": "Masks",
   "[mask.]": "Mask",
   "[contacts]": "Contact recognition",

@@ -26,7 +26,7 @@ export const allSettings = (root: Schema): Setting[] =>
 /** The server writes for people who edit the file. These rules restate that for a form. */
 const REWRITES: [RegExp, string][] = [
   [/ \(or (false to keep it so|the setting [\w.]+)\)|, unless every node has the setting .*/g, ""],
-  [/(?<=\.) [^.]*(empty table|`holdfast |process setting `[\w.]+`)[^.]*\./g, ""],
+  [/\. [^.]*(empty table|`holdfast |process setting `[\w.]+`)[^.]*\./g, "."],
   [/: `\{ [^`]*\}`\./, "."],
   [/`(\[[\w.]+\])`/g, "$1"],
   [/\[(\w+)\.NAME\]/g, "[$1]"],
@@ -36,7 +36,7 @@ const REWRITES: [RegExp, string][] = [
   [/the (?:table|key) (?=[[`])/g, ""],
   [/\] table/g, "] entry"],
   [/\bset (\w+) = true/g, "turn on `$1`"],
-  [/(?<![`\w])(\w+) = true/g, "`$1`"],
+  [/ (\w+) = true/g, " `$1`"],
   [/name of the table/g, "name of the entry"],
   [/Without this table/g, "Without these settings"],
   [/, which needs level \d,/g, ","],

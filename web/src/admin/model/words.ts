@@ -39,7 +39,7 @@ export function entryName({ section, name, base, values = base }: Titled): strin
   return isTechnical.value || section === "agent" ? name : label(name.replaceAll("-", " "), `[${section}.${name}]`);
 }
 
-/** "Queue Returns", or "Email" for a single table. */
+/** "Queue Returns", or "Mail server" for a single table. */
 export const entryTitle = (entry: Titled): string => `${entryKind(entry.section)} ${entryName(entry)}`.trim();
 
 /** Whether a key says nothing in a center with one unit. Those of API keys and sign-in groups grant access. */

@@ -137,7 +137,9 @@ function Table({ section, rows, selected }: { section: string; rows: Row[]; sele
               <th scope="row">
                 <Link to={{ section, name, ...(field && { field }) }}>{entryName(pending ?? { section, name, values })}</Link>{" "}
                 {pending && <span class="chip">{draftState(pending)}</span>}
-                {section === "agent" && <p class="soft small-text">{name}</p>}
+                {section === "agent" && (
+                  <p class="soft small-text">{[...new Set([name, values?.["email"] ?? name])].join(" · ")}</p>
+                )}
               </th>
               {keys.map(({ name: key, schema }) => {
                 const value = child(pending?.values ?? values, key) ?? defaultOf(schema);
