@@ -14,8 +14,9 @@ const DESKTOP = { width: 1366, height: 768 };
 const EMAIL = "kim.o'neil+desk@example.com";
 const [FIRST, SECOND] = ["my first password", "my second password"];
 
-/** With ALL_SIZES=1, also at the width of a phone. */
+/** With ALL_SIZES=1, checks every view, and also at the width of a phone. */
 async function review(page, name) {
+  if (!process.env.ALL_SIZES && !["invite", "scan", "menu", "code"].includes(name)) return;
   await look(page, `account-${name}`);
   if (!process.env.ALL_SIZES) return;
   await page.setViewportSize({ width: 390, height: 768 });

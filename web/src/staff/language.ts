@@ -26,10 +26,14 @@ export async function readLanguage(): Promise<void> {
   await apply(account.language);
 }
 
+/** Arrow keys choose several languages in quick succession, and the last one must win. */
+let saving: Promise<unknown> = Promise.resolve();
+
 /** Below storage level 4, the choice lasts until the next sign-in. */
 export async function saveLanguage(language: StaffLanguage | null): Promise<void> {
-  await apply(language);
-  await callStaff("PUT /v1/agents/me/language", { body: { language } }).catch((problem) => {
+  const save = () => apply(language).then(() => callStaff("PUT /v1/agents/me/language", { body: { language } }));
+  saving = saving.then(save, save);
+  await saving.catch((problem) => {
     if (!(problem instanceof Problem) || problem.code !== "level_too_low") throw problem;
   });
 }

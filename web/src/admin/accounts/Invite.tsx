@@ -7,7 +7,7 @@ import { useAction, useResource } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { isReadOnly, level, listEntries } from "../model/center.ts";
 import type { Values } from "../model/values.ts";
-import { errorText } from "../model/words.ts";
+import { entryName, errorText } from "../model/words.ts";
 import { t } from "./i18n.ts";
 import { LinkResult } from "./LinkResult.tsx";
 import { ACCOUNTS_LEVEL, createAgent, createLink } from "./requests.ts";
@@ -55,7 +55,7 @@ function InviteDialog({ values, onClose }: InviteProps & { onClose: () => void }
       }
       const place = { units: [text("unit") || (units[0]?.value ?? "")], queues: fields.getAll("queue").map(String) };
       const roles = ROLES.slice(0, Number(text("role")) + 1);
-      await createAgent(name, { capacity: CAPACITY, ...place, ...values, nick: text("nick"), roles });
+      await createAgent(name, { capacity: CAPACITY, ...place, ...values, nick: text("nick"), email: name, roles });
       created.value = name;
     }
     link.value = await createLink(name);
@@ -104,9 +104,9 @@ interface Choice {
 
 async function readChoices(section: string): Promise<Choice[]> {
   const { entries } = await listEntries(section, { limit: 200 });
-  return entries.map(({ name, values }) => {
-    const { title, unit } = values as Values;
-    return { value: name, label: String(title ?? name), unit };
+  return entries.map((entry) => {
+    const values = entry.values as Values;
+    return { value: entry.name, label: entryName({ section, name: entry.name, values }), unit: values["unit"] };
   });
 }
 

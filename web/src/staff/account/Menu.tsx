@@ -9,7 +9,7 @@ import { Avatar, Button, Field } from "../../ui/index.tsx";
 import { readLanguage, saveLanguage } from "../language.ts";
 import { me, signOut } from "../me.ts";
 import { ErrorLine } from "../parts/FormDialog.tsx";
-import { useAction } from "../requests.ts";
+import { problemText } from "../requests.ts";
 import { PasswordDialog, SecondFactorDialog } from "./deferred.ts";
 
 export function AccountMenu() {
@@ -45,7 +45,11 @@ export function AccountMenu() {
 }
 
 function Language() {
-  const { error, run } = useAction();
+  const error = useSignal("");
+  const choose = (code: string) => {
+    error.value = "";
+    saveLanguage((code as StaffLanguage) || null).catch((problem) => (error.value = problemText(problem)));
+  };
   const ownName = (code: string) => new Intl.DisplayNames(code, { type: "language" }).of(code) ?? code;
   return (
     <>
@@ -54,7 +58,7 @@ function Language() {
         emptyLabel={tStaff("self.browserLanguage")}
         choices={STAFF_LANGUAGES.map((value) => ({ value, label: ownName(value) }))}
         value={preferredLanguage.value ?? ""}
-        onChange={({ currentTarget: { value } }) => void run(() => saveLanguage((value as StaffLanguage) || null))}
+        onChange={({ currentTarget: { value } }) => choose(value)}
       />
       <ErrorLine text={error.value} />
     </>
