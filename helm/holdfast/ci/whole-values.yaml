@@ -58,6 +58,7 @@ monitoring:
     enabled: true
     disabled: [HoldfastWatchdog]
     overrides:
+      HoldfastEmailWaiting: {threshold: 240, for: 1m}
       HoldfastDeliveryBacklog: {threshold: 120, for: 2m, labels: {severity: critical}}
   dashboards: {enabled: true, annotations: {grafana_folder: Chat}}
 extraObjects:

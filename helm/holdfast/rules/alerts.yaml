@@ -88,6 +88,14 @@ groups:
           summary: Deliveries to a channel, webhook or push service are delayed.
           description: 'The oldest delivery to the {{ $labels.kind }} {{ $labels.name }} has waited {{ $value | humanizeDuration }}.'
           runbook_url: docs/runbook/alerts.md#holdfastdeliverybacklog
+      - alert: HoldfastEmailWaiting
+        expr: time() - min by (namespace, job, channel) (holdfast_email_oldest_timestamp_seconds > 0) > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: An email is waiting in a channel's inbox.
+          description: 'The oldest email of {{ $labels.channel }} has waited {{ $value | humanizeDuration }}.'
+          runbook_url: docs/runbook/alerts.md#holdfastemailwaiting
       - alert: HoldfastUndeliverable
         expr: |-
           sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome=~"failed|undelivered"}[30m])) >= 10

@@ -374,6 +374,18 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="HoldfastDeliveryBacklog", severity="warning", job="bad"}', value: 1}
+  - name: an email stays in the inbox, or the inbox keeps moving
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_email_oldest_timestamp_seconds{channel="mail",instance="1",job="bad"}', values: 60+0x30}
+      - {series: 'holdfast_email_oldest_timestamp_seconds{channel="mail",instance="1",job="good"}', values: 1+55x30}
+      - {series: 'holdfast_email_oldest_timestamp_seconds{channel="mail",instance="2",job="good"}', values: 0+0x30}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="HoldfastEmailWaiting", severity="warning", job="bad"}', value: 1}
   - name: a provider rejects many messages, a small share of them, or a few of very few
     interval: 1m
     input_series:

@@ -1,7 +1,7 @@
 /** The icon and title of a messaging channel. */
 
 import { channelOf, channelTitle } from "../staff/choices.ts";
-import { BubbleIcon, CameraIcon, type Icon, PhoneIcon, PlaneIcon, SmsIcon, WebIcon } from "../ui/index.tsx";
+import { BubbleIcon, CameraIcon, type Icon, MailIcon, PhoneIcon, PlaneIcon, SmsIcon, WebIcon } from "../ui/index.tsx";
 
 import "./channels.css";
 
@@ -9,6 +9,7 @@ const ICONS = new Map<string | undefined, Icon>([
   ["whatsapp", PhoneIcon],
   ["twilio", SmsIcon],
   ["smpp", SmsIcon],
+  ["email", MailIcon],
   ["telegram", PlaneIcon],
   ["instagram", CameraIcon],
 ]);

@@ -98,6 +98,7 @@ export default {
     "Der Schritt, bei dem ein gewecktes Gespräch weitergeht. Standardmäßig kehrt es in seine letzte Warteschlange zurück.",
   "service.reopen_within":
     "Wie lange nach dem Ende ein Kunde den Verlauf in einem neuen Gespräch fortsetzen darf. 0 schaltet es ab.",
+  "service.email_channel": "Der E-Mail-Kanal, der Antworten auf die E-Mails dieses Service empfängt. Eine solche Antwort setzt den Web-Chat fort.",
   "service.resume_email":
     "Sendet ungelesene Nachrichten mit einem Link an Webkunden, die gegangen sind. Erfordert `async`, E-Mail und eine öffentliche URL.",
   "service.timers": "Die Zeitlimits für Warten, Abwesenheit, Stille und Nachbearbeitung.",
@@ -265,6 +266,19 @@ export default {
   "channel.paid": "Warteansagen werden dann nur einmal gesendet. Standardmäßig ja bei WhatsApp, SMS und X.",
   "channel.on_unknown":
     "Was geschieht, wenn unklar ist, ob der Anbieter eine Nachricht angenommen hat. Erneutes Senden kann sie verdoppeln.",
+  "channel.imap": "Etwa `imaps://imap.example.com`. `imap://` erfordert STARTTLS, außer die URL endet auf `?tls=none`.",
+  "channel.since": "Ältere E-Mails bleiben unberührt. Ein Tag (UTC) oder Zeitpunkt, etwa `2027-03-01` oder `2027-03-01T09:00:00+01:00`.",
+  "channel.authentication_server": "Der Name am Anfang der Kopfzeile `Authentication-Results`, etwa `mx.google.com`. Ohne ihn oder `microsoft_authentication` ist kein Absender bestätigt.",
+  "channel.microsoft_authentication": "Vertraut der Kopfzeile `Authentication-Results` von Microsoft 365, die keinen Servernamen hat.",
+  "channel.oauth_refresh_token": "Für Gmail nötig. Ohne das Token meldet sich der Client mit seinen eigenen Zugangsdaten an.",
+  "channel.imap_username": "Nur nötig, wenn er von dem für SMTP abweicht.",
+  "channel.imap_password": "Nur nötig, wenn SMTP eine andere oder keine Anmeldung hat.",
+  "channel.forms": "Ist ein solcher Absender bestätigt, gilt sein `Reply-To` als Kunde.",
+  "channel.folder": "Der Ordner, aus dem E-Mails gelesen werden.",
+  "channel.processed_folder": "Er wird bei Bedarf angelegt.",
+  "channel.review_folder": "Für E-Mails, die ein Mensch prüfen muss. Er wird bei Bedarf angelegt.",
+  "channel.poll_every": "Wie oft das Postfach auf neue E-Mails geprüft wird.",
+  "channel.send_delay": "So lange wartet eine Antwort auf weitere Nachrichten und Dateien für dieselbe E-Mail.",
   "channel.upstream": "Die Webhook-URL eines anderen Systems, das dieses Konto während einer Migration mitnutzt.",
   "channel.share": "Der Anteil der Kunden, die Holdfast bedient. Die übrigen gehen an die Upstream-URL.",
   "channel.token_expires": "Der Tag, an dem das Token abläuft, etwa `2027-03-01`. 14 Tage vorher gibt es eine Warnung.",

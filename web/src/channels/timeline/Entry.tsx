@@ -18,6 +18,7 @@ import { type Redactable, selectedIn } from "../redaction/RedactDialog.tsx";
 import { targetOf } from "../redaction/targets.ts";
 import type { Amendment } from "./amendments.ts";
 import { authorOrApp } from "./describe.ts";
+import { FoldButton, foldedAbove, hasFoldedText, unfolded } from "./Fold.tsx";
 import { PendingFile, Player } from "./Files.tsx";
 import { Quote } from "./Quote.tsx";
 import { DeliveryStatus } from "./Status.tsx";
@@ -40,6 +41,7 @@ export const EntryContext = createContext<EntryOptions>({});
 export function Entry(props: RowProps) {
   const { row, model } = props;
   const options = useContext(EntryContext);
+  const isUnfolded = useSignal(false);
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
   if (
     !("event" in row) ||
@@ -54,6 +56,7 @@ export function Entry(props: RowProps) {
   const isCustomer = model.party(event.by)?.role === "customer" && !("external" in event && event.external);
   const file = row.kind === "file" ? row.event : amendment.file;
   const isOnChannel = channel !== "" && event.audience === "all";
+  const isFoldable = event.type === "message" && hasFoldedText(event);
   const classes = [
     "entry",
     isCustomer ? "inbound" : "outbound",
@@ -69,7 +72,7 @@ export function Entry(props: RowProps) {
         ) : isPlaceholder ? (
           <Placeholder event={event} model={model} amendment={amendment} />
         ) : (
-          <TimelineRow {...props} />
+          <TimelineRow {...props} row={isUnfolded.value ? unfolded(row) : row} />
         )}
         {options.onQuote && isOnChannel && !isUnsent && (
           <Button
@@ -84,12 +87,14 @@ export function Entry(props: RowProps) {
         {options.canWrite && !channel && !amendment.isRetracted && event.type === "message" && model.isMine(event.by) && (
           <Retract event={event} model={model} />
         )}
-        {options.onRedact && <Redact event={event} amendment={amendment} onRedact={options.onRedact} />}
+        {options.onRedact && <Redact event={event} amendment={amendment} isUnfolded={isUnfolded.value} onRedact={options.onRedact} />}
       </div>
       {amendment.caption && <Caption text={amendment.caption} />}
       {options.Below && isCustomer && <options.Below model={model} event={event} />}
       <div class="entry-notes">
         <Notes event={event} amendment={amendment} />
+{!channel && event.type === "message" && event.email && <span>{tChannel("email.by")}</span>}
+{isFoldable && <FoldButton isUnfolded={isUnfolded} />}
         {delivery && (
           <DeliveryStatus
             delivery={delivery}
@@ -181,7 +186,9 @@ function Notes({ event, amendment: { reactions, isEdited, isRetracted } }: { eve
   );
 }
 
-function Redact({ event, amendment, onRedact }: { event: Event; amendment: Amendment; onRedact: (message: Redactable) => void }) {
+interface RedactProps { event: Event; amendment: Amendment; isUnfolded: boolean; onRedact: (message: Redactable) => void }
+
+function Redact({ event, amendment, isUnfolded, onRedact }: RedactProps) {
   const target = targetOf(event, canRedactFields(), amendment);
   if (!target) return null;
   return (
@@ -193,7 +200,7 @@ function Redact({ event, amendment, onRedact }: { event: Event; amendment: Amend
       iconLabel={tChannel("message.redact")}
       // Keeps the selection.
       onMouseDown={(press) => press.preventDefault()}
-      onClick={({ currentTarget }) => onRedact({ ...target, selected: selectedIn(currentTarget.closest(".entry")) })}
+      onClick={({ currentTarget }) => onRedact({ ...target, selected: selectedIn(currentTarget.closest(".entry"), isUnfolded ? "" : foldedAbove(event)) })}
     />
   );
 }

@@ -6,6 +6,7 @@ import type { SessionChannel } from "../../api/index.ts";
 import {
   ChannelNotice,
   ChannelStatus,
+  EmailHeader,
   FallbackPreview,
   Quote,
   TemplateDialog,
@@ -39,6 +40,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const isCoach = audience !== "all";
   const to: To = isCoach ? "staff" : one.to.value;
   const isWhisper = to === "staff";
+  const isEmail = channel?.kind === "email" && !isWhisper;
   const customer = isolate(name);
   const choosing = useSignal(false);
   const text = one.draft(to);
@@ -86,6 +88,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         draft={text}
         onKey={(key) => {
           if (onKey(key)) return true;
+          // Enter starts a new line.
+          if (isEmail && !key.altKey && !key.ctrlKey && !key.metaKey) return true;
           if (obstacle && isSend(key)) {
             key.preventDefault();
             return true;
@@ -98,7 +102,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : undefined}
         disabled={obstacle === "optedOut"}
         focus={desk.wantsToWrite}
-        hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : t("write.hint")}
+        hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : isEmail ? tChannel("email.hint") : t("write.hint")}
         onSend={send}
         onTyping={(on) => {
           if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
@@ -114,6 +118,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               <span class="grow" />
               {isWhisper && <span class="small-text soft cut">{tDesk("write.unseen", { name: customer })}</span>}
             </div>
+{!isWhisper && <EmailHeader channel={channel} data={one.facts.value.data} />}
             {quote.value && !isWhisper && (
               <div class="row quoting">
                 <Quote model={one.model} seq={Number(quote.value)} />

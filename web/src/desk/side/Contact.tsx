@@ -1,6 +1,6 @@
 /** The customer's contact, which replaces `Person` and `Earlier` where the server has contacts. */
 
-import { BlockControl, NewMessageButton, readChannel } from "../../channels/index.ts";
+import { BlockControl, bareAddress, NewMessageButton, readChannel } from "../../channels/index.ts";
 import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.ts";
 import { shortDay } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
@@ -42,7 +42,7 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
       selected={one.past.value?.session}
       onOpen={(record) => (one.past.value = record)}
     >
-      {address && <Attribute name="channel" value={address} />}
+      {address && <Attribute name="channel" value={bareAddress(address)} />}
       {Object.entries(data).map(([key, value]) => (
         <Attribute key={key} name={key} value={value} />
       ))}
