@@ -146,8 +146,8 @@ class Drill:
             self.wait(name, bool)
             events, texts = self.events[name], [f"{name} {turn}" for turn in range(ROUNDS)]
             assert [it["text"] for it in having(events, type="message", email=True)] == texts, events
-            path = f"/v1/sessions/{self.sessions[f'{name}@customer.test']}/files"
-            files = [self.cluster.nodes[0].call(f"{path}/{it['seq']}") for it in having(events, kind="file")]
+            session = self.sessions[f"{name}@customer.test"]
+            files = [self.cluster.nodes[0].download(session, it) for it in having(events, kind="file")]
             assert sorted(it.decode() for it in files) == (texts if name.endswith("0") else []), events
             for text, record in zip(texts, outcomes(events), strict=True):
                 is_marked, ids = record.get("possibly_duplicated", False), copies[text]

@@ -19,8 +19,10 @@ from servers import PASSWORD
 
 BINARY = os.environ["HOLDFAST_BIN"]
 KEY = "hk_" + "0123456789abcdef" * 4
+DEMO = (Path(__file__).resolve().parents[3] / "config/demo.toml").read_text()
+DEMO = DEMO.replace("capacity = 5", "capacity = 20").replace("[queue.support]", "[queue.support]\npull = true")
 CENTER = f"""
-{(Path(__file__).resolve().parents[3] / "config/demo.toml").read_text().replace("capacity = 5", "capacity = 20")}
+{DEMO}
 [key.tests]
 key_sha256 = "{hashlib.sha256(KEY.encode()).hexdigest()}"
 roles = ["supervisor", "admin"]
@@ -146,6 +148,9 @@ class Node(launcher.Node):
     def wait(self, session, count=1, **fields):
         """The events with these fields, once there are enough."""
         return until(f"{count} of {fields}", lambda: len(found := self.events(session, **fields)) >= count and found)
+
+    def download(self, session, notice):
+        return self.call(self.call(f"/v1/sessions/{session}/files/{notice['seq']}")["url"])
 
     def texts(self, session):
         return [new_text(event) for event in self.events(session, type="message", email=True)]

@@ -86,6 +86,10 @@ def stop(session):
     node.wait(session, type="stopped")
 
 
+def userdata(session):
+    return {key: value for event in node.events(session, type="data") for key, value in event["set"].items()}
+
+
 def quoting(text, parent):
     """Wraps in the middle of words, as some programs do with links."""
     quote = "".join(f"> {line}\n" for line in re.findall(".{1,60}", text_of(parent)))
@@ -110,7 +114,7 @@ class Receiving(unittest.TestCase):
         self.assertEqual([new_text(it)[:6] for it in pieces], ["", "😀 ****"])
         self.assertIn(quote, "".join(it["text"] for it in pieces))
         self.assertNotIn(CARD, json.dumps(node.events(session)))
-        self.assertEqual(node.call(f"/v1/sessions/{session}")["data"]["system.cc"], "boss@customer.test")
+        self.assertEqual(userdata(session)["system.cc"], "boss@customer.test")
         until("the subject in the index", lambda: node.call("/v1/records?q=zeppelin")["records"])
         subject = next(it for it in node.events(session, type="data") if "customer.subject" in it["set"])
         node.act(session, f"messages/{subject['seq']}/redact", field="data.customer.subject")
@@ -124,7 +128,7 @@ class Receiving(unittest.TestCase):
         deliver(messages[0], attach(messages[1], b"one\r\ntwo\n", "Größe.txt"))
         session = node.session("files")
         files = node.events(session, kind="file")
-        stored = [(it["name"], node.call(f"/v1/sessions/{session}/files/{it['seq']}")) for it in files]
+        stored = [(it["name"], node.download(session, it)) for it in files]
         self.assertCountEqual(stored, [("logo.gif", LOGO), ("Größe.txt", b"one\r\ntwo\n")])
 
     def test_unreadable_email_goes_to_review_and_blocks_no_other(self):
@@ -264,7 +268,7 @@ class AutomaticMail(unittest.TestCase):
             deliver(compose("loop", quoting("I am away", reply), parent=reply), mailbox="bot")
         session = node.session("loop")
         node.wait(session, type="queued")
-        self.assertEqual(node.call(f"/v1/sessions/{session}")["data"]["customer.answer"], "I am away")
+        self.assertEqual(userdata(session)["customer.answer"], "I am away")
         answer(session)
         self.assertEqual(text_of(customers.wait("loop", 6)), "Our answer")
 

@@ -45,7 +45,7 @@ class Faults(unittest.TestCase):
         node.start()
         until("the move", lambda: servers.count("cut") == 0 and oldest_email() == 0)
         (file,) = node.wait(session, kind="file")
-        self.assertEqual(node.call(f"/v1/sessions/{session}/files/{file['seq']}"), b"content")
+        self.assertEqual(node.download(session, file), b"content")
         self.assertEqual(node.texts(session), ["Text"])
 
     def test_a_crash_between_storing_and_moving_duplicates_nothing(self):

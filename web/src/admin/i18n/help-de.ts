@@ -98,7 +98,8 @@ export default {
     "Der Schritt, bei dem ein gewecktes Gespräch weitergeht. Standardmäßig kehrt es in seine letzte Warteschlange zurück.",
   "service.reopen_within":
     "Wie lange nach dem Ende ein Kunde den Verlauf in einem neuen Gespräch fortsetzen darf. 0 schaltet es ab.",
-  "service.email_channel": "Der E-Mail-Kanal, der Antworten auf die E-Mails dieses Service empfängt. Eine solche Antwort setzt den Web-Chat fort.",
+  "service.email_channel":
+    "Der E-Mail-Kanal, der Antworten auf die E-Mails dieses Service empfängt. Eine solche Antwort setzt den Web-Chat fort.",
   "service.resume_email":
     "Sendet ungelesene Nachrichten mit einem Link an Webkunden, die gegangen sind. Erfordert `async`, E-Mail und eine öffentliche URL.",
   "service.timers": "Die Zeitlimits für Warten, Abwesenheit, Stille und Nachbearbeitung.",
@@ -267,9 +268,12 @@ export default {
   "channel.on_unknown":
     "Was geschieht, wenn unklar ist, ob der Anbieter eine Nachricht angenommen hat. Erneutes Senden kann sie verdoppeln.",
   "channel.imap": "Etwa `imaps://imap.example.com`. `imap://` erfordert STARTTLS, außer die URL endet auf `?tls=none`.",
-  "channel.since": "Ältere E-Mails bleiben unberührt. Ein Tag (UTC) oder Zeitpunkt, etwa `2027-03-01` oder `2027-03-01T09:00:00+01:00`.",
-  "channel.authentication_server": "Der Name am Anfang der Kopfzeile `Authentication-Results`, etwa `mx.google.com`. Ohne ihn oder `microsoft_authentication` ist kein Absender bestätigt.",
-  "channel.microsoft_authentication": "Vertraut der Kopfzeile `Authentication-Results` von Microsoft 365, die keinen Servernamen hat.",
+  "channel.since":
+    "Ältere E-Mails bleiben unberührt. Ein Tag (UTC) oder Zeitpunkt, etwa `2027-03-01` oder `2027-03-01T09:00:00+01:00`.",
+  "channel.authentication_server":
+    "Der Name am Anfang der Kopfzeile `Authentication-Results`, etwa `mx.google.com`. Ohne ihn oder `microsoft_authentication` ist kein Absender bestätigt.",
+  "channel.microsoft_authentication":
+    "Vertraut der Kopfzeile `Authentication-Results` von Microsoft 365, die keinen Servernamen hat.",
   "channel.oauth_refresh_token": "Für Gmail nötig. Ohne das Token meldet sich der Client mit seinen eigenen Zugangsdaten an.",
   "channel.imap_username": "Nur nötig, wenn er von dem für SMTP abweicht.",
   "channel.imap_password": "Nur nötig, wenn SMTP eine andere oder keine Anmeldung hat.",

@@ -18,8 +18,8 @@ import { type Redactable, selectedIn } from "../redaction/RedactDialog.tsx";
 import { targetOf } from "../redaction/targets.ts";
 import type { Amendment } from "./amendments.ts";
 import { authorOrApp } from "./describe.ts";
-import { FoldButton, foldedAbove, hasFoldedText, unfolded } from "./Fold.tsx";
 import { PendingFile, Player } from "./Files.tsx";
+import { FoldButton, foldedAbove, hasFoldedText, unfolded } from "./Fold.tsx";
 import { Quote } from "./Quote.tsx";
 import { DeliveryStatus } from "./Status.tsx";
 import { viewOf } from "./view.ts";
@@ -87,14 +87,16 @@ export function Entry(props: RowProps) {
         {options.canWrite && !channel && !amendment.isRetracted && event.type === "message" && model.isMine(event.by) && (
           <Retract event={event} model={model} />
         )}
-        {options.onRedact && <Redact event={event} amendment={amendment} isUnfolded={isUnfolded.value} onRedact={options.onRedact} />}
+        {options.onRedact && (
+          <Redact event={event} amendment={amendment} isUnfolded={isUnfolded.value} onRedact={options.onRedact} />
+        )}
       </div>
       {amendment.caption && <Caption text={amendment.caption} />}
       {options.Below && isCustomer && <options.Below model={model} event={event} />}
       <div class="entry-notes">
         <Notes event={event} amendment={amendment} />
-{!channel && event.type === "message" && event.email && <span>{tChannel("email.by")}</span>}
-{isFoldable && <FoldButton isUnfolded={isUnfolded} />}
+        {!channel && event.type === "message" && event.email && <span>{tChannel("email.by")}</span>}
+        {isFoldable && <FoldButton isUnfolded={isUnfolded} />}
         {delivery && (
           <DeliveryStatus
             delivery={delivery}
@@ -186,7 +188,12 @@ function Notes({ event, amendment: { reactions, isEdited, isRetracted } }: { eve
   );
 }
 
-interface RedactProps { event: Event; amendment: Amendment; isUnfolded: boolean; onRedact: (message: Redactable) => void }
+interface RedactProps {
+  event: Event;
+  amendment: Amendment;
+  isUnfolded: boolean;
+  onRedact: (message: Redactable) => void;
+}
 
 function Redact({ event, amendment, isUnfolded, onRedact }: RedactProps) {
   const target = targetOf(event, canRedactFields(), amendment);
@@ -200,7 +207,9 @@ function Redact({ event, amendment, isUnfolded, onRedact }: RedactProps) {
       iconLabel={tChannel("message.redact")}
       // Keeps the selection.
       onMouseDown={(press) => press.preventDefault()}
-      onClick={({ currentTarget }) => onRedact({ ...target, selected: selectedIn(currentTarget.closest(".entry"), isUnfolded ? "" : foldedAbove(event)) })}
+      onClick={({ currentTarget }) =>
+        onRedact({ ...target, selected: selectedIn(currentTarget.closest(".entry"), isUnfolded ? "" : foldedAbove(event)) })
+      }
     />
   );
 }

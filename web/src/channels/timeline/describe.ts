@@ -21,7 +21,8 @@ export function describeMessaging(event: Event, model: ConversationModel): strin
       return event.name || tChannel("file.unnamed");
     case "data": {
       const subject = event.set[SUBJECT];
-      if (subject && channelOf(viewOf(model).peek().channel)?.kind === "email") return tChannel("email.subject", { subject: isolate(subject) });
+      if (subject && channelOf(viewOf(model).peek().channel)?.kind === "email")
+        return tChannel("email.subject", { subject: isolate(subject) });
       const entry = ENTRY_KEYS.flatMap((key) => event.set[`system.${key}`] ?? []).slice(0, 2);
       return entry.length > 0 ? tChannel("event.entry", { entry: entry.map(isolate).join(" · ") }) : undefined;
     }

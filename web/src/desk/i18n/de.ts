@@ -261,7 +261,8 @@ const de: DeskTexts = {
   "followUp.template": "Das Antwortfenster ist geschlossen. Sie können nur eine genehmigte Vorlage senden.",
   "followUp.no_email_address":
     "Es gibt keine nutzbare E-Mail-Adresse. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
-  "followUp.no_public_url": "Ohne öffentliche URL sendet dieser Service keine E-Mails. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
+  "followUp.no_public_url":
+    "Ohne öffentliche URL sendet dieser Service keine E-Mails. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
   "followUp.no_mail_server": "E-Mail ist nicht eingerichtet. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
   "followUp.email_bounced": "Die E-Mail-Adresse wurde abgelehnt. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
   "followUp.email_failed": "Die letzte E-Mail ist gescheitert. Scheitert auch Ihre Antwort, erscheint das Gespräch wieder hier.",

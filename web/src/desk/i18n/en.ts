@@ -259,7 +259,8 @@ const en = {
   "followUp.template": "The reply window has closed. You can only send an approved template.",
   "followUp.no_email_address":
     "There is no email address to write to. The customer sees your reply only if they return to the chat.",
-  "followUp.no_public_url": "This service sends no email without a public URL. The customer sees your reply only if they return to the chat.",
+  "followUp.no_public_url":
+    "This service sends no email without a public URL. The customer sees your reply only if they return to the chat.",
   "followUp.no_mail_server": "Email is not set up. The customer sees your reply only if they return to the chat.",
   "followUp.email_bounced": "The email address was rejected. The customer sees your reply only if they return to the chat.",
   "followUp.email_failed": "The last email could not be sent. If your reply fails too, the conversation is listed again.",

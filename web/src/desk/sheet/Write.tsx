@@ -118,7 +118,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               <span class="grow" />
               {isWhisper && <span class="small-text soft cut">{tDesk("write.unseen", { name: customer })}</span>}
             </div>
-{!isWhisper && <EmailHeader channel={channel} data={one.facts.value.data} />}
+            {!isWhisper && <EmailHeader channel={channel} data={one.facts.value.data} />}
             {quote.value && !isWhisper && (
               <div class="row quoting">
                 <Quote model={one.model} seq={Number(quote.value)} />

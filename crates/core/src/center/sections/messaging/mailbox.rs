@@ -26,14 +26,14 @@ pub struct Mailbox {
     #[key(TITLE.check(check_since), required)]
     pub since: String,
     /// The text below every reply. `{{ agent }}` stands for the name of the agent who wrote it.
-    #[key(Text(limits::SAID_MAX))]
+    #[key(Text(limits::SAID_MAX), group = Basics)]
     pub signature: Option<String>,
     /// The name with which your mail server starts its `Authentication-Results` header, such as `mx.google.com`.
     /// Without it or `microsoft_authentication`, all senders are unverified.
-    #[key(token(limits::URL_BYTES))]
+    #[key(token(limits::URL_BYTES), group = Basics)]
     pub authentication_server: Option<String>,
     /// Trusts the `Authentication-Results` header of Microsoft 365, which has no server name.
-    #[key(Flag)]
+    #[key(Flag, group = Basics)]
     pub microsoft_authentication: bool,
     /// The OAuth refresh token, as Gmail requires. Without it, the client credentials grant is used.
     #[key(secret_token(KEY_BYTES))]

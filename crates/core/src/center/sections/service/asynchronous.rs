@@ -39,7 +39,7 @@ pub struct Asynchronous {
     pub resume_email: bool,
     /// The email channel that receives replies to the emails of `resume_email` and `leave_message`. Such a reply
     /// continues the web conversation.
-    #[key(Reference("channel"))]
+    #[key(Reference("channel"), group = Asynchronous)]
     pub email_channel: Option<String>,
 }
 
