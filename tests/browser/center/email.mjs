@@ -38,7 +38,10 @@ test("email on the desk", async ({ startNode, person }) => {
   servers.stdin.write(`${JSON.stringify(email(`${node.public}/tracker.png`))}\n`);
   await ann.accept();
 
-  await ann.log().getByText(/Subject: .Order <b>1042/).waitFor();
+  await ann
+    .log()
+    .getByText(/Subject: .Order <b>1042/)
+    .waitFor();
   await ann.log().getByText("The lid is broken.").waitFor();
   assert.doesNotMatch(await ann.log().textContent(), /has shipped/);
   await ann.button("Show quoted text").click();

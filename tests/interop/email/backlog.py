@@ -21,12 +21,18 @@ def email(number):
     quote = "> An earlier line of this conversation, which the customer's program has quoted.\n" * 50
     message = compose(f"c{number}", f"Where is order {number}?\n\n{quote}", "Re: Order")
     if number % 2:
-        message.set_content(f"<p>Where is order {number}?</p><blockquote><pre>{quote}</pre></blockquote>", "html")
+        message.set_content(
+            f"<p>Where is order {number}?</p><blockquote><pre>{quote}</pre></blockquote>", "html"
+        )
     return message if number % 10 else attach(message, b"line\n" * 10_000)
 
 
 def megabytes(node, field):
-    return int(re.search(rf"{field}:\s+(\d+)", Path(f"/proc/{node.process.pid}/status").read_text())[1]) * 1024 / 1e6
+    return (
+        int(re.search(rf"{field}:\s+(\d+)", Path(f"/proc/{node.process.pid}/status").read_text())[1])
+        * 1024
+        / 1e6
+    )
 
 
 def measure(count):
@@ -36,10 +42,15 @@ def measure(count):
         until("the reader", (servers.root / "mail/help/.Review").exists)
         before, start = megabytes(node, "VmRSS"), time.monotonic()
         (servers.root / "mail/backlog/new").rename(servers.root / "mail/help/new")
-        launcher.until("the inbox", lambda: servers.count("help", "Processed") == count, 60 + count, count / 4000)
+        launcher.until(
+            "the inbox", lambda: servers.count("help", "Processed") == count, 60 + count, count / 4000
+        )
         seconds, added = time.monotonic() - start, megabytes(node, "VmHWM") - before
         until("every conversation", lambda: len(list(node.records())) == count)
-    print(f"{count} emails: {seconds:.1f} s, {seconds / count * 1000:.1f} ms each, {added:.0f} MB added", flush=True)
+    print(
+        f"{count} emails: {seconds:.1f} s, {seconds / count * 1000:.1f} ms each, {added:.0f} MB added",
+        flush=True,
+    )
     return seconds / count, added
 
 

@@ -72,7 +72,10 @@ class Cluster:
         name, other = node.env["HOLDFAST_NODE__NAME"], next(it for it in self.nodes if it is not node)
         self.kills["readers" if node is self.reader() else "other nodes"] += 1
         node.kill()
-        until("the takeover", lambda: not having(other.call("/cluster.json", listener="ops")["shards"], owner=name))
+        until(
+            "the takeover",
+            lambda: not having(other.call("/cluster.json", listener="ops")["shards"], owner=name),
+        )
         node.start()
         self.settle(other)
 
@@ -115,7 +118,9 @@ class Drill:
     def reply(self, name, turn):
         self.wait(name, lambda events: having(events, email=True, text=f"{name} {turn}"))
         session = self.sessions[f"{name}@customer.test"]
-        self.cluster.ask(name, lambda node: node.act(session, "messages", id=f"r{turn}", text=f"{name} {turn}"))
+        self.cluster.ask(
+            name, lambda node: node.act(session, "messages", id=f"r{turn}", text=f"{name} {turn}")
+        )
 
     def find_sessions(self, node):
         node.threads = self.cluster.nodes[0].threads

@@ -20,7 +20,9 @@ from servers import PASSWORD
 BINARY = os.environ["HOLDFAST_BIN"]
 KEY = "hk_" + "0123456789abcdef" * 4
 DEMO = (Path(__file__).resolve().parents[3] / "config/demo.toml").read_text()
-DEMO = DEMO.replace("capacity = 5", "capacity = 20").replace("[queue.support]", "[queue.support]\npull = true")
+DEMO = DEMO.replace("capacity = 5", "capacity = 20").replace(
+    "[queue.support]", "[queue.support]\npull = true"
+)
 CENTER = f"""
 {DEMO}
 [key.tests]
@@ -60,7 +62,9 @@ def channel(servers, name, **keys):
         "poll_every": "200ms",
         "send_delay": "0s",
     }
-    lines = [f"{key} = {json.dumps(value)}\n" for key, value in (defaults | keys).items() if value is not None]
+    lines = [
+        f"{key} = {json.dumps(value)}\n" for key, value in (defaults | keys).items() if value is not None
+    ]
     return f"[channel.{name}]\n{''.join(lines)}"
 
 
@@ -118,7 +122,9 @@ class Node(launcher.Node):
         directory = Path(tempfile.mkdtemp(dir=servers.root))
         (directory / "center.toml").write_text(CENTER + tables)
         self.threads = {}
-        super().__init__([BINARY], directory, {"SSL_CERT_FILE": str(servers.root / "ca.pem")} | (settings or {}))
+        super().__init__(
+            [BINARY], directory, {"SSL_CERT_FILE": str(servers.root / "ca.pem")} | (settings or {})
+        )
 
     def __exit__(self, failure, *_):
         self.kill()
@@ -147,7 +153,9 @@ class Node(launcher.Node):
 
     def wait(self, session, count=1, **fields):
         """The events with these fields, once there are enough."""
-        return until(f"{count} of {fields}", lambda: len(found := self.events(session, **fields)) >= count and found)
+        return until(
+            f"{count} of {fields}", lambda: len(found := self.events(session, **fields)) >= count and found
+        )
 
     def download(self, session, notice):
         return self.call(self.call(f"/v1/sessions/{session}/files/{notice['seq']}")["url"])

@@ -46,7 +46,9 @@ def judge(text, reply):
 def main(directory):
     totals = collections.Counter()
     with MailServers(["help"]) as servers, Node(servers, channel(servers, "help")) as node:
-        for number, sample in enumerate(map(json.loads, (directory / "expected.jsonl").read_text().splitlines())):
+        for number, sample in enumerate(
+            map(json.loads, (directory / "expected.jsonl").read_text().splitlines())
+        ):
             raw = (directory / sample["file"]).read_bytes()
             kind, text = observe(servers, node, f"c{number}", raw, sample["kind"] in ("bounce", "delay"))
             results = ["classified correctly" if kind == sample["kind"] else "misclassified"]

@@ -10,6 +10,8 @@ from harness import channel
 from servers import MailServers
 
 with MailServers(["help"]) as servers:
-    print(json.dumps({"table": channel(servers, "help", title="Email"), "root": str(servers.root)}), flush=True)
+    print(
+        json.dumps({"table": channel(servers, "help", title="Email"), "root": str(servers.root)}), flush=True
+    )
     for line in sys.stdin:
         servers.place("help", json.loads(line).encode())

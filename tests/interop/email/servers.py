@@ -161,7 +161,10 @@ class Proxy(socketserver.ThreadingTCPServer):
 
     class Handler(socketserver.BaseRequestHandler):
         def handle(self):
-            with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", self.server.target)) as peer:
+            with (
+                contextlib.suppress(OSError),
+                socket.create_connection(("127.0.0.1", self.server.target)) as peer,
+            ):
                 while True:
                     source = select.select([self.request, peer], [], [])[0][0]
                     data, pattern = source.recv(65536), self.server.cut_at
@@ -213,7 +216,9 @@ class MailServers(contextlib.ExitStack):
         return holder.getsockname()[1]
 
     def make_certificates(self):
-        leaf = "-CA ca.pem -CAkey ca.key -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE"
+        leaf = (
+            "-CA ca.pem -CAkey ca.key -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE"
+        )
         for name, options in (("ca", ""), ("server", leaf)):
             key = f"-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout {name}.key"
             command = f"openssl req -x509 {key} -out {name}.pem -subj /CN={name} {options}"
@@ -225,10 +230,13 @@ class MailServers(contextlib.ExitStack):
             "master.cf": POSTFIX_SERVICES,
             "dovecot.conf": DOVECOT,
             "oauth.conf": f"tokeninfo_url = {self.oauth.url}/?token=\n",
-            "mailboxes": "".join(f"{it}@shop.test {it}/\n" for it in mailboxes) + "@customer.test customers/\n",
+            "mailboxes": "".join(f"{it}@shop.test {it}/\n" for it in mailboxes)
+            + "@customer.test customers/\n",
         }
         for name, text in files.items():
-            (self.root / name).write_text(text.format(root=self.root, nobody=NOBODY, password=PASSWORD, **self.ports))
+            (self.root / name).write_text(
+                text.format(root=self.root, nobody=NOBODY, password=PASSWORD, **self.ports)
+            )
             # Postfix waits until a file is no longer new.
             os.utime(self.root / name, (1, 1))
         queues = ["active", "bounce", "defer", "deferred", "incoming", "pid", "private", "public", "trace"]

@@ -8,7 +8,19 @@ import subprocess
 import time
 import unittest
 
-from harness import BINARY, KEY, Customers, Node, attach, channel, compose, new_text, parent_of, text_of, until
+from harness import (
+    BINARY,
+    KEY,
+    Customers,
+    Node,
+    attach,
+    channel,
+    compose,
+    new_text,
+    parent_of,
+    text_of,
+    until,
+)
 from servers import MailServers
 
 TABLES = """
@@ -56,7 +68,9 @@ def setUpModule():
         channel(servers, "bot", service="bot", imap=f"imap://127.0.0.1:{servers.ports['imap']}"),
     ]
     node, customers = unittest.enterModuleContext(Node(servers, "".join(tables))), Customers(servers)
-    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)["token"]
+    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)[
+        "token"
+    ]
 
 
 def deliver(*messages, mailbox="help", folder="Processed"):
@@ -149,13 +163,18 @@ class Receiving(unittest.TestCase):
         self.assertEqual(node.texts(node.session("after")), ["Readable"])
         for sender in ("large", "nested", "html", "broken"):
             self.assertIn("Unsupported message", node.texts(node.session(f"unverified:{sender}"))[0])
-        self.assertIn(b'review_total{channel="help",reason="too_large"} 1', node.call("/metrics", listener="ops"))
+        self.assertIn(
+            b'review_total{channel="help",reason="too_large"} 1', node.call("/metrics", listener="ops")
+        )
 
     def test_email_from_before_since_stays_untouched(self):
         servers.place("slow", compose("archive", "Old"), calendar.timegm((2020, 1, 1, 11, 59, 59)))
         deliver(compose("archive", "New"), mailbox="slow")
         self.assertEqual(node.texts(node.session("archive")), ["New"])
-        until("only the old email", lambda: [b"Old" in it.read_bytes() for it in servers.files("slow")] == [True])
+        until(
+            "only the old email",
+            lambda: [b"Old" in it.read_bytes() for it in servers.files("slow")] == [True],
+        )
 
 
 class Senders(unittest.TestCase):
@@ -175,7 +194,9 @@ class Senders(unittest.TestCase):
         forged = node.session("unverified:vera")
         self.assertCountEqual(node.texts(forged), ["Forged", "Lower header", "Failed with a token"])
         self.assertEqual(node.texts(node.session("unverified:other")), ["Token of another"])
-        self.assertEqual([node.wait(it, type="identified")[0]["verified"] for it in (session, forged)], [True, False])
+        self.assertEqual(
+            [node.wait(it, type="identified")[0]["verified"] for it in (session, forged)], [True, False]
+        )
         self.assertNotIn(reply["Message-ID"].strip()[1:50], json.dumps(node.events(session)))
 
         node.call(f"/v1/sessions/{forged}/block", {"for": "1h"}, method="PUT")
@@ -184,7 +205,9 @@ class Senders(unittest.TestCase):
 
     def test_reply_to_counts_only_from_an_authenticated_form(self):
         cases = [("form@shop.test", "pass"), ("form@shop.test", "none"), ("unlisted", "pass")]
-        deliver(*(compose(it, f"{it} {dmarc}", dmarc=dmarc, Reply_To="fay@customer.test") for it, dmarc in cases))
+        deliver(
+            *(compose(it, f"{it} {dmarc}", dmarc=dmarc, Reply_To="fay@customer.test") for it, dmarc in cases)
+        )
         self.assertEqual(node.texts(node.session("unverified:fay")), ["form@shop.test pass"])
 
 
@@ -201,8 +224,12 @@ class Sending(unittest.TestCase):
         self.assertEqual(text_of(reply), "Schön\n.\nBye\n\n-- \nAnn\nShop")
         files = [(it.get_filename(), it.get_payload(decode=True)) for it in reply.iter_attachments()]
         self.assertEqual(files, [("ä.txt", b"one\ntwo\n")])
-        self.assertEqual((parent_of(reply), reply["Subject"]), (latest["Message-ID"], f"Re: {latest['Subject']}"))
-        self.assertEqual((reply["References"].split()[0], reply["Auto-Submitted"]), ("<root@customer.test>", None))
+        self.assertEqual(
+            (parent_of(reply), reply["Subject"]), (latest["Message-ID"], f"Re: {latest['Subject']}")
+        )
+        self.assertEqual(
+            (reply["References"].split()[0], reply["Auto-Submitted"]), ("<root@customer.test>", None)
+        )
         node.wait(session, 2, outcome="sent")
 
     def test_line_breaks_in_a_subject_or_name_add_no_header(self):
@@ -254,7 +281,9 @@ class AutomaticMail(unittest.TestCase):
         self.assertEqual((node.texts(session), node.events(session, type="unparked")), (["Question"], []))
 
     def test_bulk_and_forged_mail_goes_to_an_agent_unanswered(self):
-        deliver(compose("news", "Offer", List_Id="<news>"), compose("fake", "Hi", dmarc="fail"), mailbox="bot")
+        deliver(
+            compose("news", "Offer", List_Id="<news>"), compose("fake", "Hi", dmarc="fail"), mailbox="bot"
+        )
         for session in (node.session("news"), node.session("unverified:fake")):
             node.wait(session, type="queued")
             node.wait(session, len(node.events(session, type="message")) - 1, outcome="skipped")
@@ -264,7 +293,9 @@ class AutomaticMail(unittest.TestCase):
         deliver(compose("loop", "Start"), mailbox="bot")
         for number in range(1, 6):
             reply = customers.wait("loop", number)
-            self.assertEqual((text_of(reply), reply["Auto-Submitted"]), ("Hello.\n\nWhat else?", "auto-replied"))
+            self.assertEqual(
+                (text_of(reply), reply["Auto-Submitted"]), ("Hello.\n\nWhat else?", "auto-replied")
+            )
             deliver(compose("loop", quoting("I am away", reply), parent=reply), mailbox="bot")
         session = node.session("loop")
         node.wait(session, type="queued")
@@ -283,14 +314,18 @@ class ResumeEmails(unittest.TestCase):
         reply = attach(compose("wes", quoting("By email", resume), dmarc="none", parent=resume), b"file")
         deliver(reply, compose("wes", "Forged", dmarc="fail", parent=resume))
         (stored,) = node.events(session, type="message", email=True)
-        self.assertEqual((new_text(stored), stored["by"], stored["text"].count("[removed]")), ("By email", 1, 2))
+        self.assertEqual(
+            (new_text(stored), stored["by"], stored["text"].count("[removed]")), ("By email", 1, 2)
+        )
         self.assertTrue(node.events(session, type="unparked") and node.events(session, kind="file"))
         node.act(session, "pull", ann)
         answer(session, "Second answer")
         self.assertNotIn("Our answer", text_of(customers.wait("wes", 2)))
 
         thread = node.session("unverified:wes")
-        servers.place("help", compose("wes", "Expired", dmarc="none", parent=resume), time.time() + 8 * 86_400)
+        servers.place(
+            "help", compose("wes", "Expired", dmarc="none", parent=resume), time.time() + 8 * 86_400
+        )
         node.wait(thread, text="Expired")
         self.assertEqual(node.texts(session), ["By email"])
         stop(session)

@@ -65,7 +65,9 @@ class Faults(unittest.TestCase):
                 node.wait(node.session(name), number, email=True)
                 node.act(node.session(name), "messages", text=f"Reply {number}")
                 self.assertEqual(text_of(customers.wait(name, number)), f"Reply {number}")
-        grants = [(it["client_id"], it["grant_type"], it.get("refresh_token")) for it in servers.oauth.requests]
+        grants = [
+            (it["client_id"], it["grant_type"], it.get("refresh_token")) for it in servers.oauth.requests
+        ]
         expected = [("google", "refresh_token", "refresh"), ("microsoft", "client_credentials", None)]
         self.assertCountEqual(grants, expected)
 
@@ -85,9 +87,13 @@ class Faults(unittest.TestCase):
 
     def test_a_wrong_password_or_certificate_is_reported(self):
         def status(name, expected):
-            return until(name, lambda: having(node.call("/v1/channels")["channels"], name=name, status=expected))[0]
+            return until(
+                name, lambda: having(node.call("/v1/channels")["channels"], name=name, status=expected)
+            )[0]
 
-        self.assertIn("rejected the login", status("password", "credentials_rejected")["last_error"]["detail"])
+        self.assertIn(
+            "rejected the login", status("password", "credentials_rejected")["last_error"]["detail"]
+        )
         self.assertIn("certificate", status("certificate", "failing")["last_error"]["detail"])
 
 
@@ -97,7 +103,9 @@ class Erasure(unittest.TestCase):
 
     def test_no_subject_address_quote_or_file_remains_on_disk(self):
         text = "New\n\nOn 4 Jan 2027 at 10:15, <a@b> wrote:\n> canary quote"
-        message = attach(compose("canary", text, "canary subject", Cc="canary-cc@customer.test"), b"canary file")
+        message = attach(
+            compose("canary", text, "canary subject", Cc="canary-cc@customer.test"), b"canary file"
+        )
         servers.send("ask", message, compose("canary", "canary forged", dmarc="none"))
         sessions = [node.session("canary"), node.session("unverified:canary")]
         (contact,) = {node.wait(it, type="identified")[0]["contact_id"] for it in sessions}

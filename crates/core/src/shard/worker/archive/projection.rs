@@ -188,6 +188,30 @@ impl Worker {
     }
 }
 
+impl OpenJournal {
+    /// Frees the recent events and the buffers of an email that waits in a queue. Thousands may wait for hours,
+    /// each with its quoted history, and nobody reads them until an agent does. [`has_changed`] needs the events
+    /// that the head does not cover.
+    pub(crate) fn shrink_if_queued_email(&mut self) {
+        let is_queued = self.session().is_some_and(|session| session.line.waiting && session.is_on_email());
+        if !is_queued || !self.followers.is_empty() {
+            return;
+        }
+        let covered = self.projection.upto.min(self.window.published());
+        while self.recent.len() > 1 && self.recent.front().is_some_and(|first| first.seq <= covered) {
+            self.recent_bytes -= self.recent.pop_front().map_or(0, |first| first.bytes);
+        }
+        self.recent.shrink_to_fit();
+        self.due.shrink_to_fit();
+        self.held.shrink_to_fit();
+        self.states.shrink_to_fit();
+        if self.flights.is_empty() {
+            // An emptied map keeps its node.
+            self.flights.clear();
+        }
+    }
+}
+
 /// Whether more than the last activity has changed since the head was written.
 fn has_changed(journal: &OpenJournal) -> bool {
     if workbin_entry(journal).as_ref() != journal.projection.entry.as_deref() {
