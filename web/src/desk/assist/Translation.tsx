@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from "preact/hooks";
 import type { Event } from "../../api/index.ts";
+import { newText } from "../../conversation/events.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { language } from "../../i18n/index.ts";
 import { useAction } from "../../staff/requests.ts";
@@ -11,7 +12,7 @@ import { explain, queued, stateOf, translate } from "./state.ts";
 
 export function Translation({ model, event }: { model: ConversationModel; event: Event }) {
   const { translatesIncoming, incoming } = stateOf(model);
-  const source = event.type === "message" && event.audience === "all" ? event.text : "";
+  const source = event.type === "message" && event.audience === "all" ? newText(event) : "";
   if (incoming.get(event.seq)?.source !== source) incoming.delete(event.seq);
   if (!translatesIncoming.value || !/\p{L}/u.test(source)) return null;
   return <Translated key={source} model={model} seq={event.seq} source={source} />;
