@@ -21,7 +21,13 @@ export function unfolded(row: Row): Row {
 
 export function FoldButton({ isUnfolded }: { isUnfolded: Signal<boolean> }) {
   return (
-    <Button bare small class="quote-toggle" aria-expanded={isUnfolded.value} onClick={() => (isUnfolded.value = !isUnfolded.value)}>
+    <Button
+      bare
+      small
+      class="quote-toggle"
+      aria-expanded={isUnfolded.value}
+      onClick={() => (isUnfolded.value = !isUnfolded.value)}
+    >
       {tChannel(isUnfolded.value ? "email.fold" : "email.unfold")}
     </Button>
   );
