@@ -4,7 +4,7 @@ use std::process::Stdio;
 
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
-use holdfast_simulator::Kind;
+use holdfast_simulator::{Action, Kind};
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 
@@ -88,7 +88,12 @@ async fn the_console_checks_every_kind_and_exchanges_a_message() {
         phone.text(started["phrase"].as_str().expect("a phrase")).await;
         let poll = json!({"phrase": started["phrase"], "since": started["since"]});
         until(kind.name(), || async {
-            request("test", &poll).send().await.good()["problem"].is_null().then_some(())
+            let progress = request("test", &poll).send().await.good();
+            // Instagram reports only that a message was read.
+            if kind == Kind::Instagram && progress["sent"] == true {
+                phone.send(Action::Read).await;
+            }
+            progress["problem"].is_null().then_some(())
         })
         .await;
         assert_eq!(phone.received().iter().filter(|it| it.text.contains("your test message")).count(), 1);
