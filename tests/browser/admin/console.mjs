@@ -88,8 +88,8 @@ async function createEachKind(ann) {
   await ann.field("URL").fill(`${hook}/archive`);
   await ann.press("Generate");
   await ann.field("Events 1").fill("closed");
-  await ann.create("Channels", "Partner");
-  await ann.field("Kind").selectOption("open");
+  await ann.create("Channels", "Partner", "Custom (open API)");
+  await ann.field("Public URL").fill(hook);
   await ann.field("Service").selectOption("invoices");
   await ann.field("URL").fill(`${hook}/partner`);
   await ann.field("Secret").fill(`whsec_${SIGNING_SECRET}`);
@@ -158,20 +158,16 @@ async function openEverySection(ann, cluster) {
 }
 
 async function flow(ann) {
-  await ann.create("Flows", "Night");
-  await ann.press("Queue");
+  await ann.create("Flows", "Night", "Welcome");
+  await ann.press("Text");
   const text = ann.field("Steps as TOML");
-  await ann.page
-    .locator("#flow-findings")
-    .getByRole("button", { name: /^Line \d/ })
-    .first()
-    .waitFor();
-  const steps = (await text.inputValue()).replace('queue = ""', 'queue = "desk"\non = { timeout = "bye" }');
-  await text.fill(
-    `${steps}\n${["thanks", "bye"].map((name) => `[[flow.night]]\nstep = "${name}"\nclose = "Goodbye"\n`).join("\n")}`,
-  );
-  await ann.page.getByRole("list", { name: "Diagram of the steps" }).getByText("timeout → bye").waitFor();
-  await look(ann.page, "admin-flow");
+  const steps = await text.inputValue();
+  await text.fill(steps.replace('"agents"', '"agents"\non = { timeout = "missing" }'));
+  await ann.page.getByRole("button", { name: /^Line \d/ }).waitFor();
+  await look(ann.page, "admin-flow-text");
+  await text.fill(steps.replace('"agents"', '"agents"\non = { timeout = "sorry" }'));
+  await ann.press("Diagram");
+  await ann.page.getByRole("list", { name: "Diagram of the steps" }).getByText("Waited too long → 3").waitFor();
   await ann.apply(3);
 }
 
@@ -222,10 +218,6 @@ async function entryActions(ann, cy, cluster) {
   await ann.page.getByText(/^The test passed/).waitFor();
   assert.ok(hookCalls > 0);
   await ann.edit("Channels", "partner");
-  await ann.page
-    .getByRole("group", { name: /^Webhook URL/ })
-    .getByText("/partner")
-    .waitFor();
   await ann.press("Failed deliveries");
   await ann.page.getByText("No conversation that you can see has a failed delivery").waitFor();
   await look(ann.page, "admin-channel");

@@ -43,10 +43,10 @@ export class Admin extends Agent {
     await this.form();
   }
 
-  /** Adds an entry to the draft, and opens it. */
-  async create(section, name) {
+  /** Adds an entry to the draft, and opens it. Flows and channels start from a `tile`. */
+  async create(section, name, tile = "New") {
     await this.go(section);
-    await this.press("New");
+    await this.press(tile);
     await this.page.getByRole("dialog").getByRole("textbox").fill(name);
     await this.press("Continue");
     await this.form();

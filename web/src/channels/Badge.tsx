@@ -14,13 +14,15 @@ const ICONS = new Map<string | undefined, Icon>([
   ["instagram", CameraIcon],
 ]);
 
+export const iconOfKind = (kind: string | undefined): Icon => ICONS.get(kind) ?? BubbleIcon;
+
 interface ChannelProps {
   /** Absent or empty for a web chat. */
   channel: string | undefined;
 }
 
 export function ChannelIcon({ channel, ...props }: ChannelProps & Parameters<Icon>[0]) {
-  const KindIcon = channel ? (ICONS.get(channelOf(channel)?.kind) ?? BubbleIcon) : WebIcon;
+  const KindIcon = channel ? iconOfKind(channelOf(channel)?.kind) : WebIcon;
   return <KindIcon {...props} />;
 }
 

@@ -138,6 +138,7 @@ function EntryChange({ entry }: { entry: EntryDraft }) {
       </div>
       <ul class="admin-words">
         {pathsOf(entry)
+          .slice(0, section === "flow" ? 1 : undefined)
           .filter((path) => !isImplied(section, path))
           .map((path) => (
             <li key={tomlKey(path)}>{text(path)}</li>

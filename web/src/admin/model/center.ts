@@ -5,7 +5,7 @@ import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
 import { Problem } from "../../transport/index.ts";
 import { poll } from "../parts/poll.ts";
-import type { Conflict, Graph } from "./api.ts";
+import type { Conflict } from "./api.ts";
 import type { EntryId, StoredEntry } from "./edits.ts";
 import { entryOf, type Schema } from "./schema.ts";
 import type { Values } from "./values.ts";
@@ -51,7 +51,7 @@ export const entrySchema = (section: string): Schema => entryOf(sectionSchema(se
 export const listEntries = (section: string, query: { q?: string; cursor?: string; limit?: number } = {}) =>
   callStaff("GET /v1/admin/config/{section}", { path: { section }, query, timeoutMs: TIMEOUT_MS });
 
-export async function readEntry({ section, name }: EntryId): Promise<StoredEntry & { graph?: Graph }> {
+export async function readEntry({ section, name }: EntryId): Promise<StoredEntry> {
   if (!name) {
     const { version, entries } = await listEntries(section);
     return { section, name, version, base: entries[0]?.values as Values | undefined };
@@ -60,7 +60,7 @@ export async function readEntry({ section, name }: EntryId): Promise<StoredEntry
   try {
     const entry = await callStaff("GET /v1/admin/config/{section}/{name}", { path: { section, name }, timeoutMs: TIMEOUT_MS });
     const base = section === "flow" ? { toml: entry.toml } : (entry.values as Values);
-    return { section, name, version: entry.version, base, graph: entry.graph };
+    return { section, name, version: entry.version, base };
   } catch (problem) {
     if (problem instanceof Problem && problem.status === 404) return { section, name, version };
     throw problem;

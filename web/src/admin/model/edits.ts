@@ -24,7 +24,7 @@ export interface EntryId {
   name: string;
 }
 
-/** An entry as a version has it. A flow has one value, `toml`. */
+/** An entry as a version has it. A flow has one value, `toml`; its draft may add `steps`. */
 export interface StoredEntry extends EntryId {
   version: number;
   /** Absent if the version has no such entry. */
@@ -58,7 +58,10 @@ export function toEdit(draft: EntryDraft): Edit {
   const target = name ? { section, name } : { section };
   if (!values) return { ...target, delete: true };
   const edit: Edit = name && !base ? { ...target, create: true } : target;
-  if (section === "flow") return { ...edit, toml: String(values["toml"]) };
+  if (section === "flow") {
+    const { toml, ...set } = values;
+    return { ...edit, toml: String(toml), ...("steps" in set && { set: set as Edit["set"] }) };
+  }
   for (const path of pathsOf(draft)) {
     const [key, value] = [tomlKey(path), valueAt(values, path)];
     if (value === undefined) edit.unset = [...(edit.unset ?? []), key];
@@ -88,7 +91,8 @@ function replacedPart(values: Values | undefined, path: Path): Path {
 export function rebased(draft: EntryDraft, newer: StoredEntry, changedSecrets: readonly string[]): EntryDraft {
   const moved = { ...draft, version: newer.version, base: newer.base };
   const isDeletedByOne = !draft.values || (draft.base && !newer.base);
-  if (isDeletedByOne) {
+  // The steps of a flow refer to each other, so two versions cannot be merged.
+  if (isDeletedByOne || draft.section === "flow") {
     const isChanged = !same(draft.base, newer.base) || changedSecrets.length > 0;
     return { ...moved, conflicts: isChanged ? [[]] : draft.conflicts };
   }

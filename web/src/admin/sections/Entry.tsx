@@ -3,7 +3,6 @@
 import { Button } from "../../ui/index.tsx";
 import { EntryForm, findingsOf, useStored } from "../form/EntryForm.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import type { Graph } from "../model/api.ts";
 import { hasOneUnit, sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { EntryId, StoredEntry } from "../model/edits.ts";
@@ -15,10 +14,11 @@ import { Help, Prose } from "../parts/Prose.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
 import { lazy } from "../shell/Lazy.tsx";
 import { AgentActions } from "./Agent.tsx";
-import { FlowEditor } from "./flow/FlowEditor.tsx";
 import { IntegrationStatus } from "./Integrations.tsx";
 import { ConversationRetention } from "./Retention.tsx";
 
+const FlowEditor = lazy(() => import("./flow/FlowEditor.tsx"));
+const ChannelSetup = lazy(() => import("./channel/ChannelSetup.tsx"));
 const ServicePage = lazy(() => import("../service/ServicePage.tsx"));
 
 export function Entry({ section, name }: EntryId) {
@@ -53,7 +53,7 @@ export function Entry({ section, name }: EntryId) {
   );
 }
 
-function Content({ stored }: { stored: StoredEntry & { graph?: Graph } }) {
+function Content({ stored }: { stored: StoredEntry }) {
   const draft = useDraft();
   const { section, name } = stored;
   const pending = draft.find(stored);
@@ -61,13 +61,8 @@ function Content({ stored }: { stored: StoredEntry & { graph?: Graph } }) {
   const values = pending ? pending.values : base;
   const findings = findingsOf(draft, stored);
   if (!values) return <Absent stored={stored} />;
-  if (section === "flow") {
-    const text = String(values["toml"]);
-    return (
-      <FlowEditor name={name} text={text} stored={stored.graph} {...findings} onChange={(toml) => draft.put(stored, { toml })} />
-    );
-  }
-  return (
+  if (section === "flow") return <FlowEditor stored={stored} values={values} {...findings} />;
+  const status = (
     <>
       {stored.base && <IntegrationStatus section={section} name={name} />}
       {findings.errors
@@ -77,6 +72,12 @@ function Content({ stored }: { stored: StoredEntry & { graph?: Graph } }) {
             <Prose text={message} section={section} name={name} />
           </Notice>
         ))}
+    </>
+  );
+  if (section === "channel") return <ChannelSetup stored={stored} values={values} status={status} />;
+  return (
+    <>
+      {status}
       {section === "service" ? <ServicePage stored={stored} values={values} /> : <EntryForm stored={stored} />}
     </>
   );

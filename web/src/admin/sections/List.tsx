@@ -1,6 +1,7 @@
 /** The entries of a section, searched and paged on the server. */
 
 import { useSignal } from "@preact/signals";
+import type { FunctionComponent } from "preact";
 import { useEffect } from "preact/hooks";
 import { ask, asked } from "../../staff/address.ts";
 import { useResource } from "../../staff/requests.ts";
@@ -8,7 +9,7 @@ import { Button, PlusIcon } from "../../ui/index.tsx";
 import { toggled } from "../form/Collections.tsx";
 import { columns } from "../form/layout.ts";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, entrySchema, isReadOnly, listEntries, sectionSchema } from "../model/center.ts";
+import { activeVersion, countOf, entrySchema, isReadOnly, listEntries, sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { EntryDraft } from "../model/edits.ts";
 import { defaultOf, keysOf } from "../model/schema.ts";
@@ -21,10 +22,19 @@ import { Pager, usePages } from "../parts/Pager.tsx";
 import { Help } from "../parts/Prose.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
+import { lazy } from "../shell/Lazy.tsx";
 import { Invite, ResetPasswords } from "./Agent.tsx";
 import { NewEntry } from "./NewEntry.tsx";
 
 import "./sections.css";
+
+/** The sections whose entries start from a tile. */
+const TILES: Partial<Record<string, FunctionComponent>> = {
+  flow: lazy(() => import("./flow/FlowTemplates.tsx")),
+  channel: lazy(() => import("./channel/ChannelTiles.tsx")),
+};
+/** Above tiles, a list of at most this length has no search. */
+const SHORT_LIST = 10;
 
 const draftState = ({ base, values }: EntryDraft): string => t(!values ? "state.deleted" : base ? "state.changed" : "state.new");
 
@@ -50,7 +60,9 @@ export function List({ section }: { section: string }) {
     pages.cursors.value = [];
     query.value = text;
   };
-  const create = (
+  const Tiles = TILES[section];
+  const hasSearch = !Tiles || query.value !== "" || countOf(section) > SHORT_LIST;
+  const create = !Tiles && (
     <Button small icon={PlusIcon} onClick={() => (isCreating.value = true)}>
       {t("list.new")}
     </Button>
@@ -67,21 +79,24 @@ export function List({ section }: { section: string }) {
     >
       <Help section={section} path={[]} schema={sectionSchema(section)} />
       {field && <Notice>{t("list.choose", { label: keyLabel(section, field.split(".")) })}</Notice>}
-      <div class="row wrap admin-search">
-        <SearchField label={t("list.search")} onSearch={search} />
-        <span class="soft grow" role="status">
-          {page.data.value && t("list.count", { count: page.data.value.total })}
-        </span>
-        {selected.value.length > 0 && <ResetPasswords agents={selected.value} onDone={() => (selected.value = [])} />}
-      </div>
+      {hasSearch && (
+        <div class="row wrap admin-search">
+          <SearchField label={t("list.search")} onSearch={search} />
+          <span class="soft grow" role="status">
+            {page.data.value && t("list.count", { count: page.data.value.total })}
+          </span>
+          {selected.value.length > 0 && <ResetPasswords agents={selected.value} onDone={() => (selected.value = [])} />}
+        </div>
+      )}
       <Loaded resource={page}>
         {({ entries }) => {
           const rows = [...created.filter(({ name }) => !entries.some((one) => one.name === name)), ...entries] as Row[];
-          if (rows.length === 0) return <p>{t(query.value ? "list.noMatch" : "list.empty")}</p>;
+          if (rows.length === 0) return hasSearch && <p>{t(query.value ? "list.noMatch" : "list.empty")}</p>;
           return <Table section={section} rows={rows} selected={canSelect ? selected : undefined} />;
         }}
       </Loaded>
       <Pager pages={pages} next={page.data.value?.cursor} />
+      {Tiles && <Tiles />}
       {isCreating.value && <NewEntry section={section} onClose={() => (isCreating.value = false)} />}
     </Sheet>
   );

@@ -14,7 +14,6 @@ import type { Values } from "../model/values.ts";
 import { isTechnical } from "../model/view.ts";
 import { entryKind, errorText } from "../model/words.ts";
 import { go } from "../parts/Link.tsx";
-import { stepText } from "./flow/steps.ts";
 
 const NAME_MAX = 64;
 /** Concurrent chats of a new agent. The key's default of one leaves agents waiting for customers to type. */
@@ -53,7 +52,6 @@ export const officeHours = (): Values => ({
 });
 
 export async function firstValues(draft: Draft, section: string, name: string, typed: string): Promise<Values> {
-  if (section === "flow") return { toml: stepText(name, "say", "") };
   const values: Values = {};
   for (const { name: key, schema, required } of keysOf(entrySchema(section), undefined)) {
     if (["title", "nick"].includes(key) && (required || typed !== name)) values[key] = typed;
@@ -74,9 +72,16 @@ export async function firstValues(draft: Draft, section: string, name: string, t
   return values;
 }
 
-export function NewEntry({ section, onClose }: { section: string; onClose: () => void }) {
+interface NewEntryProps {
+  section: string;
+  /** The proposed name and the values of a template. */
+  preset?: { title: string; values: () => Promise<Values> };
+  onClose: () => void;
+}
+
+export function NewEntry({ section, preset, onClose }: NewEntryProps) {
   const draft = useDraft();
-  const typed = useSignal("");
+  const typed = useSignal(preset?.title ?? "");
   const taken = useSignal("");
   const { busy, error, run } = useAction(errorText);
   const name = nameFrom(section, typed.value);
@@ -88,7 +93,7 @@ export function NewEntry({ section, onClose }: { section: string; onClose: () =>
       taken.value = id.name;
       return;
     }
-    draft.put(stored, await firstValues(draft, section, id.name, title));
+    draft.put(stored, { ...(await firstValues(draft, section, id.name, title)), ...(await preset?.values()) });
     go(id);
   };
   return (
@@ -103,6 +108,7 @@ export function NewEntry({ section, onClose }: { section: string; onClose: () =>
       <Field
         label={t(section === "agent" ? "new.signInName" : "list.name")}
         autocomplete="off"
+        value={typed.value}
         error={name && taken.value === name ? t("new.taken", { name }) : undefined}
         onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
       />
