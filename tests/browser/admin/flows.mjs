@@ -1,5 +1,5 @@
 // An admin builds and tries a flow, and connects WhatsApp, without seeing TOML or a key.
-// With HOLDFAST_ALL_VIEWS=1, every view is checked with axe and photographed, and not only the main ones.
+// With INSPECT_ALL=1, every view is checked with axe and photographed, and not only the main ones.
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
@@ -30,11 +30,9 @@ async function open(page, node) {
   return ann;
 }
 
-async function view(ann, name, { isMain = false } = {}) {
-  if (isMain || process.env.HOLDFAST_ALL_VIEWS) await ann.inspect(name);
-  // Meta's dashboard names its webhook fields like keys.
-  if (name !== "channel-connect") await ann.seesNoKeys();
-}
+/** Collects the findings of a view, so that one run reports those of all. */
+const collect = (ann, check) => check.catch((error) => ann.errors.push(error.message));
+const view = (ann, name) => collect(ann, ann.checkpoint(name));
 
 /** Presses a button with the keyboard. */
 const enter = (ann, name) => ann.page.getByRole("button", { name, exact: true }).press("Enter");
@@ -88,7 +86,9 @@ test("a flow with a question and two branches", async ({ startNode, person }) =>
   const ann = await open(await person(LAPTOP), node);
   await buildBranches(ann);
   await tryBranches(ann);
-  await view(ann, "flow-editor", { isMain: true });
+  await ann.page.mouse.move(0, 0);
+  await ann.seesNoKeys();
+  await collect(ann, ann.inspect("flow-editor"));
   await enter(ann, "Not used by a service yet");
   await ann.page.getByRole("checkbox", { name: "Support" }).press("Space");
   await ann.page.keyboard.press("Escape");
@@ -148,7 +148,8 @@ test("WhatsApp from its tile to a received test message", async ({ startNode, pe
   const copied = (name) => ann.page.getByRole("group", { name }).locator("code").textContent();
   const challenge = `hub.mode=subscribe&hub.challenge=42&hub.verify_token=${await copied("Verify token")}`;
   assert.equal(await (await fetch(`${await copied("Webhook URL")}?${challenge}`)).text(), "42");
-  await view(ann, "channel-connect", { isMain: true });
+  // No check for keys: the names of Meta's webhook fields look like them.
+  await collect(ann, ann.inspect("channel-connect"));
 
   await enter(ann, "Next: Templates");
   await ann.page.locator(".channel-template").getByRole("checkbox").first().press("Space");

@@ -16,10 +16,12 @@ interface TileProps {
 export function Tile({ icon: TileIcon, title, detail, onSelect }: TileProps) {
   const id = useId();
   return (
-    <button type="button" aria-labelledby={`${id}-title`} aria-describedby={id} aria-disabled={!onSelect} onClick={onSelect}>
+    <div>
       <TileIcon />
-      <b id={`${id}-title`}>{title}</b>
+      <button type="button" aria-describedby={id} aria-disabled={!onSelect} onClick={onSelect}>
+        {title}
+      </button>
       <span id={id}>{detail}</span>
-    </button>
+    </div>
   );
 }

@@ -1,7 +1,7 @@
 /** The form of the selected step. Its keys come from the schema, so a new one appears under "More options". */
 
 import { useSignal } from "@preact/signals";
-import { Button, DownIcon, Field, UpIcon } from "../../../ui/index.tsx";
+import { Button, Field, UpIcon } from "../../../ui/index.tsx";
 import type { Finding } from "../../model/api.ts";
 import { Fold } from "../../parts/Fold.tsx";
 import { nameFrom } from "../NewEntry.tsx";
@@ -54,7 +54,7 @@ export function StepForm({ flow, index, onChange }: StepFormProps) {
       <div class="row flow-head">
         <h2 id="flow-step-title" class="grow" tabIndex={-1}>{`${index + 1}. ${kindText(step)}`}</h2>
         <Button bare small icon={UpIcon} iconLabel={t("moveUp")} {...move(index - 1)} />
-        <Button bare small icon={DownIcon} iconLabel={t("moveDown")} {...move(index + 1)} />
+        <Button bare small icon={UpIcon} class="flow-down" iconLabel={t("moveDown")} {...move(index + 1)} />
         <Button bare small disabled={steps.length === 1} onClick={() => onChange(remove(steps, index), Math.max(0, index - 1))}>
           {t("remove")}
         </Button>
