@@ -97,6 +97,7 @@ async fn the_console_checks_every_kind_and_exchanges_a_message() {
         })
         .await;
         assert_eq!(phone.received().iter().filter(|it| it.text.contains("your test message")).count(), 1);
+        assert!(status(&harness, kind.name()).await["last_bad_signature_at"].is_null(), "{kind:?}");
     }
 }
 

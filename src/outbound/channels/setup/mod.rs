@@ -15,6 +15,8 @@ use crate::center::messaging::ChannelKind;
 use crate::json::errors::Code;
 use crate::outbound::http_client::{self, LazyClient};
 
+/// The request that tests whether a webhook URL reaches its channel.
+pub const PROBE_BODY: &str = r#"{"holdfast":"probe"}"#;
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The probe stops reading a response after this many bytes.
 const PROBE_BYTES: usize = 8_192;
@@ -154,7 +156,7 @@ fn table_name(name: &str) -> String {
 
 /// Posts an unsigned request, which only a Holdfast that knows the channel rejects as `signature_bad`.
 async fn probe(url: &str) -> Result<(), String> {
-    let request = PROBE_CLIENT.get().map_err(|error| error.to_string())?.post(url).body("{}");
+    let request = PROBE_CLIENT.get().map_err(|error| error.to_string())?.post(url).body(PROBE_BODY);
     let mut response = request.send().await.map_err(http_client::describe)?;
     let mut body: Vec<u8> = Vec::new();
     while body.len() < PROBE_BYTES {
