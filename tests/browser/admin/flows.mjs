@@ -1,5 +1,5 @@
 // An admin builds and tries a flow, and connects WhatsApp, without seeing TOML or a key.
-// With INSPECT_ALL=1, every view is checked with axe and photographed, and not only the main ones.
+// With INSPECT_ALL=1, every view is checked with axe and photographed, and not only the editor.
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
@@ -149,7 +149,7 @@ test("WhatsApp from its tile to a received test message", async ({ startNode, pe
   const challenge = `hub.mode=subscribe&hub.challenge=42&hub.verify_token=${await copied("Verify token")}`;
   assert.equal(await (await fetch(`${await copied("Webhook URL")}?${challenge}`)).text(), "42");
   // No check for keys: the names of Meta's webhook fields look like them.
-  await collect(ann, ann.inspect("channel-connect"));
+  if (process.env.INSPECT_ALL) await collect(ann, ann.inspect("channel-connect"));
 
   await enter(ann, "Next: Templates");
   await ann.page.locator(".channel-template").getByRole("checkbox").first().press("Space");

@@ -1,6 +1,7 @@
 /** Help that replaces the schema's description where that is about the file, by section or `PARENT.KEY`. */
 
 export default {
+  "help.flow": "Ein Ablauf bestimmt, was im Chat geschieht: Er begrüßt, stellt Fragen und wählt die Warteschlange.",
   "help.channel": "Kunden schreiben per E-Mail oder Messenger, und Agenten antworten wie im Chat.",
   "help.oneUnit:unit":
     "Wenn Teile Ihres Unternehmens die Gespräche der anderen nicht sehen dürfen, legen Sie für jeden einen Eintrag an.",

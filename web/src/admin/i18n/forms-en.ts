@@ -1,6 +1,7 @@
 /** Help that replaces the schema's description where that is about the file, by section or `PARENT.KEY`. */
 
 export default {
+  "help.flow": "A flow decides what happens in a chat: it greets, asks questions and chooses a queue.",
   "help.channel": "Customers write by email or in a messenger, and agents answer in the desk.",
   "help.oneUnit:unit": "If parts of your company must not see each other's conversations, add an entry for each.",
   "help.oneUnit:units": "Select your company to grant access to its conversations.",

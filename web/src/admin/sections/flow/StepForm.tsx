@@ -6,7 +6,7 @@ import type { Finding } from "../../model/api.ts";
 import { Fold } from "../../parts/Fold.tsx";
 import { nameFrom } from "../NewEntry.tsx";
 import { Answers, Branches } from "./Branches.tsx";
-import { remove, rename } from "./edit.ts";
+import { remove, rename, skippable } from "./edit.ts";
 import { tFlow as t } from "./i18n.ts";
 import { Condition, Findings, StepField, stepSchema } from "./StepField.tsx";
 import { actionOf, answersOf, CLOSED, indexOf, nameOf, resultsOf, type Step } from "./steps.ts";
@@ -64,7 +64,10 @@ export function StepForm({ flow, index, onChange }: StepFormProps) {
       </div>
       <div class="admin-fields">
         {shown.map(field)}
-        <Condition {...props} />
+        <Condition
+          {...props}
+          onChange={"if" in step ? props.onChange : (changed) => onChange(skippable(steps.with(index, changed), index))}
+        />
         {action !== "close" && <Branches {...props} />}
         <Fold title={t("more")} reveal={false}>
           {keys.filter((key) => !shown.includes(key)).map(field)}

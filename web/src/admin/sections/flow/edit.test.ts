@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { insert, remove, rename, withAnswers } from "./edit.ts";
+import { insert, remove, rename, skippable, withAnswers } from "./edit.ts";
 import { exitOf, exitsOf, nameOf, type Step } from "./steps.ts";
 
 const QUESTION = { step: "topic", ask: "Why?", choices: ["A", "B"] };
@@ -32,6 +32,12 @@ test("branches do not run into each other, also at the end of the flow", () => {
 test("a step on one side of a condition is bypassed by the other", () => {
   const steps = add([{ step: "night", if: "x", next: "agents" }, QUEUE], 0, undefined, "sorry");
   expect([path(steps, "next"), path(steps, "skipped")]).toEqual(["night sorry agents", "night pass agents"]);
+});
+
+test("a skipped step at the end of a branch does not lead into the next branch", () => {
+  const steps = skippable([{ step: "a", say: "Hi", if: "x", next: "agents" }, { step: "b", say: "Hi" }, QUEUE], 0);
+  expect(path(steps, "skipped")).toBe("a pass agents");
+  expect(add(steps, 1, undefined, "more")[1]).toEqual({ step: "pass", next: "more" });
 });
 
 test("jumps follow a renamed step and a reworded answer", () => {

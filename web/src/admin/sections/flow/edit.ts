@@ -44,7 +44,12 @@ export function insert(steps: Step[], { kind, result, from, to }: Exit, step: St
   const leadingTo = (next: Value | undefined) => (actionOf(step) === "close" || next === undefined ? step : { ...step, next });
   if (!source || kind === "skipped") return steps.toSpliced(from + 1, 0, step);
   if (kind === "next" && !("if" in source && "next" in source)) {
-    return steps.toSpliced(from, 1, withKey(source, "next", undefined), leadingTo(source["next"]));
+    return steps.toSpliced(
+      from,
+      1,
+      withKey(source, "next", actionOf(source) === "pass" ? nameOf(step) : undefined),
+      leadingTo(source["next"]),
+    );
   }
   let jumping = withJump(source, result, nameOf(step));
   if (kind === "result" && branchesEveryAnswer(jumping) && !branchesEveryAnswer(source))
@@ -86,6 +91,13 @@ export function withAnswers(step: Step, answers: { text: string; target?: Value 
   const branched = filled.reduce((own, { text, target }) => withJump(own, text.trim(), target), bare);
   if (filled.length === 0) return withKey(branched, "choices", undefined);
   return { ...withKey(branched, "expect", undefined), choices: filled.map(({ text }) => text.trim()) };
+}
+
+/** Keeps a step's path when its new condition skips it: its jump becomes a step of its own. */
+export function skippable(steps: Step[], index: number): Step[] {
+  const { next, ...step } = steps[index] ?? {};
+  if (next === undefined || !("if" in step) || actionOf(step) === "pass") return steps;
+  return steps.toSpliced(index, 1, step, named(steps, { next }));
 }
 
 /** Lets both sides of a newly inserted condition lead to where its path led before. */

@@ -38,7 +38,7 @@ export default {
   "test.email": "Senden Sie eine E-Mail, die nur diesen Text enthält",
   "test.emailHint": "Die E-Mail muss von einer anderen Adresse kommen und im Posteingang landen, nicht im Spam- oder Prüfordner.",
   "test.help":
-    "Holdfast antwortet nur auf diesen Text, der Test stört also keine Kunden. Agenten sehen ihn als gewöhnliches Gespräch.",
+    "Kehren Sie dann zu dieser Seite zurück. Holdfast antwortet nur auf diesen Text, der Test stört also keine Kunden. Agenten sehen ihn als gewöhnliches Gespräch.",
   "test.waiting": "Warten auf Ihre Nachricht",
   "test.received": "Ihre Nachricht ist angekommen",
   "test.sending": "Eine Antwort wird gesendet",

@@ -35,7 +35,7 @@ export default {
   "test.email": "Send an email with only this text in its body",
   "test.emailHint": "The email must come from another address, and arrive in the inbox, not in spam or the review folder.",
   "test.help":
-    "Holdfast replies only to this text, so the test is safe while customers use the channel. Agents see it as an ordinary conversation.",
+    "Then return to this page. Holdfast replies only to this text, so the test is safe while customers use the channel. Agents see it as an ordinary conversation.",
   "test.waiting": "Waiting for your message",
   "test.received": "Your message arrived",
   "test.sending": "Sending a reply",
