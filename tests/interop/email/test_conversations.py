@@ -37,6 +37,11 @@ flow = "mail"
 resume_email = true
 email_channel = "help"
 timers.absent_after = "1s"
+[service.answers]
+unit = "demo"
+queue = "support"
+async = true
+answer_bot = true
 [service.bot]
 unit = "demo"
 queue = "support"
@@ -60,11 +65,12 @@ LOGO = base64.b64decode("R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==")
 
 def setUpModule():
     global servers, node, customers, ann
-    servers = unittest.enterModuleContext(MailServers(["help", "slow", "bot"]))
+    servers = unittest.enterModuleContext(MailServers(["help", "slow", "answers", "bot"]))
     tables = [
         TABLES.replace("PORT", str(servers.ports["smtp"])),
         channel(servers, "help", forms=["form@shop.test"]),
         channel(servers, "slow", send_delay="2s", signature="{{ agent }}\nShop"),
+        channel(servers, "answers", service="answers"),
         channel(servers, "bot", service="bot", imap=f"imap://127.0.0.1:{servers.ports['imap']}"),
     ]
     node, customers = unittest.enterModuleContext(Node(servers, "".join(tables))), Customers(servers)
@@ -288,6 +294,17 @@ class AutomaticMail(unittest.TestCase):
             node.wait(session, type="queued")
             node.wait(session, len(node.events(session, type="message")) - 1, outcome="skipped")
         self.assertEqual(customers.emails("news") + customers.emails("fake"), [])
+
+    def test_the_answer_bot_sends_an_article_and_hands_over(self):
+        article = node.directory / "returns.md"
+        article.write_text("# Return an item\nYou have 30 days.")
+        environment = {"HOLDFAST_KEY": KEY, "HOLDFAST_OPS_URL": node.addresses["ops"]}
+        subprocess.run([BINARY, "knowledge", "import", article], env=environment, check=True, capture_output=True)
+        last = None
+        for text, expected in [("Return an item", "1. Return an item"), ("1", "30 days"), ("No", "")]:
+            deliver(compose("kim", quoting(text, last) if last else text, parent=last), mailbox="answers")
+            last = until(expected, lambda: [it for it in customers.emails("kim") if expected in text_of(it)])[0]
+        node.wait(node.session("kim"), type="queued")
 
     def test_the_loop_with_an_unmarked_responder_ends(self):
         deliver(compose("loop", "Start"), mailbox="bot")
