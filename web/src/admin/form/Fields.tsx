@@ -34,7 +34,8 @@ export function Fields({ schema, path, value, base, only, onChange }: FieldsProp
   const keys = keysOf(schema, value);
   const hasError = ({ name }: Key) => findingsAt(errors, [...path, name], true).length > 0;
   const isUnused = ({ name }: Key) => name === "url" && variantOf(schema, value)?.title === "knowledge";
-  const isShown = (key: Key) => (only ? only.includes(key.name) : !(isImplied(section, [...path, key.name]) || isUnused(key)) || hasError(key));
+  const isShown = (key: Key) =>
+    only ? only.includes(key.name) : !(isImplied(section, [...path, key.name]) || isUnused(key)) || hasError(key);
   const set = (name: string, next: Value | undefined) => {
     const changed = withKey(value, name, next);
     const isOtherVariant = variantOf(schema, changed) !== variantOf(schema, value);
