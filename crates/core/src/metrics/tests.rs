@@ -26,6 +26,7 @@ fn every_declared_metric_is_scraped() {
     drop(messaging().enter_backlog("channel", "wa", 1));
     reports().set_service_level("support", (8, 2), 80);
     messaging().failing.with_label_values(&["channel", "wa", "circuit_open"]).set(1);
+    restore().maintained_at.with_label_values(&["backup"]).set(1);
     listeners().open.with_label_values(&["public"]).set(1);
     listeners().accepted.with_label_values(&["public"]).inc();
     listeners().tls_failures.with_label_values(&["public"]).inc();
