@@ -40,7 +40,10 @@ secret = "${SECRET}"
 `;
 
 async function lookAtBothSizes(page, name) {
-  for (const [suffix, size] of [["-phone", PHONE], ["", LAPTOP]]) {
+  for (const [suffix, size] of [
+    ["-phone", PHONE],
+    ["", LAPTOP],
+  ]) {
     await page.setViewportSize(size);
     await look(page, `${name}${suffix}`);
   }
