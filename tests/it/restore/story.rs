@@ -181,7 +181,12 @@ impl Round {
             post(node, &format!("sessions/{}/messages/{seq}/redact", customer.session), ranges).await.good();
         }
         let article = Agent::with_token(node, KEY).ask("PUT", "/v1/knowledge/articles/lost");
-        article.json(&json!({"title": "Lost", "text": "Text", "units": ["demo"]})).send().await.good();
+        article
+            .header("if-match", "*")
+            .json(&json!({"title": "Lost", "text": "Text", "units": ["demo"]}))
+            .send()
+            .await
+            .good();
         self.opted_out.0.text("STOP").await;
         self.placed_hold = hold(node, &self.redacted[1].0.session).await;
         node.admin("DELETE", &format!("/v1/admin/holds/{}", self.released_hold)).send().await.good();
