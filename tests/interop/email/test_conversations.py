@@ -5,6 +5,7 @@ import calendar
 import json
 import re
 import subprocess
+import threading
 import time
 import unittest
 
@@ -77,6 +78,17 @@ def setUpModule():
     ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)[
         "token"
     ]
+    finished = threading.Event()
+    poller = threading.Thread(target=stay_signed_in, args=[finished])
+    poller.start()
+    unittest.addModuleCleanup(poller.join)
+    unittest.addModuleCleanup(finished.set)
+
+
+def stay_signed_in(finished):
+    """An agent who does not read their events is signed out."""
+    while not finished.wait(2):
+        node.call("/v1/agents/me/events?from=0&wait=1", token=ann)
 
 
 def deliver(*messages, mailbox="help", folder="Processed"):
