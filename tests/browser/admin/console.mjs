@@ -42,7 +42,7 @@ function record(page, responses) {
   return page;
 }
 
-async function createEachKind(ann) {
+async function createEachKind(ann, cluster) {
   await ann.create("Skills", "German");
   await ann.create("Tags", "VIP");
   await ann.create("Workbins", "Follow-up");
@@ -89,7 +89,7 @@ async function createEachKind(ann) {
   await ann.press("Generate");
   await ann.field("Events 1").fill("closed");
   await ann.create("Channels", "Partner", "Custom (open API)");
-  await ann.field("Public URL").fill(hook);
+  await ann.field("Public URL").fill(cluster.nodes[0].public);
   await ann.field("Service").selectOption("invoices");
   await ann.field("URL").fill(`${hook}/partner`);
   await ann.field("Secret").fill(`whsec_${SIGNING_SECRET}`);
@@ -276,7 +276,7 @@ test("the admin console", async ({ startCluster, person }) => {
   assert.equal(await cy.page.getByRole("link", { name: "Admin" }).count(), 0);
 
   const ann = await open("ann");
-  const key = await createEachKind(ann);
+  const key = await createEachKind(ann, cluster);
   assert.equal((await cluster.ask("staff", "/v1/admin/config", { token: key })).version, 2);
   assertCreated(await stored());
   await openEverySection(ann, cluster);
