@@ -52,6 +52,7 @@ pub struct WebhookSetup {
     /// Exactly as it must be entered.
     pub url: String,
     /// The token of the provider's URL challenge.
+    #[schema(required)]
     pub verify_token: Option<String>,
     /// The fields to subscribe to.
     pub fields: Vec<String>,
@@ -70,6 +71,7 @@ pub struct TemplateTable {
     pub text: String,
     pub parameters: Vec<String>,
     /// The kind of file in its header, which then requires `header_url`.
+    #[schema(required)]
     pub header: Option<String>,
 }
 
