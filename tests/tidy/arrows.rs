@@ -3,7 +3,7 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 23] = [
+const MAP: [&str; 21] = [
     "codec",
     "limits",
     "metrics",
@@ -21,9 +21,7 @@ const MAP: [&str; 23] = [
     "shard",
     "cassandra",
     "files",
-    "decisions",
     "json",
-    "scenes",
     "outbound",
     "edge",
     "node",

@@ -156,10 +156,7 @@ struct Task<'a> {
 
 impl<'a> Task<'a> {
     async fn open(context: &'a Context) -> Result<Self, IndexError> {
-        let mut owner =
-            format!("{:032x}", context.applier.hasher.hash("search index", &[&FORMAT.to_be_bytes()]));
-        // An index from before a restore lists lost conversations.
-        owner.extend(context.applier.source.status().get().restored_at.map(|at| format!("-{}", at.0)));
+        let owner = format!("{:032x}", context.applier.hasher.hash("search index", &[&FORMAT.to_be_bytes()]));
         let directory = context.options.directory.clone();
         let opening = context.applier.with_slot(move |slot| {
             let Opened { writer, payload, discarded } = Writer::open(&directory, &owner)?;

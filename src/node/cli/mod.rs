@@ -7,7 +7,6 @@ mod cluster;
 pub mod demo;
 mod doctor;
 mod flow;
-mod knowledge;
 mod mask;
 mod process;
 mod remote;
@@ -79,9 +78,6 @@ pub enum Command {
     /// Manage the library of standard (canned) responses for agents.
     #[command(subcommand)]
     Responses(responses::Command),
-    /// Import, export and evaluate the help articles of the answer bot and agent assist.
-    #[command(subcommand)]
-    Knowledge(knowledge::Command),
     /// Set up and test messaging channels such as WhatsApp.
     #[command(subcommand)]
     Channel(channel::Command),
@@ -111,7 +107,7 @@ pub enum Command {
     /// Create and verify the Apache Cassandra schema.
     #[command(subcommand)]
     Schema(schema::Schema),
-    /// Restore, verify or compact the store, and rotate its signing keys.
+    /// Maintain the embedded store of a stopped node.
     #[command(subcommand)]
     Store(admin::store::Command),
     /// Run read-only checks of the machine, the configuration and the store.
@@ -325,7 +321,6 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Diff(options) => center::diff(&options),
         Command::Export(options) => center::export(&options),
         Command::Responses(command) => responses::run(&command),
-        Command::Knowledge(command) => knowledge::run(&command),
         Command::Channel(command) => channel::run(&command),
         Command::Flow(command) => flow::run(command),
         Command::Routing(command) => routing::run(&command),

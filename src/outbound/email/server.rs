@@ -5,8 +5,7 @@ use lettre::transport::smtp::extension::ClientId;
 use percent_encoding::percent_decode_str;
 use reqwest::Url;
 
-use super::oauth::Grant;
-use crate::center::integrations::Mail;
+use crate::center::integrations::{Mail, OAuthClient};
 use crate::outbound::Failure;
 
 pub(super) struct Server {
@@ -32,10 +31,10 @@ pub(super) enum Tls {
     Off,
 }
 
-pub(in crate::outbound) enum Auth {
+pub(super) enum Auth {
     None,
     Password { user: String, password: String },
-    Bearer { user: String, grant: Grant },
+    Bearer { user: String, client: OAuthClient },
 }
 
 impl Server {
@@ -51,9 +50,7 @@ impl Server {
             (None, name) => decode(name)?,
         };
         let auth = match (&mail.oauth, mail.password.as_deref(), url.password()) {
-            (Some(client), _, _) => {
-                Auth::Bearer { user, grant: Grant { client: client.clone(), refresh_token: None } }
-            }
+            (Some(client), _, _) => Auth::Bearer { user, client: client.clone() },
             (None, Some(password), _) => Auth::Password { user, password: password.to_owned() },
             (None, None, Some(password)) => Auth::Password { user, password: decode(password)? },
             (None, None, None) => Auth::None,
@@ -87,12 +84,4 @@ impl Server {
 pub(super) fn ascii_domain(domain: &str) -> String {
     let url = Url::parse(&format!("http://{domain}")).ok();
     url.as_ref().and_then(Url::domain).unwrap_or(domain).to_owned()
-}
-
-/// An address with its domain in that form.
-pub(in crate::outbound) fn ascii_address(address: &str) -> String {
-    match address.rsplit_once('@') {
-        Some((local, domain)) if !domain.is_ascii() => format!("{local}@{}", ascii_domain(domain)),
-        Some(_) | None => address.to_owned(),
-    }
 }

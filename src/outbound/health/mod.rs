@@ -34,7 +34,6 @@ pub enum Kind {
     Channel,
     Push,
     SignIn,
-    Model,
 }
 
 impl Kind {

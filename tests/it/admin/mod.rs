@@ -2,13 +2,10 @@
 
 mod access;
 mod access_export;
-mod accounts;
-mod appearance;
 mod audit;
 mod config;
 mod coverage;
 mod erased;
-mod flows;
 mod import;
 mod init;
 mod integrations;
@@ -18,4 +15,4 @@ mod provenance;
 mod records;
 mod redacted_copies;
 mod redaction;
-pub mod support;
+mod support;

@@ -4,7 +4,6 @@ mod attachments;
 mod channels;
 mod customers;
 mod delivery;
-mod email;
 mod follow_ups;
 mod gateway;
 mod inbound;

@@ -16,7 +16,6 @@ use super::finalize::Waiting;
 use super::names;
 use super::walk::day_of;
 use crate::progress::{self, Progress};
-use crate::rows::rollups::RecentIntervals;
 use crate::rows::{DayRollups, RollupChange, interval_mutation};
 use crate::stored::StoredSummary;
 
@@ -68,7 +67,6 @@ pub(super) struct Writer {
     erasures: Waiting,
     /// The stored rollups of the current day, which nearly every pass changes.
     today: Option<(Day, DayRollups)>,
-    recent: RecentIntervals,
 }
 
 impl Writer {
@@ -79,7 +77,7 @@ impl Writer {
         lease: Arc<dyn Lease>,
         erasures: Waiting,
     ) -> Self {
-        Self { rows, runtime, lease, erasures, today: None, recent: RecentIntervals::default() }
+        Self { rows, runtime, lease, erasures, today: None }
     }
 
     /// Stores the pass and then the progress. It retries until it succeeds, because interval rows must not be
@@ -93,7 +91,6 @@ impl Writer {
         for Update { id, rows, summary } in updates {
             for (quarter, row) in rows {
                 affected.entry(quarter.day()).or_default().insert(quarter);
-                self.recent.written(quarter, &id, &row);
                 intervals.push(interval_mutation(quarter, &id, row, stamp));
             }
             finally.extend(summary.map(|summary| StoredSummary { stamp, ..summary }.mutation(&id)));
@@ -103,7 +100,7 @@ impl Writer {
             self.sum(affected, stamp).await;
         }
         if !rollups.is_empty() {
-            (self.today, self.recent) = (None, RecentIntervals::default());
+            self.today = None;
             self.store(rollups.iter().map(|change| change.mutation(stamp)).collect()).await;
         }
         self.lease.confirm().await;
@@ -128,12 +125,7 @@ impl Writer {
         self.store(changes).await;
     }
 
-    async fn refreshed(
-        &mut self,
-        day: Day,
-        mut cached: Option<DayRollups>,
-        quarters: &[Quarter],
-    ) -> DayRollups {
+    async fn refreshed(&self, day: Day, mut cached: Option<DayRollups>, quarters: &[Quarter]) -> DayRollups {
         let mut backoff = Backoff::new();
         loop {
             let attempt = async {
@@ -141,8 +133,7 @@ impl Writer {
                     Some(rollups) => rollups,
                     None => DayRollups::read(&*self.rows, day).await?,
                 };
-                let undecodable = rollups.refresh_with(&*self.rows, quarters, &mut self.recent).await;
-                undecodable.map(|undecodable| (rollups, undecodable))
+                rollups.refresh(&*self.rows, quarters).await.map(|undecodable| (rollups, undecodable))
             };
             let (rollups, undecodable) = match attempt.await {
                 Ok(found) => found,

@@ -177,24 +177,27 @@ fn thresholds(facts: &Facts) -> Finding {
     Finding::warn("thresholds", format!("too low: {}", list(&low)))
 }
 
-/// Rows are written with client timestamps that guardrails may reject: small numbers, and for erasures the largest.
+/// Rows are written with client timestamps that are small numbers, which guardrails may reject.
 fn timestamps(facts: &Facts) -> Finding {
     let rejecting_guardrail = |info: &ServerInfo| {
         let get = |name: &str| info.settings.get(name).map(String::as_str);
-        let thresholds =
-            [("minimum_timestamp_fail_threshold", "write"), ("maximum_timestamp_fail_threshold", "erasure")];
+        let minimum = get("minimum_timestamp_fail_threshold").filter(|value| !matches!(*value, "null" | ""));
         let disabled = get("user_timestamps_enabled") == Some("false");
-        thresholds
-            .into_iter()
-            .find(|(name, _)| get(name).is_some_and(|value| !matches!(value, "null" | "")))
-            .or_else(|| disabled.then_some(("user_timestamps_enabled", "write")))
+        minimum
+            .map(|_| "minimum_timestamp_fail_threshold")
+            .or_else(|| disabled.then_some("user_timestamps_enabled"))
     };
-    let found = group_servers(facts, rejecting_guardrail);
-    match found.iter().find_map(|(guardrail, servers)| Some(((*guardrail)?, servers))) {
+    let mut found = group_servers(facts, rejecting_guardrail);
+    found.remove(&None);
+    match found.first_key_value() {
         None => Finding::ok("timestamps", "the servers accept client timestamps"),
-        Some(((guardrail, rejected), servers)) => Finding::warn(
+        Some((guardrail, servers)) => Finding::warn(
             "timestamps",
-            format!("{guardrail} on {} rejects every {rejected} except a superuser's", list(servers)),
+            format!(
+                "{} on {} rejects every write except a superuser's",
+                guardrail.unwrap_or_default(),
+                list(servers)
+            ),
         ),
     }
 }

@@ -3,7 +3,6 @@
 
 mod block;
 mod bodies;
-mod directory;
 pub mod errors;
 mod history;
 pub mod input;
@@ -20,7 +19,6 @@ pub use responses::{ContactIdentifier, ContactList, ContactSummary};
 
 pub(super) fn routes() -> Routes {
     profile::routes()
-        .merge(directory::routes())
         .merge(history::routes())
         .merge(item_search::routes())
         .merge(notes::routes())

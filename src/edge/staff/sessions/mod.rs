@@ -3,7 +3,7 @@
 pub(super) mod channel;
 mod events;
 mod files;
-pub(super) mod redact;
+mod redact;
 mod routing;
 pub(super) mod start;
 

@@ -8,7 +8,6 @@ mod contacts;
 mod edge_rights;
 mod embedding;
 mod fairness;
-mod inbox;
 mod replay;
 mod routing;
 mod scenes;

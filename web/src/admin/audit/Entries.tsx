@@ -5,7 +5,6 @@ import { language } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { Link } from "../parts/Link.tsx";
 import { tAudit as t } from "./i18n.ts";
-import { actionText, nameText } from "./words.ts";
 
 const COLUMNS = ["time", "actor", "action", "object", "outcome", "origin"] as const;
 
@@ -40,7 +39,7 @@ export function Entries({ entries }: { entries: AuditEntry[] }) {
                 <Filter entry={entry} by="object" />
                 {entry.detail && (
                   <p class="soft small-text">
-                    <bdi>{nameText(entry.detail)}</bdi>
+                    <bdi>{entry.detail}</bdi>
                   </p>
                 )}
               </td>
@@ -62,7 +61,7 @@ function Filter({ entry, by }: { entry: AuditEntry; by: "actor" | "action" | "ob
   const value = entry[by];
   return value ? (
     <Link to={{ ...asked.value, [by]: value }}>
-      <bdi>{by === "action" ? actionText(value) : nameText(value)}</bdi>
+      <bdi>{value}</bdi>
     </Link>
   ) : null;
 }

@@ -1,7 +1,9 @@
 /** Controls that name entries of another section. Long sections are searched on the server. */
 
 import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
+import { fold } from "../../i18n/fold.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useResource } from "../../staff/requests.ts";
 import { tAdmin as t } from "../i18n.ts";
@@ -9,7 +11,7 @@ import { activeVersion, listEntries } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import { defaultOf, entryOf } from "../model/schema.ts";
 import { asList, asTable, child, isEmpty, same, type Values, withKey } from "../model/values.ts";
-import { entryName, errorText, sectionTitle } from "../model/words.ts";
+import { errorText, sectionTitle } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
 import { Checkbox, listChange, toggled } from "./Collections.tsx";
@@ -24,8 +26,13 @@ interface Option {
   label: string;
 }
 
+function option(name: string, values?: Values): Option {
+  const title = values?.["title"] ?? values?.["nick"];
+  return { name, label: title === undefined ? name : fold(String(title)) === name ? String(title) : `${title} (${name})` };
+}
+
 /** The selected names, the draft's new entries and the stored entries that match the search. */
-function useOptions(section: string, selected: string[], label: string) {
+function useOptions(section: string, selected: string[], label: string): { options: Option[]; search: ComponentChildren } {
   const draft = useDraft();
   const query = useSignal("");
   const page = useResource(() => listEntries(section, { q: query.peek(), limit: SHOWN }), section, `${activeVersion} ${query}`);
@@ -33,17 +40,13 @@ function useOptions(section: string, selected: string[], label: string) {
   const initial = useMemo(() => selected, []);
   const { entries = [], built_in = [], total = 0 } = page.data.value ?? {};
   const drafts = draft.entries.value.filter((entry) => entry.section === section);
-  const option = (name: string, values?: Values): Option => ({ name, label: entryName({ section, name, values }) });
   const offered = [
     ...built_in.map((name) => option(name)),
     ...entries.map(({ name, values }) => option(name, values as Values)),
     ...drafts.map(({ name, values }) => option(name, values)),
   ].filter(({ name }) => !drafts.some((entry) => entry.name === name && !entry.values));
   const known = new Map(offered.map((one) => [one.name, one]));
-  const all = [...new Set([...initial, ...known.keys(), ...selected])].map((name) => known.get(name) ?? option(name));
-  const isAmbiguous = (one: Option) => all.some((other) => other !== one && other.label === one.label);
-  const options = all.map((one) => (isAmbiguous(one) ? { ...one, label: `${one.label} (${one.name})` } : one));
-  const isNone = page.data.value !== null && options.length === 0 && !query.value;
+  const options = [...new Set([...initial, ...known.keys(), ...selected])].map((name) => known.get(name) ?? option(name));
   const search = (
     <>
       {(total > SHOWN || query.value) && (
@@ -54,7 +57,7 @@ function useOptions(section: string, selected: string[], label: string) {
           </span>
         </>
       )}
-      {isNone && (
+      {page.data.value && options.length === 0 && !query.value && (
         <p class="soft">
           {t("reference.none")} <Link to={{ section }}>{sectionTitle(section)}</Link>
         </p>
@@ -62,11 +65,11 @@ function useOptions(section: string, selected: string[], label: string) {
       <ErrorLine text={page.problem.value ? errorText(page.problem.value.details) : ""} />
     </>
   );
-  return { options, search, isNone };
+  return { options, search };
 }
 
-export function Reference({ schema, value, label, required, input, onChange, noneLabel }: ControlProps & { noneLabel?: string }) {
-  const { options, search, isNone } = useOptions(schema["x-section"] ?? "", asList(value).map(String), label);
+export function Reference({ schema, value, label, required, input, onChange }: ControlProps) {
+  const { options, search } = useOptions(schema["x-section"] ?? "", asList(value).map(String), label);
   return (
     <div class="admin-rows">
       <select
@@ -75,14 +78,14 @@ export function Reference({ schema, value, label, required, input, onChange, non
         value={String(value ?? "")}
         onChange={({ currentTarget }) => onChange(currentTarget.value || undefined)}
       >
-        <option value="">{noneLabel ?? t(required ? "form.choose" : "form.none")}</option>
+        <option value="">{t(required ? "form.choose" : "form.none")}</option>
         {options.map(({ name, label: text }) => (
           <option key={name} value={name}>
             {text}
           </option>
         ))}
       </select>
-      {!(noneLabel && isNone) && search}
+      {search}
     </div>
   );
 }

@@ -29,13 +29,7 @@ function describeReach({ via, obstacle }: FollowUpReach): string {
   return obstacle ? tDesk(`followUp.${obstacle}`) : tDesk(via === "email" ? "followUp.email" : "followUp.channel");
 }
 
-interface FollowUpProps {
-  desk: Desk;
-  entry: FollowUpItem;
-  onClose: () => void;
-}
-
-export function FollowUpSheet({ desk, entry, onClose }: FollowUpProps) {
+export function FollowUpSheet({ desk, entry }: { desk: Desk; entry: FollowUpItem }) {
   const { session, head, service } = entry;
   const name = customerName(entry.nick, entry.session);
   // A change of the list may mean that a colleague has resolved this entry.
@@ -68,7 +62,7 @@ export function FollowUpSheet({ desk, entry, onClose }: FollowUpProps) {
         </dl>
       )}
       <Transcript session={session} />
-      <Reply onClose={onClose} desk={desk} session={session} reach={reach} status={problem ? explain(problem.details) : ""} />
+      <Reply desk={desk} session={session} reach={reach} status={problem ? explain(problem.details) : ""} />
     </section>
   );
 }
@@ -79,14 +73,14 @@ interface ReplyProps {
   /** Absent while it is loading, and once the entry is resolved. */
   reach: FollowUpReach | undefined;
   status: string;
-  onClose: () => void;
 }
 
-function Reply({ desk, session, reach, status, onClose }: ReplyProps) {
+function Reply({ desk, session, reach, status }: ReplyProps) {
   const { busy, error, run } = useAction(explain);
   const text = draft(desk.store, `session.${session}.follow-up`);
   /** A request whose outcome is unknown keeps its key, so that sending it again cannot reply twice. */
   const attempt = useRef({ body: "", key: "" });
+  const close = () => desk.choose(desk.near(0) ?? null, false);
   const resolved = () => {
     text.value = "";
     desk.followUps.remove(session);
@@ -106,7 +100,7 @@ function Reply({ desk, session, reach, status, onClose }: ReplyProps) {
   const dismiss = async () => {
     await callStaff("POST /v1/follow-ups/{session}/dismiss", { path: { session } });
     resolved();
-    onClose();
+    close();
   };
   const canReply = !!reach && reach.via !== "none";
   return (
@@ -140,7 +134,7 @@ function Reply({ desk, session, reach, status, onClose }: ReplyProps) {
           </Button>
         )}
         <span class="grow" />
-        <Button onClick={onClose}>{tDesk("followUp.close")}</Button>
+        <Button onClick={close}>{tDesk("followUp.close")}</Button>
       </div>
     </form>
   );

@@ -51,9 +51,7 @@ impl Session {
         self.tally.messages += 1;
         self.record_question(event, rich);
         self.record_activity(event);
-        if event.what.new_text().is_some() {
-            self.queue_bot_turn(event);
-        }
+        self.queue_bot_turn(event);
     }
 
     pub(super) fn update_party(&mut self, party: PartyId, change: impl FnOnce(&mut Present)) {

@@ -122,8 +122,7 @@ impl Access {
             revocations.entry(one.agent.clone()).or_default().push(one);
         }
         self.state.send_if_modified(|state| {
-            let is_newer =
-                revision > state.revision || (revision == state.revision && revocations != state.revocations);
+            let is_newer = revision > state.revision;
             if is_newer {
                 (state.revision, state.revocations) = (revision, revocations);
             }

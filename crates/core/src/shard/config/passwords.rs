@@ -16,8 +16,7 @@ use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Table};
 use crate::types::{AgentId, Time};
 
-/// The partition of all changes.
-pub const PARTITION: Bytes = Bytes::from_static(b"passwords");
+const PARTITION: Bytes = Bytes::from_static(b"passwords");
 
 /// The storage level of these rows.
 const LEVEL: u32 = 3;

@@ -114,7 +114,6 @@ impl Records {
         let addresses: Vec<_> = written
             .into_iter()
             .filter_map(|address| ChannelAddress::new(kind, address))
-            .flat_map(|address| address.other_thread().into_iter().chain([address]))
             .take(ADDRESSES)
             .collect();
         let found = self.address_book().read(channel, &addresses).await?;

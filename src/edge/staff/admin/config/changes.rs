@@ -71,7 +71,7 @@ impl BaseVersion {
     }
 }
 
-pub(super) fn check_count(field: &'static str, count: usize) -> Result<(), Problem> {
+fn check_count(field: &'static str, count: usize) -> Result<(), Problem> {
     if count <= EDITS_MAX {
         return Ok(());
     }

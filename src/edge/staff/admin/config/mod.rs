@@ -3,7 +3,6 @@
 
 mod changes;
 mod entries;
-mod flows;
 mod history;
 mod public_url;
 mod submit;
@@ -35,7 +34,7 @@ const JOBS_RUNNING: usize = 2;
 const JOBS_WAITING: usize = 64;
 
 pub(super) fn routes() -> Routes {
-    entries::routes().merge(flows::routes()).merge(history::routes()).merge(changes::routes())
+    entries::routes().merge(history::routes()).merge(changes::routes())
 }
 
 /// What the admin console may do.

@@ -10,7 +10,6 @@ export default {
   time: "Zeit",
   actor: "Wer",
   action: "Aktion",
-  "action.all": "Alle Aktionen",
   object: "Objekt",
   "object.hint": "ID oder Name",
   outcome: "Ergebnis",
@@ -27,5 +26,5 @@ export default {
   shown: "Angezeigte Einträge: {number}",
   more: "Ältere Einträge anzeigen",
   export: "CSV exportieren",
-  level: "Das Audit-Log benötigt Speicherstufe 3. Heben Sie sie unter Einstellungen › Speicher an.",
+  level: "Das Protokoll benötigt Speicherstufe 3. Fügen Sie der Konfiguration einen Abschnitt [privacy] hinzu.",
 } satisfies AuditTexts;

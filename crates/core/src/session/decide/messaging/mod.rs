@@ -3,7 +3,6 @@
 mod attachments;
 mod choices;
 mod delivery;
-mod email;
 mod inbound;
 mod moderation;
 pub(super) mod notify;

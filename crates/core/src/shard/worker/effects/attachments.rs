@@ -4,7 +4,6 @@
 use std::time::Duration;
 
 use crate::limits;
-use crate::session::email;
 use crate::shard::api::outbound::Download;
 use crate::shard::worker::journal::{Journals, OpenJournal};
 use crate::shard::worker::{Completion, Key, Worker};
@@ -16,14 +15,12 @@ impl Worker {
         let Some(session) = journal.session().filter(|_| !journal.downloads.contains(&attachment)) else {
             return;
         };
-        let Some(pending) = session.pending_attachment(attachment) else { return };
-        let own = session.channel().map(|channel| &channel.name);
-        let Some(channel) = own.or(pending.media.details.get(email::CHANNEL)) else {
+        let Some((channel, pending)) = session.channel().zip(session.pending_attachment(attachment)) else {
             return;
         };
         let finished = self.shared.outside.download(Download {
             session: session.id(),
-            channel: channel.clone(),
+            channel: channel.name.clone(),
             attachment,
             sender: pending.by.clone(),
             media: pending.media.clone(),
