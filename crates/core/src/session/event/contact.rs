@@ -63,7 +63,7 @@ impl Identified {
         }
     }
 
-    /// Whether the directory has stored a link, which only staff can change.
+    /// Whether the directory has stored a link.
     #[must_use]
     pub const fn is_linked(&self) -> bool {
         self.stamp > 0
