@@ -24,7 +24,9 @@
 //! | [`shard`] | Shard workers, the router to a journal's owner, and cluster membership |
 //! | [`cassandra`] | The storage trait on Apache Cassandra |
 //! | [`files`] | Storage, virus scanning and expiry of uploaded files |
+//! | [`decisions`] | The log of changes that a restore must not undo |
 //! | [`json`] | The public JSON types and errors |
+//! | `scenes` | Runs flows on a simulated clock, for `holdfast flow test` and the console |
 //! | [`outbound`] | Bots, webhooks and email |
 //! | [`edge`] | The API: HTTP, WebSocket, tokens and pages |
 //! | [`tools`] | `load`, `check` and `drill`, which use only the public API |
@@ -42,11 +44,13 @@
 //! then does it acknowledge the message and publish the event.
 
 pub mod cassandra;
+pub mod decisions;
 pub mod edge;
 pub mod files;
 pub mod json;
 pub mod node;
 pub mod outbound;
+mod scenes;
 
 pub use holdfast_core::{
     agent, center, codec, contact, flow, limits, masking, metrics, routing, runtime, session, shard, store,

@@ -20,7 +20,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 /** The pages of each part, and how many bytes each may take. */
 const PARTS: Record<string, Budgets> = {
-  public: { chat: 50_000 },
+  public: { chat: 55_000 },
   staff: { desk: 120_000, watch: 120_000, history: 120_000, reports: 60_000, responses: 60_000, admin: 120_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
@@ -66,6 +66,14 @@ const codeSplitting = {
     },
     { name: "talk", test: /src\/(conversation|staff)\//, minShareCount: 2 },
     { name: "board", test: /src\/watch\/(board|i18n)/, minShareCount: 2 },
+    // Otherwise each module that a deferred component also imports would become a file of its own.
+    ...Object.entries({
+      channels: /src\/channels\//,
+      labels: /src\/contacts\/(labels|i18n)/,
+      contacts: /src\/contacts\//,
+      figures: /src\/reports\/(?!main)/,
+      work: /src\/desk\/(?!main)/,
+    }).map(([name, test]) => ({ name, test, tags: ["$initial" as const] })),
   ],
 };
 
@@ -96,8 +104,9 @@ const loader: ViteUserConfig = {
     ...build,
     outDir: "dist/public",
     emptyOutDir: false,
+    // As a library, so that Vite does not add its preload helper to the dynamic import.
+    lib: { entry: { chat: file("src/loader/main.ts") }, name: "Holdfast", formats: ["iife"] },
     rolldownOptions: {
-      input: { chat: file("src/loader/main.ts") },
       output: { ...output, format: "iife", entryFileNames: "[name].js" },
     },
   },

@@ -89,6 +89,22 @@ search:
     size: 8Gi
     storageClass: ""
 
+# The log of erasures, opt-outs and credential changes that a restore must not undo. It is off until it has a
+# location; see docs/runbook/backup.md.
+decisionLog:
+  # For a bucket, set settings.decision_log.url, such as "s3://decisions/chat". This Secret is like files.secretName.
+  secretName: ""
+  # For a shared directory: a PersistentVolumeClaim that all nodes can mount (ReadWriteMany).
+  existingClaim: ""
+
+# Runs `holdfast store restore` as a Job, and no nodes. See the chart's README.
+restore:
+  enabled: false
+  # The content of the backup's file `started`.
+  backupStarted: ""
+  # Abandons all decisions since the backup.
+  withoutLog: false
+
 # The nightly Parquet export of statistics, which is off until it has a location.
 export:
   # For a bucket, set settings.export.url, such as "s3://analytics/chat". This Secret is like files.secretName.

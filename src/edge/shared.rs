@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use holdfast_audit::AuditLog;
+use holdfast_privacy::HoldCache;
 use tokio_util::sync::CancellationToken;
 
 use super::auth::attempts::Attempts;
@@ -19,8 +20,10 @@ use super::live::drain::StaggeredClose;
 use super::policy::OrphanCache;
 use super::responses::Latest;
 use super::staff::admin::config::Console;
+use super::staff::knowledge::AssistLimit;
 use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
+use crate::decisions::DecisionLog;
 use crate::files::Files;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{
@@ -29,6 +32,7 @@ use crate::limits::{
 };
 use crate::outbound::Outbound;
 use crate::outbound::channels::Channels;
+use crate::outbound::knowledge::Knowledge;
 use crate::runtime::{Runtime, oneshot, watch};
 use crate::shard::api::SessionRouter;
 use crate::types::{MessageId, PartyId, SessionId, Time};
@@ -73,6 +77,9 @@ pub struct ApiState {
     pub proxies: Proxies,
     /// The standard responses in force.
     pub responses: Latest,
+    /// On a node, its articles.
+    pub(crate) knowledge: OnceLock<Arc<Knowledge>>,
+    pub(super) assist_limit: AssistLimit,
     /// Clients that speak CometD.
     pub comet: Clients,
     /// Ends long-lived connections when the node stops.
@@ -91,6 +98,10 @@ pub struct ApiState {
     pub console: Console,
     /// The removed workbins that still hold conversations.
     pub orphans: OrphanCache,
+    /// On a node, the decision log, if one is configured.
+    pub(crate) decisions: OnceLock<DecisionLog>,
+    /// The legal holds that requests have read.
+    pub(super) holds: HoldCache,
     /// On a node, its client for external systems.
     pub outbound: OnceLock<Arc<Outbound>>,
     /// On a node, the stored audit log.
@@ -125,6 +136,8 @@ impl ApiState {
             creations: Creations::new(bounds),
             proxies,
             responses: Latest::default(),
+            knowledge: OnceLock::new(),
+            assist_limit: AssistLimit::default(),
             comet: Clients::default(),
             streams: Streams::default(),
             files,
@@ -134,6 +147,8 @@ impl ApiState {
             indexes: Indexes::default(),
             console: Console::default(),
             orphans: OrphanCache::default(),
+            decisions: OnceLock::new(),
+            holds: HoldCache::default(),
             outbound: OnceLock::new(),
             audit_log: OnceLock::new(),
             audit,

@@ -45,6 +45,7 @@ impl Sweeper {
         loop {
             self.runtime.sleep(Duration::from_millis(limits::SWEEP_EVERY)).await;
             if self.router.keeps_house()
+                && !self.router.journals().status().get().is_held()
                 && let Err(error) = self.sweep(self.runtime.now()).await
             {
                 tracing::warn!(%error, "file cleanup failed and will be retried");

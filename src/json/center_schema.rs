@@ -3,11 +3,12 @@
 //!
 //! `docs/guides/configuration.md` describes the `x-` annotations.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use serde_json::{Map, Value, json};
 
-use crate::center::{self, KeyInfo, Shape, TableInfo, VariantInfo, write_duration, write_size};
+use crate::center::{self, FormGroup, KeyInfo, Shape, TableInfo, VariantInfo, write_duration, write_size};
 
 /// The schema, in draft 7, which editors support best.
 #[must_use]
@@ -48,7 +49,14 @@ fn of_table(table: &TableInfo) -> Value {
         "additionalProperties": false,
     });
     let variants = (!table.variants.is_empty()).then(|| variants.collect::<Vec<_>>());
-    merge(schema, json!({ "anyOf": variants, "x-tag": table.tag }))
+    merge(schema, json!({ "anyOf": variants, "x-tag": table.tag, "x-groups": groups(table) }))
+}
+
+/// The groups that a table's keys declare, in the order of a form.
+fn groups(table: &TableInfo) -> Option<Vec<&'static str>> {
+    let keys = table.keys.iter().chain(table.variants.iter().flat_map(|variant| &variant.keys));
+    let groups: BTreeSet<FormGroup> = keys.filter_map(|key| key.placement.group).collect();
+    (!groups.is_empty()).then(|| groups.into_iter().map(FormGroup::name).collect())
 }
 
 /// Restricts a table to the common keys and those of one variant.
@@ -78,6 +86,8 @@ fn of_key(key: &KeyInfo) -> Value {
     let annotations = json!({
         "description": key.doc,
         "default": key.default.as_ref().and_then(|toml| toml.parse::<toml::Value>().ok()),
+        "x-group": key.placement.group.map(FormGroup::name),
+        "x-position": key.placement.order,
         "x-level": key.level,
         "x-secret": key.hidden.then_some(true),
         "x-new-value": key.on_for_new.then_some(true),

@@ -12,7 +12,9 @@ mod failure;
 pub mod health;
 mod http;
 pub mod http_client;
+pub(crate) mod knowledge;
 pub mod link;
+pub(crate) mod model;
 pub mod push;
 mod retry;
 mod signature;
@@ -20,7 +22,7 @@ mod transcript;
 mod webhook;
 
 use std::collections::HashMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -29,12 +31,15 @@ pub use self::failure::Failure;
 use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;
 use self::retry::Destination;
+use crate::decisions::{Decision, DecisionLog};
 use crate::metrics;
-use crate::runtime::Runtime;
+use crate::runtime::{Runtime, watch};
+use crate::session::event::{TargetId, TargetKind};
 use crate::session::outbound::OutboundRequest;
 use crate::shard::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use crate::shard::api::outbound::{Answer, Download, OutboundPort, Request};
 use crate::store::rows::Pending;
+use crate::types::SessionId;
 
 /// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could
 /// exhaust.
@@ -52,7 +57,10 @@ struct Shared {
     channels: channels::ChannelsSlot,
     destinations: Mutex<HashMap<DestinationKey, Arc<Destination>>>,
     deliveries: delivery::Destinations,
+    models: Mutex<HashMap<(model::Feature, String), Arc<Destination>>>,
+    knowledge: watch::Sender<Weak<knowledge::Knowledge>>,
     health: HealthLog,
+    decisions: OnceLock<DecisionLog>,
     aws_credentials: bots::lex::EnvironmentCredentials,
     smtp_token: email::oauth::TokenCache,
     push_credentials: push::Credentials,
@@ -83,12 +91,20 @@ impl Outbound {
             client: LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT)),
             channels: channels::ChannelsSlot::default(),
             destinations: Mutex::default(),
+            decisions: OnceLock::new(),
             deliveries: delivery::Destinations::default(),
+            models: Mutex::default(),
+            knowledge: watch::Sender::default(),
             aws_credentials: bots::lex::EnvironmentCredentials::default(),
             smtp_token: email::oauth::TokenCache::default(),
             push_credentials: push::Credentials::default(),
             seal,
         }))
+    }
+
+    /// Logs the unsubscriptions that this node's shards store.
+    pub(crate) fn log_to(&self, log: &DecisionLog) {
+        self.0.decisions.get_or_init(|| log.clone());
     }
 
     /// The results of this node's requests.
@@ -117,6 +133,12 @@ impl OutboundPort for Outbound {
     fn deliver(&self, attempt: Attempt) -> Pending<Outcome> {
         let shared = self.0.clone();
         Box::pin(async move { delivery::deliver(&shared, &attempt).await })
+    }
+
+    fn unsubscribed(&self, session: SessionId, kind: TargetKind, target: TargetId) {
+        if let Some(log) = self.0.decisions.get() {
+            log.record_later(&Decision::Unsubscribed { session, kind, target });
+        }
     }
 
     fn typing(&self, indicator: TypingIndicator) -> Pending<()> {

@@ -6,9 +6,9 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
-use super::circuit_breaker::CircuitBreaker;
+use super::circuit_breaker::{COOLDOWN, CircuitBreaker};
 use super::health::Kind;
-use super::{Context, Failure};
+use super::{Context, Failure, Shared};
 
 const BACKOFF_MIN: Duration = Duration::from_millis(500);
 const BACKOFF_MAX: Duration = Duration::from_secs(600);
@@ -20,11 +20,11 @@ const WARNING_INTERVAL: Duration = Duration::from_secs(300);
 pub(super) struct Destination {
     pub(super) kind: Kind,
     pub(super) name: String,
-    /// Only bots use it: a customer is waiting for them, and an agent can take over.
+    /// Only bots and models use it: somebody is waiting for them, and there is a fallback.
     pub(super) breaker: CircuitBreaker,
     permits: Semaphore,
     next_warning: Mutex<Duration>,
-    retries: bool,
+    attempts_max: u32,
 }
 
 impl Destination {
@@ -35,13 +35,18 @@ impl Destination {
             breaker: CircuitBreaker::default(),
             permits: Semaphore::new(concurrency),
             next_warning: Mutex::default(),
-            retries: true,
+            attempts_max: u32::MAX,
         }
     }
 
     /// For a single attempt, with a circuit breaker of its own.
     pub(super) fn for_test(kind: Kind, name: &str) -> Self {
-        Self { retries: false, ..Self::new(kind, name, 1) }
+        Self::new(kind, name, 1).with_attempts(1)
+    }
+
+    /// Limits the attempts of each request.
+    pub(super) fn with_attempts(self, attempts_max: u32) -> Self {
+        Self { attempts_max, ..self }
     }
 
     fn warn_of_retries(&self, failure: &Failure, now: Duration) {
@@ -58,7 +63,62 @@ impl Destination {
     }
 }
 
+/// One request to a destination, with its deadline.
+#[derive(Clone, Copy)]
+pub(super) struct Call<'a> {
+    pub(super) shared: &'a Shared,
+    pub(super) destination: &'a Destination,
+    pub(super) within: Duration,
+}
+
 impl Context<'_> {
+    pub(super) const fn call(&self) -> Call<'_> {
+        Call { shared: self.shared, destination: self.destination, within: self.request.within }
+    }
+
+    pub(super) fn record_health(&self, result: Result<(), &Failure>) {
+        self.call().record_health(result);
+    }
+
+    /// See [`Call::retry`].
+    pub(super) async fn retry<T, F>(
+        &self,
+        attempt_max: Duration,
+        attempt: impl Fn() -> F,
+    ) -> Result<T, Failure>
+    where
+        F: Future<Output = Result<T, Failure>>,
+    {
+        self.call().retry(attempt_max, attempt).await
+    }
+}
+
+impl Call<'_> {
+    /// Like [`Self::retry`], but fails at once while the destination's circuit breaker is open.
+    pub(super) async fn behind_breaker<T, F>(&self, attempt: impl Fn() -> F) -> Result<T, Failure>
+    where
+        F: Future<Output = Result<T, Failure>>,
+    {
+        let Self { shared, destination, .. } = *self;
+        if destination.breaker.is_open(shared.clock()) {
+            return Err(Failure::CircuitOpen);
+        }
+        // A slow attempt is never abandoned for another: most of these APIs are not idempotent.
+        let outcome = self.retry(Duration::MAX, attempt).await;
+        // An empty response depends on what one customer wrote, and must not shut the bot off for everyone.
+        if matches!(outcome, Ok(_) | Err(Failure::EmptyResponse(_))) {
+            destination.breaker.record_success();
+        } else if destination.breaker.record_failure(shared.clock()) {
+            shared.health.record_circuit_opened(destination.kind, &destination.name);
+            tracing::warn!(
+                outside = destination.name,
+                seconds = COOLDOWN.as_secs(),
+                "circuit breaker opened"
+            );
+        }
+        outcome
+    }
+
     pub(super) fn record_health(&self, result: Result<(), &Failure>) {
         let result = match result {
             // The error that opened the circuit says more.
@@ -79,11 +139,11 @@ impl Context<'_> {
     where
         F: Future<Output = Result<T, Failure>>,
     {
-        let Self { shared, destination, request } = *self;
+        let Self { shared, destination, within } = *self;
         let started = shared.clock();
         let elapsed = || shared.clock().saturating_sub(started);
-        let remaining = || request.within.saturating_sub(elapsed());
-        let mut last_failure = None;
+        let remaining = || within.saturating_sub(elapsed());
+        let (mut last_failure, mut attempts) = (None, 0);
         while !remaining().is_zero() {
             let Some(Ok(permit)) = shared.timeout(remaining(), destination.permits.acquire()).await else {
                 return Err(last_failure.unwrap_or(Failure::Saturated));
@@ -104,7 +164,8 @@ impl Context<'_> {
                 None => Failure::NoResponse,
             };
             let retry_after = failure.retry_after();
-            let is_final = !failure.is_transient() || !destination.retries;
+            attempts += 1;
+            let is_final = !failure.is_transient() || attempts >= destination.attempts_max;
             if is_final || retry_after.is_some_and(|wait| wait >= remaining()) {
                 return Err(failure);
             }

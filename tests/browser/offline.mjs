@@ -3,19 +3,17 @@
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { once } from "node:events";
-import { existsSync, readdirSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import { expect } from "@playwright/test";
-import { simpleParser } from "mailparser";
-import { SMTPServer } from "smtp-server";
 import { Admin, account, PASSWORD } from "./admin/support.mjs";
 import { ReportsPage } from "./reports/page.mjs";
 import { look } from "./support/browser.mjs";
+import { clockAhead, FAKETIME } from "./support/clock.mjs";
 import { SHOP } from "./support/cluster.mjs";
 import { BINARY, test } from "./support/fixtures.mjs";
+import { mailServer } from "./support/mail.mjs";
 import { until } from "./support/node.mjs";
 import { Agent, Customer } from "./support/pages.mjs";
 
@@ -27,40 +25,18 @@ const NIGHT = Date.parse("2031-01-14T22:30:00+01:00");
 const MORNING = Date.parse("2031-01-15T09:05:00+01:00");
 const QUESTION = "Où est ma commande ?";
 const REPLY = "Elle arrive demain.";
-const FAKETIME = ["", ...readdirSync("/usr/lib")]
-  .map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`)
-  .find(existsSync);
 
 /** A clock that shows `time` now and runs on: as a node's environment, and as a function that opens a page. */
 function clockAt(time, person) {
   const offset = Math.round((time - Date.now()) / 1000);
-  const signed = `${offset < 0 ? "" : "+"}${offset}`;
   return {
-    env: { LD_PRELOAD: FAKETIME, FAKETIME: signed, FAKETIME_DONT_FAKE_MONOTONIC: "1", NO_FAKE_STAT: "1" },
+    env: clockAhead(offset),
     open: async (viewport, options) => {
       const page = await person(viewport, { timezoneId: ZONE, ...options });
       await page.clock.setSystemTime(Date.now() + offset * 1000);
       return page;
     },
   };
-}
-
-/** Starts the SMTP server of Nodemailer. Returns its URL and the emails that it has received. */
-async function mailServer() {
-  const emails = [];
-  const server = new SMTPServer({
-    authOptional: true,
-    disableReverseLookup: true,
-    disabledCommands: ["STARTTLS"],
-    onData: async (stream, _, done) => {
-      emails.push(await simpleParser(stream));
-      done();
-    },
-  });
-  // A killed node resets its connections.
-  server.on("error", () => {});
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return { url: `smtp://127.0.0.1:${server.server.address().port}?tls=none`, emails };
 }
 
 /** Touches neither leave a message nor the survey: a new service has both. */
@@ -70,7 +46,7 @@ async function setUp(page, node, smtp) {
   await ann.create("Opening hours", "Office");
   await ann.edit("Agents", "ann");
   await ann.select("Queues", "Support");
-  await ann.go("Email");
+  await ann.go("Mail server");
   await ann.press("Set up");
   await ann.field("SMTP server").fill(smtp);
   await ann.field("Sender").fill("Boutique <chat@example.com>");
@@ -78,12 +54,14 @@ async function setUp(page, node, smtp) {
   await ann.press("Set up");
   await ann.field("Public URL").fill(node.public);
   await ann.create("Services", "Support");
-  await ann.field("Opening hours").selectOption({ label: "office" });
-  await expect(ann.field("Leave a message")).toHaveValue("true");
-  await expect(ann.field("Survey: stars and a comment")).toHaveValue("true");
+  await ann.press("Hours and availability");
+  await ann.press("Survey and wrap-up");
+  await ann.field("Opening hours").selectOption({ label: "Office" });
+  await expect(ann.field("Leave a message")).toBeChecked();
+  await expect(ann.field("Survey: stars and a comment")).toBeChecked();
   await ann.checked();
   await look(page, "offline-console");
-  await page.getByRole("button", { name: /^More settings/ }).click();
+  await ann.press("Deadlines and timers");
   await ann.press("Timers");
   await ann.field("Shown as away after").fill("1");
   await ann.checked();

@@ -1,4 +1,4 @@
-//! Which pods keep a search index and where, and which serve the admin console.
+//! Which pods keep a search index and where, which serve the admin console, and which get the decision log.
 
 use serde_json::Value;
 
@@ -71,4 +71,17 @@ fn the_index_can_have_its_own_volume() {
     assert!(claims(&objects, "chat-holdfast-learner").is_empty());
     let pod = &objects.one("StatefulSet", "chat-holdfast")["spec"]["template"]["spec"];
     assert!(each(&pod["containers"][0]["volumeMounts"], "name").contains(&"search"));
+}
+
+#[test]
+fn the_decision_log_reaches_nodes_learners_and_the_job_that_replaces_them_in_a_restore() {
+    let Some(tools) = tools() else { return };
+    let (name, log) = ("HOLDFAST_DECISION_LOG__URL", "settings.decision_log.url=s3://log");
+    let objects = tools.render(&["--set", CLUSTER, "--set", log, "--set", "restore=null,decisionLog=null"]);
+    assert_eq!(variable(&objects, name), [Some("s3://log"), Some("s3://log"), None]);
+    let objects = tools.render(&["--set", CLUSTER, "--set", log, "--set", "restore.enabled=true"]);
+    let job = &objects.one("Job", "chat-holdfast-restore")["spec"]["template"]["spec"]["containers"][0];
+    assert!(each(&job["env"], "name").contains(&name));
+    let is_node = |args: &Value| args[0] == "serve" && !list(args).contains(&"--role=edge".into());
+    assert!(!objects.pods().iter().any(|pod| is_node(&pod.container()["args"])));
 }

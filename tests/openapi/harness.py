@@ -88,7 +88,7 @@ class Document:
             assert not response.read(), f"{route}: undocumented body with status {status}"
         elif "*/*" not in content:
             assert media_type in content, f"{route}: undocumented media type {media_type!r} with {status}"
-            if media_type.endswith("json"):
+            if media_type.endswith(("/json", "+json")):
                 self.validate(content[media_type]["schema"], json.loads(response.read()))
         if not response.is_error:
             self.succeeded.add(route)

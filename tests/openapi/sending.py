@@ -38,6 +38,8 @@ def tour(documents):
             staff.request(f"POST {path}/messages", KEY, 409, json={"text": "Hello"})
             staff.request(f"POST {path}/messages", KEY, json={"template": "news", "reply_to": 1})
             staff.request(f"GET {path}/events", KEY)
+            assert staff.request("POST /v1/admin/channels/partner/check", KEY, json={}).json()["webhook"]
+            assert staff.request("POST /v1/admin/channels/partner/test", KEY, json={}).json()["phrase"]
 
 
 # Nothing is sent, so the URLs are never requested.

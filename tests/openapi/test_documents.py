@@ -10,6 +10,7 @@ import asynchronous
 import collaboration
 import contacts
 import delivery
+import knowledge
 import notifications
 import reports
 import sending
@@ -89,6 +90,7 @@ class Tour:
     def conversation(self):
         staff, path, session = self.staff, self.path, self.session
         self.public.request("GET /v1/services/form")
+        self.public.request("GET /v1/services/form/launcher.js")
         until("the queue", lambda: staff.request("GET /v1/board", KEY).json()["waiting"])
         with (
             self.public.socket(f"{path}/ws", self.customer, "Customer") as customer,
@@ -201,6 +203,7 @@ class Documents(unittest.TestCase):
             tour.administration()
             tour.ending()
         routing(all_documents)
+        knowledge.articles_and_assist(all_documents)
         tags_and_deadlines(all_documents)
         blocking_and_retraction(all_documents)
         sending.channel_status(all_documents)

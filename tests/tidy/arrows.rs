@@ -3,7 +3,7 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 21] = [
+const MAP: [&str; 23] = [
     "codec",
     "limits",
     "metrics",
@@ -21,7 +21,9 @@ const MAP: [&str; 21] = [
     "shard",
     "cassandra",
     "files",
+    "decisions",
     "json",
+    "scenes",
     "outbound",
     "edge",
     "node",

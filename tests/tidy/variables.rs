@@ -32,7 +32,10 @@ fn check(tree: &Tree) -> Vec<String> {
             || name.ends_with('_')
             || OTHERS.contains(&rest)
             || rest.ends_with("SECRET")
-            || matches!(rest, "STORE__CASSANDRA__PASSWORD" | "FILES__KEY" | "EXPORT__KEY")
+            || matches!(
+                rest,
+                "STORE__CASSANDRA__PASSWORD" | "FILES__KEY" | "EXPORT__KEY" | "DECISION_LOG__KEY"
+            )
             || KEYS.iter().any(|key| key.variable() == name)
     };
     let files = tree.0.iter().filter(|file| !WRONG.iter().any(|path| file.path.starts_with(path)));

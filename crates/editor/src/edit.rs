@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::center::quoted;
 use holdfast_core::limits::PROBLEMS_MAX;
 use holdfast_core::text::normalize::hint;
 use serde::{Deserialize, Serialize};
@@ -11,7 +10,7 @@ use utoipa::ToSchema;
 
 use crate::changes::Delta;
 use crate::document::Document;
-use crate::outline::Outline;
+use crate::flow::FlowText;
 use crate::redact::{redact_comments, restore, splice};
 use crate::schema::{Node, SectionKind, entry_path, sections};
 use crate::snapshot::Snapshot;
@@ -47,7 +46,7 @@ pub struct Edit {
     /// Removes the entry.
     #[serde(default)]
     pub delete: bool,
-    /// All steps of a flow.
+    /// All steps of a flow. If `set` has `steps`, they replace these and take over their comments.
     pub toml: Option<String>,
     /// An agent's new password, which the server hashes into `password_hash`.
     #[serde(skip_serializing_if = "always")]
@@ -118,6 +117,7 @@ impl Edit {
             ));
         };
         let has_keys = !self.set.is_empty() || !self.unset.is_empty();
+        let has_other_keys = self.set.keys().any(|key| key != "steps") || !self.unset.is_empty();
         let (is_single, is_flow) = (kind == SectionKind::Single, kind == SectionKind::Flows);
         let rules = [
             (is_single && !self.name.is_empty(), "is a single table, which has no `name`"),
@@ -129,7 +129,7 @@ impl Edit {
             (self.password.is_some(), "only an agent has a `password`"),
             (!is_flow && self.toml.is_some(), "only a flow is edited with `toml`; use `set` and `unset`"),
             (
-                is_flow && !self.delete && (has_keys || self.toml.is_none()),
+                is_flow && !self.delete && (has_other_keys || self.toml.is_none()),
                 "a flow is edited only with `toml`",
             ),
             (!is_single && self.create && exists, "already exists; choose another name"),
@@ -180,7 +180,8 @@ impl<'a> Draft<'a> {
             return Ok(());
         }
         if let Some(text) = &edit.toml {
-            let (text, steps) = self.read_flow(&entry, text)?;
+            let flow = FlowText::merge(&edit.name, text, edit.set.get("steps"))?;
+            let (text, steps) = self.read_flow(&entry, &flow)?;
             self.put_flow(&entry, text, steps);
             return Ok(());
         }
@@ -228,22 +229,8 @@ impl<'a> Draft<'a> {
     }
 
     /// The text of a flow with its hidden parts restored, and its steps.
-    fn read_flow(&self, path: &[String], text: &str) -> Result<(String, Value), Finding> {
-        let flow =
-            Outline::parse(text).map_err(|(line, why)| Finding { line: Some(line), ..Finding::new(why) })?;
-        let is_alone =
-            |table: Option<&Value>| table.and_then(Value::as_object).is_some_and(|table| table.len() == 1);
-        let mut document = Document::parse(&flow.text);
-        let sent = values::get(&flow.values, path)
-            .filter(|steps| steps.is_array() && document.tables(path).is_some());
-        let is_flow = is_alone(Some(&flow.values))
-            && is_alone(flow.values.get(&path[0]))
-            && document.tables(&path[..1]).is_none();
-        let Some(sent) = sent.filter(|_| is_flow) else {
-            let header = format!("[[flow.{}]]", quoted(&path[1]));
-            return Err(Finding::new(format!("must consist of steps that each start with {header}")));
-        };
-        check_value(sent, 0).map_err(Finding::new)?;
+    fn read_flow(&self, path: &[String], flow: &FlowText) -> Result<(String, Value), Finding> {
+        let (mut document, sent) = (Document::parse(&flow.toml), &flow.steps);
         let (mut steps, scrubber) = (sent.clone(), &self.base.scrubber);
         if !restore(&mut steps, values::get(&self.base.outline.values, path), Node::at(path), scrubber) {
             return Err(Finding::new(NOT_STORED));
@@ -295,7 +282,7 @@ fn attach_comments(text: &str) -> (String, usize) {
     (lines.join("\n") + "\n", cut)
 }
 
-fn check_value(value: &Value, depth: usize) -> Result<(), String> {
+pub(crate) fn check_value(value: &Value, depth: usize) -> Result<(), String> {
     match value {
         _ if depth > DEPTH_MAX => Err(format!("must be nested at most {DEPTH_MAX} levels deep")),
         Value::Null => Err("must not be or contain null; use `unset` to remove a key".to_owned()),

@@ -13,6 +13,7 @@
 //! | `snapshot`, `graph` | The entries of a version; the diagram of a flow |
 //! | `changes`, `diff` | The differences between versions, by key and by line |
 //! | `edit`, `restore`, `access` | Edits; rollbacks and overwritten changes; who gains or loses access |
+//! | `flow` | Converts between the text of a flow and its steps |
 //! | `review` | Validates a proposal |
 
 mod access;
@@ -20,6 +21,7 @@ mod changes;
 mod diff;
 mod document;
 mod edit;
+mod flow;
 mod graph;
 mod outline;
 mod redact;
@@ -33,6 +35,7 @@ pub use access::{Caller, RegainedAccess};
 pub use changes::{Change, ChangeKind, Changes};
 pub use diff::{Diff, DiffLine, Hunk, LineKind};
 pub use edit::{Edit, Finding};
+pub use flow::FlowText;
 pub use graph::{Branch, BranchKind, Graph, GraphStep};
 pub use restore::Overwrite;
 pub use review::{Proposal, Report, Review, retention_delay_warning};

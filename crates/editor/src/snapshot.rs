@@ -122,6 +122,12 @@ impl Snapshot {
         &self.center
     }
 
+    /// A text without the credentials that it may contain.
+    #[must_use]
+    pub fn scrub(&self, text: &str) -> String {
+        self.scrubber.scrub(text).into_owned()
+    }
+
     /// A warning if storing it would raise the storage level above `current`, which cannot be undone.
     #[must_use]
     pub fn level_warning(&self, current: u32) -> Option<Finding> {

@@ -174,7 +174,10 @@ impl Applier {
         let content = match &job.subject {
             Subject::Journal(_) if job.is(ChangeState::Erased) => None,
             Subject::Journal(_) => {
-                let Some(scan) = self.source.scan(SessionId(job.id)).await? else { return Ok(Content::Gone) };
+                let id = SessionId(job.id);
+                let read =
+                    if job.is(ChangeState::Open) { self.source.scan_open(id) } else { self.source.scan(id) };
+                let Some(scan) = read.await? else { return Ok(Content::Gone) };
                 let document = scan_document(&*self.source.runtime(), &scan).await?;
                 let service = scan.state.service().to_owned();
                 Some(Content::Conversation { document, service, is_archived: scan.is_archived })

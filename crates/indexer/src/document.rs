@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_core::contact::Item;
 use holdfast_core::session::amendments::Amendments;
 use holdfast_core::session::event::{DeadlineKind, Event, EventKind};
+use holdfast_core::session::lookup::Lookup;
 use holdfast_core::session::{Head, RecordState};
 use holdfast_core::text::normalize::fold;
 use holdfast_core::types::Audience;
@@ -52,6 +53,7 @@ pub enum Key<'a> {
 const KIND: &str = "kind";
 const UNIT: &str = "unit";
 const STATE: &str = "state";
+const UNANSWERED: &str = "unanswered";
 
 impl Key<'_> {
     /// Matches the conversations that have this value.
@@ -109,6 +111,12 @@ pub fn state_filter(states: &[RecordState]) -> Filter {
     }
 }
 
+/// Matches the conversations with a question that a `knowledge` bot could not answer.
+#[must_use]
+pub fn unanswered_filter() -> Filter {
+    Filter { name: UNANSWERED.to_owned(), any_of: vec![String::new()], granted: Vec::new() }
+}
+
 /// The document of a conversation, from all its events and the head that they produce.
 #[must_use]
 pub fn conversation_document(head: &Head, events: &[Event]) -> Document {
@@ -118,12 +126,13 @@ pub fn conversation_document(head: &Head, events: &[Event]) -> Document {
 }
 
 pub(crate) fn collected_document(head: &Head, collected: Collected) -> Document {
-    let Collected { passages, staff_data, mut missed_deadlines } = collected;
+    let Collected { passages, staff_data, mut missed_deadlines, has_unanswered } = collected;
     if missed_deadlines.is_empty() {
         missed_deadlines.insert("none");
     }
     let mut keys = Kind::Conversation.keys(&head.unit);
     keys.push(entry(STATE, state_name(head.state)));
+    keys.extend(has_unanswered.then(|| entry(UNANSWERED, "")));
     keys.push(Key::Service.entry(&head.service));
     keys.push(Key::Channel.entry(head.channel.as_deref().unwrap_or("web")));
     keys.extend(head.queue.iter().map(|queue| Key::Queue.entry(queue)));
@@ -174,6 +183,7 @@ pub(crate) struct Collected {
     /// The userdata without the changes that only supervisors can see.
     staff_data: BTreeMap<String, String>,
     missed_deadlines: BTreeSet<&'static str>,
+    has_unanswered: bool,
 }
 
 impl Collected {
@@ -182,11 +192,13 @@ impl Collected {
             passages: Passages::new(amendments),
             staff_data: BTreeMap::new(),
             missed_deadlines: BTreeSet::new(),
+            has_unanswered: false,
         }
     }
 
     pub(crate) fn add(&mut self, event: &Event) {
         self.passages.add(event);
+        self.has_unanswered |= Lookup::of(event).is_some_and(|lookup| lookup.outcome.is_unanswered());
         let is_for_staff = matches!(event.audience, Audience::All | Audience::Staff);
         match &event.what {
             EventKind::Created(init) if is_for_staff => self.staff_data.extend(init.data.clone()),

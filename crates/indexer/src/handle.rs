@@ -1,17 +1,21 @@
 //! Starts and stops the indexing task, and answers searches.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use holdfast_core::runtime::{Runtime, oneshot, watch};
-use holdfast_core::shard::api::background::JournalSource;
+use holdfast_core::session::RecordState;
+use holdfast_core::shard::api::background::{JournalSource, RecordFilter};
+use holdfast_core::shard::api::{RecordQuery, Wait};
+use holdfast_core::types::{SessionId, Time};
 use holdfast_search::{Index, IndexError, Page, Request};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
-use crate::document::Kind;
+use crate::document::{Key, Kind, state_filter};
 use crate::task;
 
 /// The longest wait for a commit or other disk work when stopping. Abandoning it does not damage the index.
@@ -148,6 +152,32 @@ impl Indexer {
             () = self.stop.closed() => {}
             () = self.runtime.sleep(STOP_WAIT) => {}
         }
+    }
+}
+
+impl RecordFilter for Indexer {
+    fn excluded(&self, query: &RecordQuery, listed: &[(Time, SessionId)]) -> Wait<BTreeSet<SessionId>> {
+        let mut filters = Vec::new();
+        filters.extend(query.queue.as_deref().map(|queue| Key::Queue.is(queue)));
+        filters.extend(query.disposition.as_deref().map(|code| Key::Disposition.is(code)));
+        filters.extend((!query.states.is_empty()).then(|| state_filter(&query.states)));
+        // No amendment changes these keys of a closed conversation.
+        let closed = Request {
+            filters: vec![state_filter(&[RecordState::Closed])],
+            ids: Some(listed.iter().map(|(_, id)| id.0).collect()),
+            from: listed.iter().map(|(started, _)| started.0).min(),
+            to: listed.iter().map(|(started, _)| started.0.saturating_add(1)).max(),
+            limit: listed.len(),
+            ..Request::default()
+        };
+        let published = self.shared.published.lock().clone().filter(|_| !listed.is_empty());
+        let runtime = self.runtime.clone();
+        Box::pin(async move {
+            let Some(published) = published else { return BTreeSet::new() };
+            let hits = blocking(&*runtime, move || published.index.rejected_by(&closed, filters)).await;
+            // Without the index, the list reads every head.
+            hits.unwrap_or_default().into_iter().map(|hit| SessionId(hit.id)).collect()
+        })
     }
 }
 

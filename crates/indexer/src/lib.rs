@@ -20,7 +20,7 @@ mod streamed;
 mod task;
 mod text;
 
-pub use document::{Key, Kind, conversation_document, state_filter};
+pub use document::{Key, Kind, conversation_document, state_filter, unanswered_filter};
 pub use handle::{Found, Indexer, Options, Search, SearchError, Status};
 pub use streamed::scan_excerpts;
 pub use text::{conversation_excerpts, item_excerpts, parse_query, query_parts};

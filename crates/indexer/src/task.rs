@@ -156,7 +156,10 @@ struct Task<'a> {
 
 impl<'a> Task<'a> {
     async fn open(context: &'a Context) -> Result<Self, IndexError> {
-        let owner = format!("{:032x}", context.applier.hasher.hash("search index", &[&FORMAT.to_be_bytes()]));
+        let mut owner =
+            format!("{:032x}", context.applier.hasher.hash("search index", &[&FORMAT.to_be_bytes()]));
+        // An index from before a restore lists lost conversations.
+        owner.extend(context.applier.source.status().get().restored_at.map(|at| format!("-{}", at.0)));
         let directory = context.options.directory.clone();
         let opening = context.applier.with_slot(move |slot| {
             let Opened { writer, payload, discarded } = Writer::open(&directory, &owner)?;

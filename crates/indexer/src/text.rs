@@ -5,6 +5,7 @@ use holdfast_core::contact::{Item, Policy};
 use holdfast_core::session::amendments::Amendments;
 use holdfast_core::session::content::Rich;
 use holdfast_core::session::event::{Event, EventKind, Notice};
+use holdfast_core::session::lookup;
 use holdfast_core::text::phone;
 use holdfast_core::types::{Audience, Seq};
 use holdfast_search::{Excerpts, Query, QueryError, excerpts};
@@ -15,8 +16,8 @@ use crate::overflow::Overflow;
 /// cannot displace what agents find.
 const TEXT_BYTES: usize = 1 << 20;
 
-/// Userdata that the server sets to `yes`. It can be filtered by, but is not text.
-const FLAGS: [&str; 2] = ["system.monitored", "system.sample"];
+/// Userdata that the server sets. It can be filtered by, but is not text.
+const FLAGS: [&str; 3] = ["system.monitored", "system.sample", lookup::KEY];
 
 /// One piece of text, within which a phrase can match.
 pub(crate) struct Passage {

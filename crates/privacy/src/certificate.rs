@@ -31,6 +31,10 @@ pub(crate) const REMAINS: [&str; 6] = [
     "Mentions of the person in other conversations",
 ];
 
+/// What also remains if an email channel is configured.
+pub(crate) const MAILBOX_REMAINS: &str =
+    "Original emails in the mailboxes of email channels, until the operator deletes them";
+
 /// The payload of a certificate. It contains no customer's name or address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Statement {

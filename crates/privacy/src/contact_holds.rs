@@ -20,7 +20,7 @@ impl Privacy {
     /// Reads the holds once, for any number of changes.
     pub async fn contact_holds(&self) -> Result<ContactHolds> {
         let mut holds = ContactHolds { privacy: self.clone(), named: Vec::new(), sessions: Vec::new() };
-        for hold in self.state().await?.holds {
+        for hold in self.active_holds().await?.iter() {
             match hold.target {
                 HoldTarget::Contact { contact } => holds.named.push(contact),
                 HoldTarget::Session { session } => holds.sessions.push(session),

@@ -13,12 +13,10 @@ use holdfast_core::types::{ContactId, JournalId, SessionId};
 use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
-use crate::rows::{Hold, HoldTarget, Rule, Scope, State, Subject};
+use crate::hold_list::ActiveHolds;
+use crate::rows::{Hold, HoldChange, HoldTarget, Rule, Scope, State, Subject};
 use crate::threads::{End, Member, thread_of};
 use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
-
-/// The most active holds.
-const HOLDS_MAX: usize = 1_000;
 
 impl HoldTarget {
     /// The target of a request, which must name exactly one.
@@ -59,7 +57,9 @@ impl From<&Hold> for LegalHold {
 impl Privacy {
     /// The active holds.
     pub async fn holds(&self) -> Result<LegalHolds> {
-        Ok(LegalHolds { holds: self.state().await?.holds.iter().rev().map(LegalHold::from).collect() })
+        Ok(LegalHolds {
+            holds: self.active_holds().await?.iter().rev().map(|hold| LegalHold::from(&**hold)).collect(),
+        })
     }
 
     /// Places a hold. Whatever it covers is either protected from now on, or listed in the result.
@@ -76,11 +76,11 @@ impl Privacy {
             placed_by: requester.name.to_owned(),
             placed_at: self.now(),
         };
-        if self.state().await?.holds.iter().all(|known| known.id != hold.id) {
+        if self.active_holds().await?.iter().all(|known| known.id != hold.id) {
             self.require_target(&hold.target).await?;
         }
         let state = self.add_hold(&hold).await?;
-        if let Some(stored) = state.holds.iter().find(|known| known.id == hold.id) {
+        if let Some(stored) = self.holds_after(&state).await?.iter().find(|known| known.id == hold.id) {
             hold.placed_at = stored.placed_at;
         }
         Ok(PlacedHold { already_erasing: self.too_late(&hold, &state).await?, hold: (&hold).into() })
@@ -88,30 +88,13 @@ impl Privacy {
 
     /// Stores a hold unless it is stored already.
     pub(crate) async fn add_hold(&self, hold: &Hold) -> Result<State> {
-        self.update_state(|state| {
-            match state.holds.iter().find(|known| known.id == hold.id) {
-                Some(known) if (&known.target, &known.reference) == (&hold.target, &hold.reference) => {}
-                Some(_) => return Err(PrivacyError::KeyReused),
-                None if state.holds.len() >= HOLDS_MAX => {
-                    return Err(PrivacyError::TooMany { what: "legal holds", limit: HOLDS_MAX });
-                }
-                None => state.holds.push(hold.clone()),
-            }
-            Ok(())
-        })
-        .await
+        self.change_hold(&HoldChange { id: hold.id, hold: Some(hold.clone()) }).await
     }
 
     /// Releases a hold. Requests and retention then erase what only this hold protected.
     pub async fn release_hold(&self, id: &str) -> Result<()> {
         let id = text::id(id).map_err(|_| PrivacyError::NoHold)?;
-        let release = |state: &mut State| {
-            let position = state.holds.iter().position(|hold| hold.id == id).ok_or(PrivacyError::NoHold)?;
-            state.holds.remove(position);
-            state.releases += 1;
-            Ok(())
-        };
-        self.update_state(release).await.map(drop)
+        self.change_hold(&HoldChange { id, hold: None }).await.map(drop)
     }
 
     /// A mistyped id must not pass for a hold.
@@ -131,7 +114,7 @@ impl Privacy {
 
     /// What the hold covers of the batch in `state`, and its own target if that was erased in the meantime.
     async fn too_late(&self, hold: &Hold, state: &State) -> Result<Vec<String>> {
-        let coverage = Coverage::new(self, std::slice::from_ref(hold));
+        let coverage = Coverage::new(self, Arc::new(vec![Arc::new(hold.clone())]));
         let checks = state.batch.iter().map(|entry| coverage.covers(&entry.subject)).collect();
         let covered =
             state.batch.iter().zip(try_concurrently(checks).await?).filter(|(_, is_covered)| *is_covered);
@@ -186,8 +169,8 @@ impl Holds for Privacy {
         let privacy = self.clone();
         Box::pin(async move {
             let is_held = async {
-                let holds = privacy.state().await?.holds;
-                let is_covered = Coverage::new(&privacy, &holds).covers_session(session).await?;
+                let holds = privacy.active_holds().await?;
+                let is_covered = Coverage::new(&privacy, holds).covers_session(session).await?;
                 Ok(is_covered && privacy.marker(session).await?.is_none())
             };
             is_held.await.map_err(|error: PrivacyError| ReadError(error.to_string()))
@@ -198,14 +181,14 @@ impl Holds for Privacy {
 /// Decides what some holds cover. It reads only what their kinds need.
 pub(crate) struct Coverage<'a> {
     privacy: &'a Privacy,
-    holds: &'a [Hold],
+    holds: ActiveHolds,
     /// Whether each thread is covered, so that it is read once for all its conversations.
     threads: Mutex<BTreeMap<SessionId, Arc<OnceCell<bool>>>>,
 }
 
 impl<'a> Coverage<'a> {
     /// For one batch of checks: it does not notice later links.
-    pub fn new(privacy: &'a Privacy, holds: &'a [Hold]) -> Self {
+    pub fn new(privacy: &'a Privacy, holds: ActiveHolds) -> Self {
         Self { privacy, holds, threads: Mutex::default() }
     }
 

@@ -1,12 +1,13 @@
 //! Retention, legal holds, erasure requests and certificates of Holdfast.
 //!
 //! Any node serves the API through [`Privacy`]. Only the [`PrivacyJob`] deletes, and only what it has first
-//! committed to the row that also contains the holds. Whatever cannot be read is kept.
+//! committed to the row that also orders the holds. Whatever cannot be read is kept.
 //!
 //! | Module | Purpose |
 //! |---|---|
 //! | `api` | The JSON of the routes |
 //! | `rows` | The rows of the table `privacy` |
+//! | `hold_list` | Stores holds, and caches them |
 //! | `holds` | Places and releases holds, and decides what they cover |
 //! | `contact_holds` | The changes to contacts that a hold forbids |
 //! | `threads` | Reads the conversations of a thread |
@@ -21,6 +22,7 @@ pub mod certificate;
 mod contact_holds;
 mod error;
 pub mod export_file;
+mod hold_list;
 mod holds;
 mod job;
 mod requests;
@@ -40,9 +42,10 @@ use holdfast_core::types::Time;
 
 pub use contact_holds::ContactHolds;
 pub use error::PrivacyError;
+pub use hold_list::HoldCache;
 pub use job::{JobEvent, JobPorts, PrivacyJob};
 pub use requests::{Restore, Restored};
-pub use rows::fuzzed as fuzz_row;
+pub use rows::{fuzzed as fuzz_row, has_decisions, request_of};
 
 /// The storage level that the table `privacy` needs.
 const LEVEL: u32 = 3;
@@ -63,18 +66,19 @@ pub struct Requester<'a> {
     pub key: &'a str,
 }
 
-/// Holds, erasure requests and the state of retention. It checks no permissions and keeps nothing in memory.
+/// Holds, erasure requests and the state of retention. It checks no permissions.
 #[derive(Clone)]
 pub struct Privacy {
     source: Arc<dyn JournalSource>,
     secret: [u8; 32],
+    cache: HoldCache,
 }
 
 impl Privacy {
     /// `secret` is the store's secret.
     #[must_use]
     pub fn new(source: Arc<dyn JournalSource>, secret: &[u8; 32]) -> Self {
-        Self { source, secret: *secret }
+        Self { source, secret: *secret, cache: HoldCache::default() }
     }
 
     fn now(&self) -> Time {

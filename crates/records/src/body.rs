@@ -111,7 +111,7 @@ pub(crate) struct ErasedBody {
     pub statistics: Option<Bytes>,
 }
 
-/// The single sign-on state of an account, in the stored forms.
+/// The sign-in state of an account, in the stored forms.
 #[derive(Clone, Row)]
 pub(crate) struct PersonBody {
     #[store(1)]
@@ -121,4 +121,7 @@ pub(crate) struct PersonBody {
     pub person: Option<Bytes>,
     #[store(3)]
     pub binding: Bytes,
+    /// The second factor and the language.
+    #[store(4)]
+    pub security: Option<Bytes>,
 }

@@ -34,7 +34,7 @@ impl Kind {
     pub const fn names(self) -> (&'static str, &'static str) {
         match self {
             Self::Hold => ("legal hold", "Legal holds"),
-            Self::Person => ("single sign-on account", "Single sign-on accounts"),
+            Self::Person => ("staff account", "Staff accounts"),
             Self::Password => ("password", "Changed passwords"),
             Self::Contact => ("contact", "Contacts"),
             Self::Item => ("contact item", "Contact items"),

@@ -187,6 +187,9 @@ measures! {
     /// The part of `Closed` in which no survey was offered or answered. Rows of definition version 1 lack it,
     /// so they keep their response rate per closed conversation.
     135 ClosedWithoutSurvey "closed_without_survey" Sum,
+
+    /// The questions that `knowledge` bots looked up, by their last outcome.
+    140 BotLookups "bot_lookups" Labeled,
 }
 
 /// The histogram of answered waits: each class with its inclusive upper bound in seconds. A wait counts only

@@ -5,6 +5,7 @@ center: {secretName: holdfast-center}
 secrets: {secretName: holdfast-secrets}
 publicUrl: https://chat.example.com
 files: {existingClaim: holdfast-files}
+decisionLog: {existingClaim: holdfast-decisions}
 export: {existingClaim: holdfast-export}
 caBundle: {configMapName: company-ca}
 proxy: {url: "http://proxy.example.com:3128", noProxy: [.corp.example.com]}

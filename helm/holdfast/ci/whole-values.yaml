@@ -7,11 +7,13 @@ cassandra:
   secretName: demo-superuser
 center: {secretName: holdfast-center}
 files: {secretName: holdfast-files}
+decisionLog: {secretName: holdfast-decisions}
 export: {secretName: holdfast-export}
 admin: {console: read-only}
 search: {persistence: {enabled: true, size: 20Gi}}
 settings:
   search: {max_age: 730d}
+  decision_log: {url: "s3://decisions/chat"}
   export: {url: "s3://analytics/chat", region: eu-central-1}
   store: {reserve: 1GiB, cassandra: {connections: 2}}
   listen: {public: {connections: 1000000}, staff: {connections: 2000}}
@@ -56,6 +58,7 @@ monitoring:
     enabled: true
     disabled: [HoldfastWatchdog]
     overrides:
+      HoldfastEmailWaiting: {threshold: 240, for: 1m}
       HoldfastDeliveryBacklog: {threshold: 120, for: 2m, labels: {severity: critical}}
   dashboards: {enabled: true, annotations: {grafana_folder: Chat}}
 extraObjects:

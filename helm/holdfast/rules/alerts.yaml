@@ -88,6 +88,14 @@ groups:
           summary: Deliveries to a channel, webhook or push service are delayed.
           description: 'The oldest delivery to the {{ $labels.kind }} {{ $labels.name }} has waited {{ $value | humanizeDuration }}.'
           runbook_url: docs/runbook/alerts.md#holdfastdeliverybacklog
+      - alert: HoldfastEmailWaiting
+        expr: time() - min by (namespace, job, channel) (holdfast_email_oldest_timestamp_seconds > 0) > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: An email is waiting in a channel's inbox.
+          description: 'The oldest email of {{ $labels.channel }} has waited {{ $value | humanizeDuration }}.'
+          runbook_url: docs/runbook/alerts.md#holdfastemailwaiting
       - alert: HoldfastUndeliverable
         expr: |-
           sum by (namespace, job, kind, name) (increase(holdfast_deliveries_total{outcome=~"failed|undelivered"}[30m])) >= 10
@@ -300,6 +308,53 @@ groups:
           summary: Retention is paused after a clock jump.
           description: '{{ $labels.job }} deletes no expired data until an admin confirms the date.'
           runbook_url: docs/runbook/alerts.md#holdfastretentionpaused
+      - alert: HoldfastDecisionLogBehind
+        expr: holdfast_decisions_pending > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A node cannot write the decision log.
+          description: '{{ $labels.instance }} has {{ $value }} unwritten decisions, which a restore would undo.'
+          runbook_url: docs/runbook/alerts.md#holdfastdecisionlogbehind
+      - alert: HoldfastDecisionsDropped
+        expr: increase(holdfast_decisions_dropped_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: The decision log has a gap.
+          description: '{{ $labels.instance }} gave up logging decisions; take a new backup.'
+          runbook_url: docs/runbook/alerts.md#holdfastdecisionsdropped
+      - alert: HoldfastRestoreHeld
+        expr: max by (namespace, job) (holdfast_restore_held) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A restored store has not been released.
+          description: '{{ $labels.job }} sends nothing to channels, bots or webhooks.'
+          runbook_url: docs/runbook/alerts.md#holdfastrestoreheld
+      - alert: HoldfastBackupOld
+        expr: time() - max by (namespace, job) (holdfast_store_maintenance_timestamp_seconds{task="backup"} != 0) > 172800
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The last backup is too old.
+          description: 'The last backup of {{ $labels.job }} was recorded {{ $value | humanizeDuration }} ago.'
+          runbook_url: docs/runbook/alerts.md#holdfastbackupold
+      - alert: HoldfastRepairOld
+        expr: time() - max by (namespace, job) (holdfast_store_maintenance_timestamp_seconds{task="repair"} != 0) > 691200
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The last Cassandra repair is too old.
+          description: 'The last repair for {{ $labels.job }} was recorded {{ $value | humanizeDuration }} ago.'
+          runbook_url: docs/runbook/alerts.md#holdfastrepairold
+      - alert: HoldfastReadsRejected
+        expr: sum by (namespace, job) (increase(holdfast_cassandra_halved_total[30m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Cassandra rejects reads, probably because of tombstones.
+          description: '{{ $labels.job }} had to split rejected reads into halves.'
+          runbook_url: docs/runbook/alerts.md#holdfastreadsrejected
       - alert: HoldfastAuditEntriesDropped
         expr: increase(holdfast_audit_dropped_total[15m]) > 0
         labels: {severity: warning}
@@ -349,6 +404,14 @@ groups:
           summary: Nodes are serving different configuration versions.
           description: Some processes of {{ $labels.job }} are {{ $value }} versions behind.
           runbook_url: docs/runbook/alerts.md#holdfastconfigurationsdiffer
+      - alert: HoldfastRevocationsStale
+        expr: holdfast_config_behind_seconds > 10
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A node cannot read revocations.
+          description: The node {{ $labels.instance }} may accept revoked tokens and keys.
+          runbook_url: docs/runbook/alerts.md#holdfastrevocationsstale
   - name: holdfast-watchdog
     rules:
       - alert: HoldfastWatchdog

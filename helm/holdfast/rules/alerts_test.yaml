@@ -374,6 +374,18 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="HoldfastDeliveryBacklog", severity="warning", job="bad"}', value: 1}
+  - name: an email stays in the inbox, or the inbox keeps moving
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_email_oldest_timestamp_seconds{channel="mail",instance="1",job="bad"}', values: 60+0x30}
+      - {series: 'holdfast_email_oldest_timestamp_seconds{channel="mail",instance="1",job="good"}', values: 1+55x30}
+      - {series: 'holdfast_email_oldest_timestamp_seconds{channel="mail",instance="2",job="good"}', values: 0+0x30}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="HoldfastEmailWaiting", severity="warning", job="bad"}', value: 1}
   - name: a provider rejects many messages, a small share of them, or a few of very few
     interval: 1m
     input_series:
@@ -454,6 +466,40 @@ tests:
         exp_samples:
           - {labels: '{alertname="HoldfastRetentionPaused", severity="warning", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastAuditEntriesDropped", severity="warning", job="bad"}', value: 1}
+  - name: decisions are not logged, a restore is held, and reads are rejected
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_decisions_pending{namespace="a",job="bad"}', values: 2+0x60}
+      - {series: 'holdfast_decisions_pending{namespace="a",job="good"}', values: 0+0x60}
+      - {series: 'holdfast_decisions_dropped_total{namespace="a",job="bad"}', values: 0+1x60}
+      - {series: 'holdfast_decisions_dropped_total{namespace="a",job="good"}', values: 0+0x60}
+      - {series: 'holdfast_restore_held{namespace="a",job="bad"}', values: 1+0x60}
+      - {series: 'holdfast_restore_held{namespace="a",job="good"}', values: 0+0x60}
+      - {series: 'holdfast_cassandra_halved_total{namespace="a",job="bad"}', values: 0+1x60}
+      - {series: 'holdfast_cassandra_halved_total{namespace="a",job="good"}', values: 0+0x60}
+    promql_expr_test:
+      - expr: count by (alertname, namespace, job) (ALERTS{alertstate="firing", namespace="a"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HoldfastDecisionLogBehind", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastDecisionsDropped", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastRestoreHeld", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastReadsRejected", namespace="a", job="bad"}', value: 1}
+  - name: the last backup and repair are old, recent or never recorded
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="bad",task="backup"}', values: -700000+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="good",task="backup"}', values: -86400+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="new",task="backup"}', values: 0+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="bad",task="repair"}', values: -700000+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="good",task="repair"}', values: -86400+0x60}
+      - {series: 'holdfast_store_maintenance_timestamp_seconds{namespace="a",job="new",task="repair"}', values: 0+0x60}
+    promql_expr_test:
+      - expr: count by (alertname, namespace, job) (ALERTS{alertstate="firing", namespace="a"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HoldfastBackupOld", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastRepairOld", namespace="a", job="bad"}', value: 1}
   - name: a node that missed a version of the center
     interval: 1m
     input_series:
@@ -467,6 +513,17 @@ tests:
         eval_time: 58m
         exp_samples:
           - {labels: '{alertname="HoldfastConfigurationsDiffer", severity="warning", job="bad"}', value: 1}
+  - name: a node that cannot read revocations
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x10}
+      - {series: 'holdfast_config_behind_seconds{instance="1",job="bad"}', values: 0+60x10}
+      - {series: 'holdfast_config_behind_seconds{instance="1",job="good"}', values: 2+0x10}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="HoldfastRevocationsStale", severity="warning", job="bad"}', value: 1}
   - name: a certificate that ends in six days, and one in eight
     interval: 1m
     input_series:

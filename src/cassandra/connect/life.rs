@@ -68,7 +68,7 @@ async fn establish(shared: &Arc<Shared>) -> Result<Link, ConnectError> {
     let prepared = Prepared::new(&session, &shared.options, &listener).await?;
     let link = Link { session, prepared, listener };
     // Without a quorum a session is of no use, and an open circuit must not close for it.
-    let look = read::look(shared, &link, NOBODY, Kind::Pulse).await;
+    let look = read::check_fence(shared, &link, NOBODY, Kind::Pulse).await;
     look.map_err(|error| ConnectError::Silent(error.0))?;
     Ok(link)
 }
@@ -87,7 +87,7 @@ async fn watch_over(shared: &Arc<Shared>, link: &Link) {
             continue;
         }
         // Its outcome is noted where every request's is.
-        let looked = read::look(shared, link, NOBODY, Kind::Pulse).await;
+        let looked = read::check_fence(shared, link, NOBODY, Kind::Pulse).await;
         if looked.is_err() && open && silent > limits::CASSANDRA_RENEW_MS {
             return;
         }

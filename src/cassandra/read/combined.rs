@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 
-use super::{Gather, fault};
+use super::{Collector, fault};
 use crate::cassandra::stats::Kind;
 use crate::cassandra::{Link, Shared};
 use crate::limits;
@@ -135,9 +135,9 @@ pub(super) fn way(shared: &Arc<Shared>, slice: &Slice) -> Way {
 /// What came in company, within the slice's limits; `None` when it is to be read alone.
 pub(super) async fn beside(slice: &Slice, answer: oneshot::Receiver<Vec<Row>>) -> Option<Page> {
     let rows = answer.await.ok()?;
-    let mut gather = Gather::new(slice);
-    rows.into_iter().for_each(|row| gather.take(row));
-    Some(Page { rows: gather.rows, more: gather.full })
+    let mut collector = Collector::new(slice);
+    rows.into_iter().for_each(|row| collector.take(row));
+    Some(Page { rows: collector.rows, more: collector.full })
 }
 
 /// Asks for what waits first, in a task of its own.

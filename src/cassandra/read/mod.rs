@@ -1,13 +1,15 @@
-//! Slices and looks. A slice is read in pages whose rows are guessed from the bytes asked for; when the server refuses a
-//! range, mostly over too many tombstones, its pieces are read one after the other. Never answers with less than was asked
-//! for without saying that there is more.
+//! Reads slices and fences. A slice is read in pages, whose size is estimated from the requested bytes. If the
+//! server rejects a range, usually because of tombstones, its parts are read in turn. A result is complete
+//! unless it says that more rows follow.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
+use std::time::Duration;
 
 use bytes::Bytes;
 use scylla::errors::ExecutionError;
 use scylla::response::{PagingState, PagingStateResponse};
+use tokio::sync::SemaphorePermit;
 
 use self::combined::Way;
 use super::connect::fault;
@@ -19,36 +21,46 @@ use crate::store::rows::{FenceKey, FenceState, Page, ReadError, Row, Slice, Tabl
 pub(super) mod combined;
 pub(super) mod smaller;
 
-/// Reads a slice, in company or alone.
+/// Reads a slice, by itself or combined with similar reads.
 pub(super) async fn slice(shared: &Arc<Shared>, link: &Link, slice: Slice) -> Result<Page, ReadError> {
-    let ahead = shared.reading.try_acquire();
-    let _place = ahead.map_err(|_| ReadError("too many reads in flight".into()))?;
+    let _permit = permit(shared).await.ok_or_else(|| ReadError("too many reads in flight".into()))?;
     match combined::way(shared, &slice) {
-        Way::Alone(None) => alone(shared, link, slice).await,
-        Way::Alone(Some(turn)) => combined::in_turn(turn, alone(shared, link, slice)).await,
-        Way::Beside(answer) => match combined::beside(&slice, answer).await {
+        Way::Alone(None) => read_paged(shared, link, slice).await,
+        Way::Alone(Some(turn)) => combined::in_turn(turn, read_paged(shared, link, slice)).await,
+        Way::Beside(response) => match combined::beside(&slice, response).await {
             Some(page) => Ok(page),
-            None => alone(shared, link, slice).await,
+            None => read_paged(shared, link, slice).await,
         },
     }
 }
 
+/// Waits briefly if the node is at its limit of concurrent reads, which a few lists or reports can reach.
+async fn permit(shared: &Shared) -> Option<SemaphorePermit<'_>> {
+    if let Ok(permit) = shared.reading.try_acquire() {
+        return Some(permit);
+    }
+    tokio::select! {
+        permit = shared.reading.acquire() => permit.ok(),
+        () = shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_PATIENCE_MS)) => None,
+    }
+}
+
 /// Reads a slice, page by page.
-async fn alone(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadError> {
-    let mut gather = Gather::new(&slice);
+async fn read_paged(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadError> {
+    let mut collector = Collector::new(&slice);
     // The ranges that are left, the next one last.
     let mut ranges = vec![(slice.from.clone(), slice.to.clone())];
     let mut halved = 0;
     while let Some((from, to)) = ranges.pop() {
-        if gather.full || to.as_ref().is_some_and(|to| *to <= from) {
+        if collector.full || to.as_ref().is_some_and(|to| *to <= from) {
             continue;
         }
         let range = Slice { from, to, ..slice.clone() };
-        match range_of(shared, link, &range, &mut gather).await {
+        match read_range(shared, link, &range, &mut collector).await {
             Ok(()) => {}
-            Err(Refusal { fault: Fault::Failure, error }) => {
+            Err(RangeError { fault: Fault::Failure, error }) => {
                 halved += 1;
-                let rest = gather.rest(&range);
+                let rest = collector.rest(&range);
                 let pieces = smaller::pieces(rest);
                 if pieces.len() < 2 || halved > limits::CASSANDRA_HALVES {
                     return Err(ReadError(error));
@@ -56,29 +68,34 @@ async fn alone(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadE
                 shared.stats.halved.fetch_add(1, Relaxed);
                 if slice.reverse { ranges.extend(pieces) } else { ranges.extend(pieces.into_iter().rev()) }
             }
-            Err(refusal) => return Err(ReadError(refusal.error)),
+            Err(failed) => return Err(ReadError(failed.error)),
         }
     }
-    shared.stats.rows_read.fetch_add(gather.rows.len() as u64, Relaxed);
-    Ok(Page { rows: gather.rows, more: gather.full })
+    shared.stats.rows_read.fetch_add(collector.rows.len() as u64, Relaxed);
+    Ok(Page { rows: collector.rows, more: collector.full })
 }
 
 /// Why a range was not read.
-struct Refusal {
+struct RangeError {
     fault: Fault,
     error: String,
 }
 
-async fn range_of(shared: &Shared, link: &Link, range: &Slice, gather: &mut Gather) -> Result<(), Refusal> {
+async fn read_range(
+    shared: &Shared,
+    link: &Link,
+    range: &Slice,
+    collector: &mut Collector,
+) -> Result<(), RangeError> {
     let statements = &link.prepared.of(range.table).slices;
     let statement = &statements[usize::from(range.to.is_some())][usize::from(range.reverse)];
     let mut state = PagingState::start();
-    while !gather.full {
+    while !collector.full {
         let mut statement = statement.clone();
-        statement.set_page_size(gather.page_size());
+        statement.set_page_size(collector.page_size());
         shared.stats.sent(Kind::Read);
         let began = shared.runtime.monotonic();
-        let answer = match &range.to {
+        let response = match &range.to {
             None => {
                 let values = (&range.partition, &range.from);
                 link.session.execute_single_page(&statement, values, state).await
@@ -88,14 +105,14 @@ async fn range_of(shared: &Shared, link: &Link, range: &Slice, gather: &mut Gath
                 link.session.execute_single_page(&statement, values, state).await
             }
         };
-        let failed = answer.as_ref().err().map(fault::of);
+        let failed = response.as_ref().err().map(fault::of);
         shared.ended(Kind::Read, began, failed);
-        let (answer, next) = answer.map_err(|error| refusal(&error))?;
-        let unreadable = |error: String| Refusal { fault: Fault::Other, error };
-        let rows = answer.into_rows_result().map_err(|e| unreadable(e.to_string()))?;
+        let (response, next) = response.map_err(|error| range_error(&error))?;
+        let unreadable = |error: String| RangeError { fault: Fault::Other, error };
+        let rows = response.into_rows_result().map_err(|e| unreadable(e.to_string()))?;
         for row in rows.rows::<(Bytes, Bytes)>().map_err(|e| unreadable(e.to_string()))? {
             let (clustering, value) = row.map_err(|e| unreadable(e.to_string()))?;
-            gather.take(Row { clustering, value });
+            collector.take(Row { clustering, value });
         }
         match next {
             PagingStateResponse::NoMorePages => return Ok(()),
@@ -105,26 +122,29 @@ async fn range_of(shared: &Shared, link: &Link, range: &Slice, gather: &mut Gath
     Ok(())
 }
 
-fn refusal(error: &ExecutionError) -> Refusal {
-    Refusal { fault: fault::of(error), error: error.to_string() }
+fn range_error(error: &ExecutionError) -> RangeError {
+    RangeError { fault: fault::of(error), error: error.to_string() }
 }
 
 /// The rows that were read, up to the slice's limits.
-pub(super) struct Gather {
+pub(super) struct Collector {
     pub(super) rows: Vec<Row>,
     bytes: usize,
-    most_rows: usize,
-    most_bytes: usize,
-    /// Bytes of a row, as far as is known.
-    guess: usize,
+    max_rows: usize,
+    max_bytes: usize,
+    /// The assumed bytes of a row, until one has been read.
+    estimate: usize,
     reverse: bool,
-    /// Whether a row came that had no place.
+    /// Whether a row exceeded the limits.
     pub(super) full: bool,
 }
 
-impl Gather {
+impl Collector {
     pub(super) fn new(slice: &Slice) -> Self {
-        let guess = match slice.table {
+        let estimate = match slice.table {
+            // Most records are a small part 0 and one more. A page of exactly two rows would need a second
+            // request to find the end.
+            Table::Records if slice.from.is_empty() => 1 << 19,
             Table::Records => 1 << 20,
             Table::Heads => 2 << 10,
             Table::Journal | Table::Config | Table::RecordHeads | Table::Contacts => 1 << 10,
@@ -142,28 +162,27 @@ impl Gather {
         Self {
             rows: Vec::new(),
             bytes: 0,
-            most_rows: slice.limit.min(limits::STORE_PAGE_ROWS),
-            most_bytes: slice.bytes,
-            guess,
+            max_rows: slice.limit.min(limits::STORE_PAGE_ROWS),
+            max_bytes: slice.bytes,
+            estimate,
             reverse: slice.reverse,
             full: false,
         }
     }
 
-    /// Rows of the next page: what is still wanted and one more, which tells whether there is more, within the bytes that are
-    /// wanted and that one answer should carry.
+    /// The rows to request next, within the byte limits. One extra row shows whether more follow.
     pub(super) fn page_size(&self) -> i32 {
-        let wanted = self.most_rows - self.rows.len() + 1;
-        let average = self.bytes.checked_div(self.rows.len()).unwrap_or(self.guess).max(1);
-        let bytes = self.most_bytes.saturating_sub(self.bytes).min(limits::CASSANDRA_PAGE_BYTES);
+        let wanted = self.max_rows - self.rows.len() + 1;
+        let average = self.bytes.checked_div(self.rows.len()).unwrap_or(self.estimate).max(1);
+        let bytes = self.max_bytes.saturating_sub(self.bytes).min(limits::CASSANDRA_PAGE_BYTES);
         let rows = wanted.min(bytes / average + 1).min(limits::CASSANDRA_PAGE_ROWS);
         i32::try_from(rows.max(2)).unwrap_or(i32::MAX)
     }
 
     pub(super) fn take(&mut self, row: Row) {
         let weight = row.clustering.len() + row.value.len();
-        let too_many = self.rows.len() >= self.most_rows;
-        let too_large = !self.rows.is_empty() && self.bytes.saturating_add(weight) > self.most_bytes;
+        let too_many = self.rows.len() >= self.max_rows;
+        let too_large = !self.rows.is_empty() && self.bytes.saturating_add(weight) > self.max_bytes;
         if self.full || too_many || too_large {
             self.full = true;
             return;
@@ -172,7 +191,7 @@ impl Gather {
         self.rows.push(row);
     }
 
-    /// What of a range is not read yet: behind the last row that lies in it.
+    /// The unread part of a range.
     pub(super) fn rest(&self, range: &Slice) -> (Bytes, Option<Bytes>) {
         let (from, to) = (range.from.clone(), range.to.clone());
         let Some(last) = self.rows.last().map(|row| &row.clustering) else { return (from, to) };
@@ -183,9 +202,9 @@ impl Gather {
     }
 }
 
-/// Protocol rule 10: row 0 and the incarnation's own, in one read of one partition. Clean only when neither is there. The
-/// same read serves as a sign of life, counted as such.
-pub(super) async fn look(
+/// Protocol rule 10: reads row 0 and the incarnation's own row in one request, and is clean only if neither
+/// exists. The liveness probe makes the same read, and is counted under its own kind.
+pub(super) async fn check_fence(
     shared: &Shared,
     link: &Link,
     of: FenceKey,
@@ -194,9 +213,9 @@ pub(super) async fn look(
     let values = (fences::partition(of), fences::clustering(0), fences::clustering(of.number));
     shared.stats.sent(kind);
     let began = shared.runtime.monotonic();
-    let answer = link.session.execute_unpaged(&link.prepared.look, values).await;
-    shared.ended(kind, began, answer.as_ref().err().map(fault::of));
-    let answer = answer.map_err(|e| ReadError(e.to_string()))?;
-    let rows = answer.into_rows_result().map_err(|e| ReadError(e.to_string()))?;
+    let response = link.session.execute_unpaged(&link.prepared.look, values).await;
+    shared.ended(kind, began, response.as_ref().err().map(fault::of));
+    let response = response.map_err(|e| ReadError(e.to_string()))?;
+    let rows = response.into_rows_result().map_err(|e| ReadError(e.to_string()))?;
     Ok(if rows.rows_num() == 0 { FenceState::Clean } else { FenceState::Fenced })
 }

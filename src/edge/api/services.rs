@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use utoipa::openapi::{ObjectBuilder, Type};
 
 use super::sessions::no_service;
-use crate::center::{FIELD_KINDS, FormField};
+use crate::center::{Appearance, FIELD_KINDS, FormField, Side};
 use crate::edge::http::Params;
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
@@ -17,7 +17,7 @@ use crate::json::time::Moment;
 use crate::outbound::push::vapid_key;
 
 pub(super) fn routes() -> Routes {
-    handlers![show]
+    handlers![show, get_launcher_style]
 }
 
 /// A service as customers see it.
@@ -27,6 +27,10 @@ struct ServiceJson<'a> {
     /// The service name, as used in `POST /v1/sessions`.
     service: &'a str,
     title: &'a str,
+    /// Present if the service's widget is branded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    appearance: Option<AppearanceJson>,
     /// Fields of the pre-chat form.
     fields: Vec<FieldJson<'a>>,
     /// Whether it is within the opening hours.
@@ -58,6 +62,29 @@ struct ServiceJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     vapid_key: Option<String>,
+}
+
+/// The branding of a widget.
+#[derive(Serialize, ToSchema)]
+#[schema(as = AppearanceShown)]
+struct AppearanceJson {
+    /// An `https:` or `data:` URL of an image.
+    #[schema(required)]
+    logo: Option<String>,
+    /// A color such as `#0b5f74`.
+    #[schema(required)]
+    accent: Option<String>,
+    /// The text above the form.
+    #[schema(required)]
+    headline: Option<String>,
+}
+
+fn appearance_json(appearance: &Appearance, languages: &[&str]) -> AppearanceJson {
+    AppearanceJson {
+        logo: appearance.logo.clone(),
+        accent: appearance.accent.clone(),
+        headline: appearance.headline.as_ref().map(|label| label.text(languages.iter().copied()).to_owned()),
+    }
 }
 
 /// One field of the form.
@@ -100,6 +127,7 @@ async fn show(
     let body = ServiceJson {
         service: name,
         title: service.title.as_deref().unwrap_or(name),
+        appearance: service.appearance.as_ref().map(|appearance| appearance_json(appearance, &languages)),
         fields: service.fields.iter().map(|field| field_json(field, &languages)).collect(),
         open,
         opens_at: hours.filter(|_| !open).and_then(|hours| hours.next_open(now)).map(Moment),
@@ -113,6 +141,29 @@ async fn show(
         vapid_key: center.public_push(vapid_key).vapid_key,
     };
     Ok(Json(body).into_response())
+}
+
+/// Get the color and position of a service's chat button
+///
+/// It is a JavaScript module, so that `chat.js` can load it on a site whose content security policy allows
+/// only scripts and frames from this server. Browsers cache it for a minute.
+#[utoipa::path(get, path = "/v1/services/{service}/launcher.js", tag = "services", security(()),
+    responses((status = 200, body = String, content_type = "text/javascript"),
+        (status = 404, description = "no_service")))]
+async fn get_launcher_style(shared: SharedState, Path(name): Path<String>) -> Result<Response, Problem> {
+    let center = shared.center();
+    let appearance = center.services.get(&name).ok_or_else(no_service)?.appearance.as_ref();
+    let accent = appearance.and_then(|appearance| appearance.accent.as_deref()).unwrap_or_default();
+    let side = match appearance.map(|appearance| appearance.side).unwrap_or_default() {
+        Side::Start => "start",
+        Side::End => "end",
+    };
+    let style = serde_json::json!({ "accent": accent, "side": side });
+    let headers = [
+        (header::CONTENT_TYPE, "text/javascript; charset=utf-8"),
+        (header::CACHE_CONTROL, "public, max-age=60"),
+    ];
+    Ok((headers, format!("export default {style};\n")).into_response())
 }
 
 /// The languages of an `Accept-Language` header, which browsers list in order of preference.

@@ -11,6 +11,7 @@ pub mod keys;
 pub mod links;
 pub mod oidc;
 pub mod password;
+pub(crate) mod second_factor;
 pub mod token;
 
 #[cfg(test)]

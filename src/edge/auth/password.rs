@@ -40,10 +40,7 @@ pub struct TemporaryPassword {
 /// takes microseconds.
 #[must_use]
 pub fn temporary(random: u128) -> TemporaryPassword {
-    let character = |index: usize| char::from(TEMPORARY_ALPHABET[(random >> (5 * index)) as usize % 32]);
-    let groups: Vec<String> =
-        (0..4).map(|group| (5 * group..5 * group + 5).map(character).collect()).collect();
-    let password = groups.join("-");
+    let password = readable(random);
     let salt = digest(&SHA256, &random.to_be_bytes());
     let hash =
         Argon2::from(TEMPORARY_PARAMS).hash_password_with_salt(password.as_bytes(), &salt.as_ref()[..16]);
@@ -51,6 +48,14 @@ pub fn temporary(random: u128) -> TemporaryPassword {
         hash: hash.expect("the parameters and the salt's length are constant").to_string(),
         password,
     }
+}
+
+/// 100 of these bits as four groups of five characters.
+pub(super) fn readable(random: u128) -> String {
+    let character = |index: usize| char::from(TEMPORARY_ALPHABET[(random >> (5 * index)) as usize % 32]);
+    let groups: Vec<String> =
+        (0..4).map(|group| (5 * group..5 * group + 5).map(character).collect()).collect();
+    groups.join("-")
 }
 
 /// The hash of a chosen password, in PHC format. It blocks for about 50 ms.

@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use arc_swap::ArcSwap;
+use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::{hmac, rand};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -13,6 +14,8 @@ use super::access::{Grant, Holder};
 use super::callers::Renewal;
 use crate::json::errors::Code;
 use crate::limits::TOKEN_BYTES;
+use crate::runtime::Runtime;
+use crate::store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
 use crate::types::{AgentId, PartyId, SessionId, Time};
 
 const TAG: usize = 32;
@@ -101,6 +104,7 @@ impl std::fmt::Debug for Claim {
 pub struct Signer {
     customers: ArcSwap<hmac::Key>,
     staff: hmac::Key,
+    rotation: Option<(StatusCell, Arc<dyn Runtime>)>,
 }
 
 impl std::fmt::Debug for Signer {
@@ -114,16 +118,24 @@ impl Signer {
     #[must_use]
     pub fn new(secret: &[u8; 32]) -> Self {
         let customers = ArcSwap::from_pointee(key(&customers_key(secret)));
-        Self { customers, staff: key(&derived(secret, b"holdfast staff token v1")) }
+        Self { customers, staff: key(&derived(secret, b"holdfast staff token v1")), rotation: None }
     }
 
     /// A signer that has been given the customers' key alone. A token of staff that it made would be good nowhere, and none
     /// is good here: it draws a key for them that nobody else has.
     #[must_use]
     pub fn of_customers(customers: &[u8; 32]) -> Self {
-        let mut drawn = [0; 32];
-        rand::fill(&mut drawn).expect("a system without random numbers cannot run TLS or tokens");
-        Self { customers: ArcSwap::from_pointee(key(customers)), staff: key(&drawn) }
+        Self {
+            customers: ArcSwap::from_pointee(key(customers)),
+            staff: key(&random_secret()),
+            rotation: None,
+        }
+    }
+
+    /// Follows key rotations. Without it, only the keys from the store's secret are used.
+    #[must_use]
+    pub fn rotating(self, status: StatusCell, runtime: Arc<dyn Runtime>) -> Self {
+        Self { rotation: Some((status, runtime)), ..self }
     }
 
     /// From now on the customers' key is this one.
@@ -131,22 +143,47 @@ impl Signer {
         self.customers.store(Arc::new(key(customers)));
     }
 
-    /// 128 bits that every node computes alike for these inputs, and that nobody else can predict.
+    /// 128 bits that every node computes alike for these inputs, and that nobody else can predict. They change
+    /// when the keys are rotated or a backup is restored.
     #[must_use]
     pub fn derive(&self, purpose: &'static str, parts: &[&str]) -> u128 {
-        // No token begins with this text, so the key is not the tag of one.
-        let own = hmac::sign(&self.staff, format!("holdfast derived {purpose}").as_bytes());
-        let mut context = hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA256, own.as_ref()));
-        for part in parts {
-            context.update(&(part.len() as u64).to_be_bytes());
-            context.update(part.as_bytes());
-        }
-        context.sign().as_ref().iter().take(16).fold(0, |bits, byte| (bits << 8) | u128::from(*byte))
+        self.with_key(STAFF, |key| derive_with(key, purpose, parts))
     }
 
-    /// Runs with the key of a kind of token.
+    /// Whether [`Self::derive`] gave this value, under any key that is still accepted.
+    #[must_use]
+    pub fn has_derived(&self, value: u128, purpose: &'static str, parts: &[&str]) -> bool {
+        self.any_key(STAFF, |key| {
+            verify_slices_are_equal(&derive_with(key, purpose, parts).to_be_bytes(), &value.to_be_bytes())
+                .is_ok()
+        })
+    }
+
+    /// Runs with the key that signs a kind of token.
     fn with_key<T>(&self, kind: u8, run: impl FnOnce(&hmac::Key) -> T) -> T {
-        if kind == STAFF { run(&self.staff) } else { run(&self.customers.load()) }
+        let rotated = self
+            .rotation
+            .as_ref()
+            .and_then(|(status, runtime)| ring(&status.get(), kind).signing(runtime.now()));
+        self.with_secret(kind, rotated, run)
+    }
+
+    /// Whether `verify` accepts one of the keys that are valid for a kind of token.
+    fn any_key(&self, kind: u8, verify: impl Fn(&hmac::Key) -> bool) -> bool {
+        let Some((status, runtime)) = &self.rotation else { return self.with_secret(kind, None, verify) };
+        // Unsubscribing is harmless, and must work from any old email.
+        let grace = if kind == UNSUBSCRIBE { RETIRED_KEYS_KEPT } else { 0 };
+        let now = Time(runtime.now().0.saturating_sub(grace));
+        ring(&status.get(), kind).accepts(now, |rotated| self.with_secret(kind, rotated, &verify))
+    }
+
+    fn with_secret<T>(&self, kind: u8, rotated: Option<[u8; 32]>, run: impl FnOnce(&hmac::Key) -> T) -> T {
+        match (kind, rotated) {
+            (STAFF, None) => run(&self.staff),
+            (STAFF, Some(secret)) => run(&key(&secret)),
+            (_, None) => run(&self.customers.load()),
+            (_, Some(secret)) => run(&key(&customers_key(&secret))),
+        }
     }
 
     /// A token that says `claim` until `expires`.
@@ -167,10 +204,34 @@ impl Signer {
         let cut = bytes.len().checked_sub(TAG).ok_or(Code::TokenInvalid)?;
         let (body, tag) = bytes.split_at(cut);
         let kind = *body.first().ok_or(Code::TokenInvalid)?;
-        self.with_key(kind, |key| hmac::verify(key, body, tag)).map_err(|_| Code::TokenInvalid)?;
+        if !self.any_key(kind, |key| hmac::verify(key, body, tag).is_ok()) {
+            return Err(Code::TokenInvalid);
+        }
         let (claim, expires) = read(body).ok_or(Code::TokenInvalid)?;
         if expires <= now { Err(Code::TokenExpired) } else { Ok((claim, expires)) }
     }
+}
+
+const fn ring(status: &StoreStatus, kind: u8) -> &KeyRing {
+    if kind == STAFF { &status.staff_keys } else { &status.customer_keys }
+}
+
+fn derive_with(staff: &hmac::Key, purpose: &str, parts: &[&str]) -> u128 {
+    // No token begins with this text, so the key is not the tag of one.
+    let own = hmac::sign(staff, format!("holdfast derived {purpose}").as_bytes());
+    let mut context = hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA256, own.as_ref()));
+    for part in parts {
+        context.update(&(part.len() as u64).to_be_bytes());
+        context.update(part.as_bytes());
+    }
+    context.sign().as_ref().iter().take(16).fold(0, |bits, byte| (bits << 8) | u128::from(*byte))
+}
+
+/// A new secret from the system's generator.
+pub(crate) fn random_secret() -> [u8; 32] {
+    let mut secret = [0; 32];
+    rand::fill(&mut secret).expect("a system without random numbers cannot run TLS or tokens");
+    secret
 }
 
 /// The key of customers' tokens and invitations: what an edge is given of the secret.

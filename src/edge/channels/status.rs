@@ -8,7 +8,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::center::Center;
-use crate::center::messaging::{Channel, ChannelKind};
+use crate::center::messaging::Channel;
 use crate::edge::policy::{Caller, Permission};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
@@ -132,9 +132,8 @@ fn with_bind(status: ChannelStatus, channels: &Channels, now: Time) -> ChannelSt
 }
 
 fn webhook_url(channels: &Channels, center: &Center, name: &str) -> Option<String> {
-    let account =
-        channels.account(center, name).ok().filter(|account| account.config.kind() != ChannelKind::Smpp)?;
-    Some(account.adapter.setup(&channels.context(&account)).webhook_url)
+    let account = channels.account(center, name).ok()?;
+    Some(account.adapter.setup(&channels.context(&account)).webhook_url).filter(|url| !url.is_empty())
 }
 
 fn status(name: &str, channel: &Channel, health: ChannelHealth, latest: &LatestActivity) -> ChannelStatus {

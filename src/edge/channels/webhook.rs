@@ -21,6 +21,7 @@ use crate::edge::http::json_limits::JsonLimits;
 use crate::json::errors::{Code, Problem};
 use crate::limits::REPEAT_AFTER;
 use crate::metrics;
+use crate::outbound::channels::setup::PROBE_BODY;
 use crate::outbound::channels::{Account, Channels, NoAccount};
 
 /// Time to read a body.
@@ -71,7 +72,10 @@ async fn serve(channels: &Channels, account: Arc<Account>, request: Request) -> 
     JsonLimits::DEFAULT.check(&request.body)?;
     let context = channels.context(&account);
     let Ok(batch) = account.adapter.parse_webhook(&context, &request) else {
-        channels.note_bad_signature(&account.name);
+        // The set-up check is unsigned on purpose, and must not look like a wrong secret.
+        if request.body != PROBE_BODY.as_bytes() {
+            channels.note_bad_signature(&account.name);
+        }
         return Err(Code::SignatureBad.into());
     };
     // Only an authentic body is decompressed.

@@ -20,7 +20,6 @@ use crate::contact::{
 };
 use crate::edge::ApiState;
 use crate::edge::http::Params;
-use crate::edge::staff::admin::privacy::privacy;
 use crate::edge::staff::contacts::errors::{problem, unavailable};
 use crate::edge::staff::contacts::{ContactSummary, find_contacts};
 use crate::edge::staff::search::contact_entries;
@@ -267,6 +266,23 @@ impl ContactUser {
         Ok(self.summaries(&found))
     }
 
+    /// A page of all contacts, and where the next one starts. Agents can only search. This is audited.
+    pub async fn browse(
+        &self,
+        after: Option<ContactId>,
+        limit: usize,
+    ) -> Result<(Vec<ContactSummary>, Option<ContactId>), Problem> {
+        let event = self.staff.event("contact_search").object("directory");
+        self.shared.audit_access(&event, self.uses_any_contact());
+        if !self.uses_any_contact() {
+            let detail = "Only supervisors can list all contacts. Search with `GET /v1/contacts`.";
+            return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
+        }
+        let (found, next) =
+            self.router.contacts().browse(&self.readable, after, limit).await.map_err(unavailable)?;
+        Ok((self.summaries(&found), next))
+    }
+
     /// The possible duplicates that the caller may see.
     pub async fn duplicates(&self, contact: &OpenContact) -> Result<Vec<ContactSummary>, Problem> {
         Ok(self.summaries(
@@ -357,7 +373,7 @@ fn stable_id(contact: &Contact, requested: ContactId) -> ContactId {
 impl Caller {
     /// Sends a change to the directory, unless a legal hold forbids it.
     pub(super) async fn change_contact(&self, id: MessageId, change: Change) -> Result<Written, Problem> {
-        if privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
+        if self.shared.privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
             return Err(Code::OnHold.into());
         }
         self.router.change_contact(ChangeRequest { author: self.name(), id, change }).await.map_err(problem)

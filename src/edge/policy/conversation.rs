@@ -10,6 +10,7 @@ use holdfast_statistics::aggregate::Breakdown;
 use super::contacts::find_contact;
 use super::through::{related_summary, still_holds};
 use super::{Caller, Permission, Reach, Rights};
+use crate::center::StaffRole;
 use crate::contact::{self, Contact, ContactRequest};
 use crate::edge::ApiState;
 use crate::edge::api::stream::{self, Reader};
@@ -17,7 +18,6 @@ use crate::edge::auth::Staff;
 use crate::edge::files::{self, Link};
 use crate::edge::http::{Params, wants_stream};
 use crate::edge::staff::admin::audit::{EVENTS_READ, Outcome, outcome};
-use crate::edge::staff::admin::privacy::privacy;
 use crate::edge::staff::admin::unavailable;
 use crate::edge::staff::contacts::errors::problem;
 use crate::edge::staff::records::by_contact::TextQuery;
@@ -26,11 +26,12 @@ use crate::edge::staff::records::search::excerpts;
 use crate::edge::staff::statistics::record::compute;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{PAGE_EVENTS, RECORDS_PAGE};
+use crate::outbound::knowledge::assist::{ModelMasks, Transcript};
 use crate::routing::WaitReport;
 use crate::session::event::{Actor, EventKind, MessageRedacted};
 use crate::session::{RecordState, Refusal};
-use crate::shard::api::background::Scan;
 use crate::shard::api::background::erasure::Holds as _;
+use crate::shard::api::background::{Scan, SourceError};
 use crate::shard::api::contacts::erased;
 use crate::shard::api::messaging::replay::Replayed;
 use crate::shard::api::parking::Paging;
@@ -283,6 +284,13 @@ impl Conversation {
         Ok(self.caller.router.address_flags(name, &state.address).await?)
     }
 
+    /// Its newest public messages, as a model may receive them.
+    pub async fn for_model(&self, masks: &ModelMasks, max_chars: usize) -> Result<Transcript, Problem> {
+        let scan = self.caller.router.journals().scan(self.summary.head.id).await;
+        let scan = scan.map_err(|_| Code::Unknown)?.ok_or(Code::SessionErased)?;
+        Ok(Transcript::read(&scan, masks, max_chars).await.map_err(|_| Code::Unknown)?)
+    }
+
     /// Why it is waiting.
     pub async fn wait_report(&self) -> Result<Option<Box<WaitReport>>, RequestError> {
         self.caller
@@ -314,6 +322,22 @@ pub struct Redactable {
 }
 
 impl Redactable {
+    /// For repeating a logged redaction after a restore; `None` if the store lacks the conversation.
+    pub async fn for_replay(
+        router: &Arc<dyn StaffRouter>,
+        session: SessionId,
+    ) -> Result<Option<Self>, Problem> {
+        let head = match router.journals().scan(session).await {
+            Ok(Some(scan)) => scan.state.head(),
+            Ok(None) => return Ok(None),
+            Err(SourceError::Unreadable(_)) => return Err(Code::Quarantined.into()),
+            Err(SourceError::Unavailable(error)) => return Err(unavailable(error)),
+        };
+        let (by, thread) = (Actor::Integration("restore".into()), head.thread.unwrap_or(session));
+        let who = Principal { by, roles: vec![StaffRole::Supervisor], units: vec![head.unit] };
+        Ok(Some(Self { router: Arc::clone(router), who, session, thread }))
+    }
+
     /// The conversation's id.
     pub const fn session(&self) -> SessionId {
         self.session
@@ -340,8 +364,8 @@ impl Redactable {
     }
 
     /// Whether a legal hold covers the conversation.
-    pub async fn is_held(&self) -> Result<bool, Problem> {
-        privacy(&*self.router).is_held(self.session).await.map_err(unavailable)
+    pub async fn is_held(&self, shared: &ApiState) -> Result<bool, Problem> {
+        shared.privacy(&*self.router).is_held(self.session).await.map_err(unavailable)
     }
 
     /// Streams the conversation's journal.

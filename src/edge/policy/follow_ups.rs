@@ -72,7 +72,7 @@ pub(super) async fn listed_summary(
 }
 
 impl Caller {
-    fn require_follow_ups(&self) -> Result<(), Problem> {
+    pub(super) fn require_follow_ups(&self) -> Result<(), Problem> {
         self.rights().require(Permission::FollowUp)?;
         if self.shared.center().level < FOLLOW_UP_LEVEL {
             return Err(Refusal::LevelTooLow { required: FOLLOW_UP_LEVEL }.into());

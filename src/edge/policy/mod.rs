@@ -7,11 +7,13 @@
 //! The released ways around the policy stay public, but are deprecated, which is an error in the rest of `edge`.
 #![expect(deprecated, reason = "only the policy uses the raw router and the caller's roles")]
 
+mod articles;
 mod blocks;
 mod caller;
 pub(crate) mod contacts;
 mod conversation;
 mod follow_ups;
+mod inbox;
 mod lists;
 mod orphans;
 mod records;
@@ -21,9 +23,11 @@ pub mod rules;
 mod sessions;
 pub mod through;
 
+pub(crate) use articles::ArticleEditor;
 pub(crate) use caller::{AdminAccess, Backend, Caller, permits};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
+pub(crate) use inbox::{InboxRow, InboxView};
 pub use orphans::OrphanCache;
 pub(crate) use records::{ListUse, Records, ScopedSearch};
 pub(crate) use reports::Contributor;

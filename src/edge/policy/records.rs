@@ -1,6 +1,6 @@
 //! The scope of a record list. Every method adds it to the request's filters, which can therefore only narrow it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use axum::response::Response;
 use holdfast_audit::Class;
@@ -19,11 +19,12 @@ use crate::edge::staff::records::changed;
 use crate::edge::staff::records::contact_links::{
     add_late_identifiers, link_page, listed_contact, records_of,
 };
-use crate::edge::staff::records::search::{excerpts, has_missed};
+use crate::edge::staff::records::search::{excerpts, has_missed, readable};
 use crate::edge::staff::search::contact_entries;
 use crate::json::errors::{Code, Problem};
 use crate::session::Head;
 use crate::session::event::DeadlineKind;
+use crate::shard::api::background::Scan;
 use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use crate::shard::record_matches;
 use crate::types::{AgentId, ContactId, SessionId};
@@ -205,6 +206,20 @@ impl Records {
     pub async fn hit(&self, filters: &RecordQuery, session: SessionId) -> Result<Option<Head>, Problem> {
         let head = self.router().contacts().head(session).await.map_err(unavailable)?;
         Ok(head.filter(|head| record_matches(&self.narrowed(filters), &self.who, head)))
+    }
+
+    /// Narrows the scope to these units.
+    pub fn within(mut self, units: &BTreeSet<String>) -> Self {
+        self.who.units.retain(|unit| units.contains(unit));
+        self
+    }
+
+    /// The journal of a hit that is still in scope. Only its public text may reach the response.
+    pub async fn scan(&self, session: SessionId) -> Result<Option<Scan>, Problem> {
+        if self.hit(&RecordQuery::default(), session).await?.is_none() {
+            return Ok(None);
+        }
+        readable(self.router().journals().scan(session).await)
     }
 
     /// Where a query matches the text of a hit that the caller may read.

@@ -9,7 +9,10 @@ use holdfast_statistics::export::{Dataset, DatasetReader};
 use holdfast_statistics::progress::{self, Status};
 use holdfast_statistics::query::{self, ContributionPage, Cursor, DrillDown, Report, Selection};
 
+use super::conversation::own_summary;
 use super::{Caller, Permission};
+use crate::center::flow::survey::COMMENT_KEY;
+use crate::edge::staff::admin::audit::Outcome;
 use crate::edge::staff::records::contact_links::link_head;
 use crate::edge::staff::statistics::{query_problem, unavailable};
 use crate::json::errors::{Code, Problem};
@@ -112,6 +115,21 @@ impl Reports {
         query.selection = self.narrowed(query.selection)?;
         self.caller.audit_list("statistics");
         query.page(&*self.rows, cursor).await.map_err(query_problem)
+    }
+
+    /// The survey comment of a conversation that the caller may read. This is audited.
+    pub async fn comment(&self, contributor: &Contributor) -> Result<Option<String>, Problem> {
+        let Contributor::Visible(head, _) = contributor else { return Ok(None) };
+        let caller = &self.caller;
+        let comment = match own_summary(&caller.shared, caller, head.id).await {
+            Ok((mut summary, _)) => summary.data.remove(COMMENT_KEY),
+            Err(problem) if matches!(problem.code, Code::SessionErased | Code::NoSession) => None,
+            Err(problem) => return Err(problem),
+        };
+        if comment.is_some() {
+            caller.shared.audit_hourly(&caller.event("record_read").object(head.id), Outcome::Done);
+        }
+        Ok(comment)
     }
 
     /// What the caller may see of one conversation behind a figure.

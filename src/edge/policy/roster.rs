@@ -15,6 +15,7 @@ use crate::edge::live::jobs;
 use crate::edge::staff::admin::sign_out_devices;
 use crate::edge::staff::board::recent_overview;
 use crate::json::errors::Problem;
+use crate::shard::account_security::{self, AccountSecurity};
 use crate::shard::api::access::{Access, Accounts};
 use crate::shard::api::overview::Overview;
 use crate::shard::api::{
@@ -50,6 +51,7 @@ impl Roster {
 
     forward! {
         fn center() -> Arc<Center>;
+        fn look_for_center() -> Wait<()>;
         fn access() -> Option<&Access>;
         fn agent(agent: AgentId) -> Reply<AgentSummary>;
         fn ask_agent(agent: AgentId, id: MessageId, act: AgentAct) -> Reply<Receipt>;
@@ -59,6 +61,22 @@ impl Roster {
         fn responses() -> Arc<Document>;
         fn responses_text(version: u64) -> Reply<Option<String>>;
         fn apply_responses(base: u64, text: String) -> Wait<Result<u64, ApplyError>>;
+    }
+
+    /// See [`account_security::read`].
+    pub async fn security(&self, agent: &AgentId) -> Result<AccountSecurity, Problem> {
+        let rows = self.0.journals().rows();
+        Ok(account_security::read(&*rows, agent).await?)
+    }
+
+    /// See [`account_security::update`].
+    pub async fn update_security<T>(
+        &self,
+        agent: &AgentId,
+        change: impl Fn(&mut AccountSecurity) -> T,
+    ) -> Result<T, Problem> {
+        let rows = self.0.journals().rows();
+        Ok(account_security::update(&*rows, agent, change).await?)
     }
 
     /// See [`jobs::sign_in`].
@@ -82,14 +100,14 @@ impl Roster {
         jobs::present((shared, &self.0), agent, device, to).await
     }
 
-    /// Signs out all of an agent's devices but one.
+    /// Signs out an agent's devices, except the given one.
     pub async fn sign_out_others(
         &self,
         shared: &ApiState,
         agent: &AgentId,
-        device: &str,
+        except: Option<&str>,
     ) -> Result<(), RequestError> {
-        sign_out_devices(shared, &*self.0, agent, Some(device)).await
+        sign_out_devices(shared, &*self.0, agent, except).await
     }
 
     /// The overview of all nodes, without its conversations.

@@ -6,6 +6,8 @@ mod agents;
 pub mod board;
 pub(super) mod contacts;
 mod follow_ups;
+mod inbox;
+pub(super) mod knowledge;
 pub mod lookup;
 pub mod records;
 mod responses;
@@ -27,6 +29,7 @@ use crate::session::event::Actor;
 use crate::session::input::Act;
 use crate::shard::api::Principal;
 use crate::types::{Audience, Role};
+pub(crate) use sessions::redact::repeat_redaction;
 
 /// The routes of the staff API.
 pub fn routes() -> Routes {
@@ -38,8 +41,10 @@ pub fn routes() -> Routes {
         .merge(sessions::routes())
         .merge(contacts::routes())
         .merge(follow_ups::routes())
+        .merge(inbox::routes())
         .merge(records::routes())
         .merge(statistics::routes())
+        .merge(knowledge::routes())
         .merge(threads::routes())
         .merge(webhooks::routes())
         .merge(workbins::routes())

@@ -40,6 +40,13 @@ pub(super) struct MessageMetaJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     provider_id: Option<&'a str>,
+    /// Present if it arrived by email. Its text is then plain, and not Markdown.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    email: bool,
+    /// The part of an email's text that is neither quoted nor a signature. Absent if nothing is folded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    new_text: Option<TextRange>,
 }
 
 impl<'a> MessageMetaJson<'a> {
@@ -49,6 +56,8 @@ impl<'a> MessageMetaJson<'a> {
             reply_to: meta.reply_to.map(|seq| seq.0),
             sent_at: meta.sent_at.map(Moment),
             external: meta.external,
+            email: meta.is_email(),
+            new_text: meta.new_chars().map(|new| TextRange { start: new.start as u32, end: new.end as u32 }),
             attachment: meta.attachment.map(|seq| seq.0),
             provider_id: meta.provider_id.as_deref().filter(|_| staff),
         }

@@ -14,7 +14,8 @@ pub struct SessionChannel<'a> {
     /// The provider, such as `whatsapp`. `twilio` and `smpp` carry SMS.
     pub kind: &'a str,
     pub title: &'a str,
-    /// The customer's address, to which replies go. A phone number starts with `+`.
+    /// The customer's address, to which replies go. A phone number starts with `+`. The email address of a
+    /// sender who is not authenticated starts with `unverified:`.
     pub address: &'a str,
     /// Whether the provider bills each message.
     pub paid: bool,

@@ -13,7 +13,7 @@ use super::super::config::Settings;
 use super::super::lifecycle::Lifecycle;
 use super::super::ops::drill::store::FaultyStore;
 use super::watch::{self, Told};
-use super::{Running, cluster, figures};
+use super::{Running, cluster, figures, restore};
 use crate::cassandra::options::{Credentials, Options, Tls};
 use crate::cassandra::preflight::checks::QUORUM;
 use crate::cassandra::preflight::{self, ClusterConfig, Facts, Severity};
@@ -91,6 +91,7 @@ pub(super) async fn start(
     let apart = Duration::from_millis(settings.store.cassandra.look_pace_ms);
     let fence_checks = CheckPace { apart, in_flight: settings.store.cassandra.looks_in_flight };
     let rows = FaultyStore::around(store.clone(), runtime.clone(), settings.node.drills);
+    let (rows, decisions) = restore::logged(settings, runtime, rows).await?;
     let join_within = Duration::from_millis(limits::JOIN_WITHIN);
     let ground =
         cluster::Ground { settings, runtime, rows: rows.clone(), life, peer, fence_checks, join_within };
@@ -104,6 +105,7 @@ pub(super) async fn start(
         router,
         outside,
         rows,
+        decisions,
         cluster: Some(admin),
         isolated: Some(isolated),
         relay: Some(relay),

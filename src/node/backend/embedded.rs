@@ -6,7 +6,7 @@ use anyhow::Context as _;
 
 use super::super::config::Settings;
 use super::super::ops::drill::store::FaultyStore;
-use super::{Running, figures};
+use super::{Running, figures, restore};
 use crate::limits;
 use crate::metrics;
 use crate::outbound::Outbound;
@@ -23,6 +23,7 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
     let rows = FaultyStore::around(store.clone(), runtime.clone(), settings.node.drills);
+    let (rows, decisions) = restore::logged(settings, runtime, rows).await?;
     let outside = Arc::new(Outbound::new(runtime.clone(), crate::edge::auth::links::seal));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let shards =
@@ -34,6 +35,7 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
         router,
         outside,
         rows,
+        decisions,
         cluster: None,
         isolated: None,
         relay: None,

@@ -9,10 +9,12 @@ mod erasure;
 mod export;
 mod figures;
 mod files;
+mod knowledge;
 #[cfg(test)]
 mod maps;
 mod pods;
 mod privacy;
+pub(super) mod restore;
 mod sample;
 mod watch;
 
@@ -26,6 +28,7 @@ use super::lifecycle::Lifecycle;
 use super::logs;
 use super::ops::{self, Admit, ClusterAdmin, Person};
 use crate::center::version::{Provenance, VersionSource};
+use crate::decisions::DecisionLog;
 use crate::edge::http::address::Proxies;
 use crate::edge::policy::{Permission, permits};
 use crate::edge::{self, AuditLine, auth};
@@ -62,6 +65,7 @@ struct Running {
     outside: Arc<Outbound>,
     /// The store, for what is no conversation.
     rows: Arc<dyn Rows>,
+    decisions: Option<DecisionLog>,
     cluster: Option<Arc<dyn ClusterAdmin>>,
     /// Whether others cannot be reached from here, where there are others.
     isolated: Option<Isolated>,
@@ -88,7 +92,10 @@ impl Build for Inside {
                 StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&life, peer)).await?,
             };
             initialize(running.router.as_ref(), &runtime, self.initial).await?;
-            built(&settings, runtime, running)
+            let restored = (running.router.journals().status(), running.decisions.clone());
+            let built = built(&settings, runtime.clone(), running)?;
+            restore::finish(&settings.node.name, restored, &*runtime, &life).await?;
+            Ok(built)
         })
     }
 }
@@ -96,12 +103,13 @@ impl Build for Inside {
 fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<Built> {
     let deadline = settings.stop.deadline.duration();
     let strangers = strangers(settings);
-    let Running { router, outside, rows, cluster, isolated, relay, stop, close } = running;
+    let Running { router, outside, rows, decisions, cluster, isolated, relay, stop, close } = running;
     let holds = Arc::new(edge::staff::admin::privacy::privacy(&*router));
     let files = files::open(settings, &runtime, rows.clone(), holds)?;
     let indexer = settings.search.index.then(|| start_indexer(settings, &*router));
     router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
-    let signer = auth::token::Signer::new(&router.secret());
+    let signer =
+        auth::token::Signer::new(&router.secret()).rotating(router.journals().status(), runtime.clone());
     if let Some(files) = &files {
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
     }
@@ -115,6 +123,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
+    restore::connect(decisions, &shared, &router, &outside);
     configure_console(settings, &shared.console);
     if let Some(indexer) = indexer {
         shared.indexes.set_local(indexer);
@@ -122,6 +131,8 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let channels = edge::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);
     channels.start_binds();
+    router.maintain(channels.mailbox_job());
+    shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
     shared.outbound.get_or_init(|| outside.clone());
     let health =
         edge::staff::admin::integrations::publish(outside, router.journals(), settings.node.name.clone());
@@ -179,7 +190,9 @@ fn start_indexer(settings: &Settings, router: &dyn StaffRouter) -> Indexer {
         reserve: settings.store.reserve.0,
         secret: router.secret(),
     };
-    Indexer::start(options, router.journals())
+    let indexer = Indexer::start(options, router.journals());
+    router.filter_records_with(Arc::new(indexer.clone()));
+    indexer
 }
 
 /// How many sessions strangers may create, and who says where they come from.
@@ -199,7 +212,8 @@ async fn initialize(
         Initial::Sample(options) => {
             let Some(text) = sample::fill(&options, router, &**runtime).await? else { return Ok(()) };
             begin_with(router, runtime, Some(text)).await?;
-            begin_responses(router).await
+            begin_responses(router).await?;
+            knowledge::fill_demo(router).await
         }
     }
 }
@@ -234,6 +248,7 @@ async fn begin_with(
             Ok(_) => {
                 if text == demo::CENTER {
                     begin_responses(router).await?;
+                    knowledge::fill_demo(router).await?;
                 }
                 break;
             }
@@ -271,6 +286,9 @@ fn drain(edges: Arc<edge::ApiState>, stop: Stop, deadline: Duration) -> Pending<
             channels.unbind().await;
         }
         futures_util::future::join(edges.indexes.stop(), stop(deadline)).await;
+        if let Some(log) = edges.decisions.get() {
+            log.flush().await;
+        }
         if let Some(log) = edges.audit_log.get() {
             log.close().await;
         }

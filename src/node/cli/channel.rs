@@ -1,7 +1,6 @@
 //! `holdfast channel try`: checks a channel from its credentials to the receipt of a reply, and names the fix
 //! for each step that fails.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -12,14 +11,12 @@ use super::super::exit::Exit;
 use super::super::ops::channels::{CheckRequest, Checked, TestProgress, TestRequest, WebhookSetup};
 use super::Remote;
 use super::remote::{Node, block_on};
-use crate::json::errors::Code;
-use crate::outbound::http_client;
+use crate::outbound::channels::setup::{TemplateTable, test_phrase};
 use crate::runtime::{Real, Runtime};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// Time for the provider to accept the reply, and again for its receipt.
 const REPLY_TIMEOUT: Duration = Duration::from_secs(30);
-const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Subcommands of `channel`.
 #[derive(Debug, Subcommand)]
@@ -88,66 +85,38 @@ impl Trial {
 
     async fn check(&mut self, options: &Try) -> anyhow::Result<Checked> {
         let request = CheckRequest { register: options.register };
-        let checked: Checked = self.node.post(&format!("{}/check", self.path), &request).await?;
+        let mut checked: Checked = self.node.post(&format!("{}/check", self.path), &request).await?;
+        checked.probe_webhook().await;
         checked.findings.iter().for_each(|(text, fix)| self.report(text, fix.as_deref()));
-        if let Some(webhook) = &checked.webhook {
-            match probe(&webhook.url).await {
-                Ok(()) => self.report("The webhook URL reaches this channel.", None),
-                Err(cause) => self.report(
-                    &format!("The webhook URL does not reach this channel from this machine: {cause}"),
-                    Some(
-                        "Set `messaging.public_url` to the public listener's URL, with a valid certificate, and \
-                         let your proxy forward /channels/ to that listener.",
-                    ),
-                ),
-            }
-            print_setup(webhook);
-        }
+        checked.webhook.iter().for_each(print_setup);
         print!("{}", templates_as_toml(&options.name, &checked));
         Ok(checked)
     }
 
     async fn exchange(&mut self, checked: &Checked, wait: Duration) -> anyhow::Result<()> {
-        let mut request = TestRequest {
-            phrase: format!("holdfast {}", 1_000 + self.runtime.random() % 9_000),
-            since: None,
-        };
+        let mut request = TestRequest { phrase: test_phrase(self.runtime.random()), since: None };
         request.since = Some(self.poll(&request, Duration::ZERO, |_| true).await?.now);
         println!("\nSend this message to the channel within {} seconds: {}", wait.as_secs(), request.phrase);
-        let progress = self.poll(&request, wait, |progress| progress.session.is_some()).await?;
-        let Some(session) = &progress.session else {
-            self.report("The test message did not arrive.", Some(missing_message_fix(checked, &progress)));
-            return Ok(());
-        };
-        self.report(&format!("The message arrived in conversation {session}."), None);
-        let mut progress = self.poll(&request, REPLY_TIMEOUT, |it| it.sent || it.failure.is_some()).await?;
+        let mut progress = self.poll(&request, wait, |progress| progress.session.is_some()).await?;
+        if let Some(session) = progress.session.clone() {
+            self.report(&format!("The message arrived in conversation {session}."), None);
+            progress = self.poll(&request, REPLY_TIMEOUT, |it| it.sent || it.failure.is_some()).await?;
+        }
         if progress.sent {
             self.report("The provider accepted the reply.", None);
-            if !checked.receipts {
-                println!("      This channel sends no receipts, so check that the reply is on your phone.");
-                return Ok(());
-            }
+        }
+        if progress.sent && checked.receipts {
             progress =
                 self.poll(&request, REPLY_TIMEOUT, |it| it.receipt.is_some() || it.failure.is_some()).await?;
         }
-        match (progress.failure, progress.receipt) {
-            (Some((cause, fix)), _) => {
-                let fix = fix.as_deref().unwrap_or("Look up the code in the provider's documentation.");
-                self.report(&format!("The reply was not delivered. {cause}"), Some(fix));
+        match (progress.problem(checked), &progress.receipt) {
+            (Some(problem), _) => self.report(&problem.text, problem.fix.as_deref()),
+            (None, Some(receipt)) => {
+                self.report(&format!("The provider reported the reply as {receipt}."), None)
             }
-            (None, Some(receipt)) => self.report(&format!("The provider reported the reply as {receipt}."), None),
-            (None, None) if progress.sent && checked.webhook.is_none() => self.report(
-                "No receipt arrived for the reply.",
-                Some("Ask the provider to enable delivery receipts, and check `receipt_ids`."),
-            ),
-            (None, None) if progress.sent => self.report(
-                "No receipt arrived for the reply.",
-                Some("Open the conversation on your phone, and subscribe to all the fields that are listed above."),
-            ),
-            (None, None) => self.report(
-                "The reply was not sent in time.",
-                Some("Check `last_error` in GET /v1/channels, and the node's log."),
-            ),
+            (None, None) => {
+                println!("      This channel sends no receipts, so check that the reply is on your phone.")
+            }
         }
         Ok(())
     }
@@ -171,23 +140,6 @@ impl Trial {
     }
 }
 
-/// Posts an unsigned request, which only a Holdfast that knows the channel rejects as `signature_bad`.
-async fn probe(url: &str) -> Result<(), String> {
-    let client = http_client::build(|builder| {
-        builder.timeout(PROBE_TIMEOUT).redirect(reqwest::redirect::Policy::none())
-    });
-    let request = client.map_err(|error| error.to_string())?.post(url).body("{}");
-    let response = request.send().await.map_err(http_client::describe)?;
-    let status = response.status();
-    let problem: serde_json::Value = response.json().await.unwrap_or_default();
-    let expected = Code::SignatureBad.spec().code;
-    if problem["code"] == expected {
-        Ok(())
-    } else {
-        Err(format!("it responded with {status}, not with `{expected}`."))
-    }
-}
-
 fn print_setup(webhook: &WebhookSetup) {
     println!("\n{}\n  Webhook URL:   {}", webhook.instructions, webhook.url);
     webhook.verify_token.iter().for_each(|token| println!("  Verify token:  {token}"));
@@ -196,35 +148,9 @@ fn print_setup(webhook: &WebhookSetup) {
     }
 }
 
-fn missing_message_fix(checked: &Checked, progress: &TestProgress) -> &'static str {
-    if progress.bad_signature {
-        "Requests arrived with an invalid signature. Compare the channel's secret with the provider's, and \
-         `messaging.public_url` with the URL that you entered there."
-    } else if checked.is_shared {
-        "The channel is shared, so your message may have gone to `upstream`. Try another phone, or raise `share`."
-    } else if progress.any_message {
-        "Other messages arrived. Run the command again, and send exactly the phrase that it prints."
-    } else if checked.webhook.is_none() {
-        "Check that you wrote to the number in `from`, and that the provider routes it to this account's binds."
-    } else {
-        "Enter the webhook settings above at the provider, and check that the channel's IDs are those of the \
-         account that you wrote to."
-    }
-}
-
-/// Providers allow names that a table may not have. The result leaves room for a language.
-fn table_name(name: &str) -> String {
-    let allowed = |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' };
-    name.chars().map(allowed).take(56).collect()
-}
-
-/// A template that is approved in several languages gets one table for each.
 fn templates_as_toml(channel: &str, checked: &Checked) -> String {
-    let (mut toml, mut keys) = (String::new(), BTreeSet::new());
-    let plain = checked.templates.iter().map(|template| (template.clone(), Vec::new(), None));
-    for ((name, language, text), parameters, header) in plain.chain(checked.further_templates.clone()) {
-        let (short, long) = (table_name(&name), format!("{}-{}", table_name(&name), table_name(&language)));
-        let key = if keys.insert(short.clone()) { short } else { long };
+    let mut toml = String::new();
+    for TemplateTable { key, name, language, text, parameters, header } in checked.template_tables() {
         let [channel, key] = [channel, &key].map(toml_edit::Key::new);
         let [name, language, text] = [name, language, text].map(|value| toml::Value::from(value.as_str()));
         toml += &format!(

@@ -54,6 +54,7 @@ Holdfast is ready. This is a demo: its passwords are public.
 
   Chat as a customer   {public}/?service=support
   Chat with a flow     {public}/?service=webshop
+  Ask the answer bot   {public}/?service=answers     try \"How do I return an item?\"
   Routing by skill     {public}/?service=contracts   enter an email address to be recognized next time
   Asynchronous chat    {public}/?service=messages    agents can park it
   Answer as an agent   {staff}/   ann, ben, eva (contracts) or sue (supervisor), password holdfast-demo

@@ -7,6 +7,7 @@ mod cluster;
 pub mod demo;
 mod doctor;
 mod flow;
+mod knowledge;
 mod mask;
 mod process;
 mod remote;
@@ -78,6 +79,9 @@ pub enum Command {
     /// Manage the library of standard (canned) responses for agents.
     #[command(subcommand)]
     Responses(responses::Command),
+    /// Import, export and evaluate the help articles of the answer bot and agent assist.
+    #[command(subcommand)]
+    Knowledge(knowledge::Command),
     /// Set up and test messaging channels such as WhatsApp.
     #[command(subcommand)]
     Channel(channel::Command),
@@ -107,7 +111,7 @@ pub enum Command {
     /// Create and verify the Apache Cassandra schema.
     #[command(subcommand)]
     Schema(schema::Schema),
-    /// Maintain the embedded store of a stopped node.
+    /// Restore, verify or compact the store, and rotate its signing keys.
     #[command(subcommand)]
     Store(admin::store::Command),
     /// Run read-only checks of the machine, the configuration and the store.
@@ -321,6 +325,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Diff(options) => center::diff(&options),
         Command::Export(options) => center::export(&options),
         Command::Responses(command) => responses::run(&command),
+        Command::Knowledge(command) => knowledge::run(&command),
         Command::Channel(command) => channel::run(&command),
         Command::Flow(command) => flow::run(command),
         Command::Routing(command) => routing::run(&command),

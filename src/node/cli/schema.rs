@@ -121,7 +121,7 @@ async fn session(settings: &Settings) -> anyhow::Result<Session> {
 }
 
 /// The rows of a cluster that answers.
-async fn store(options: Options) -> Arc<Cassandra> {
+pub(super) async fn store(options: Options) -> Arc<Cassandra> {
     let runtime: Arc<dyn Runtime> = Real::start();
     let store = Cassandra::open(runtime, options, unchecked());
     store.reachable().await;

@@ -10,7 +10,7 @@ use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
-pub const OTHERS: [&str; 44] = [
+pub const OTHERS: [&str; 46] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -27,9 +27,11 @@ pub const OTHERS: [&str; 44] = [
     "CASSANDRA_XTASK",
     "CHANNEL_SAMPLES",
     "CHART_TOOLS",
+    "CHAT_KEY",
     "CI_DENY_MINUTES",
     "CONFIG",
     "DRILL_PASSWORD",
+    "EMBEDDINGS_KEY",
     "FUZZ",
     "KEY",
     "KEYSPACE",

@@ -1,4 +1,4 @@
-//! Where the nightly export is written.
+//! Where the nightly export and the decision log are written.
 
 use std::path::{Path, PathBuf};
 
@@ -9,10 +9,10 @@ use super::files::{check_bucket, split_key};
 use super::validate::Problem;
 use super::{Files, FilesAt, Settings};
 
-/// The location of the nightly export.
+/// The location of the nightly export or of the decision log.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Export {
-    /// A directory or `s3://BUCKET/PREFIX`. Without it there is no nightly export.
+    /// A directory or `s3://BUCKET/PREFIX`. Without it nothing is written.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
     /// The server of a bucket that is not Amazon's.
@@ -31,7 +31,7 @@ impl Default for Export {
     }
 }
 
-/// The parsed `export.url`.
+/// The parsed `url`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExportAt<'a> {
     Directory(&'a Path),
@@ -42,11 +42,11 @@ pub enum ExportAt<'a> {
     },
 }
 
-impl Settings {
-    /// The location of the nightly export, if there is one.
+impl Export {
+    /// The location, if there is one.
     #[must_use]
-    pub fn export_at(&self) -> Option<ExportAt<'_>> {
-        let url = self.export.url.as_deref().map(str::trim).filter(|url| !url.is_empty())?;
+    pub fn at(&self) -> Option<ExportAt<'_>> {
+        let url = self.url.as_deref().map(str::trim).filter(|url| !url.is_empty())?;
         Some(match url.strip_prefix("s3://") {
             Some(rest) => {
                 let (name, prefix) = rest.split_once('/').unwrap_or((rest, ""));
@@ -54,6 +54,20 @@ impl Settings {
             }
             None => ExportAt::Directory(Path::new(url.strip_prefix("file://").unwrap_or(url))),
         })
+    }
+}
+
+impl Settings {
+    /// The location of the nightly export, if there is one.
+    #[must_use]
+    pub fn export_at(&self) -> Option<ExportAt<'_>> {
+        self.export.at()
+    }
+
+    /// The access key id and the secret key of the decision log's bucket.
+    #[must_use]
+    pub fn decision_log_bucket_key(&self) -> Option<(String, SecretString)> {
+        split_key(self.decision_log_key.as_ref()?)
     }
 
     /// The access key id and the secret key of the export's bucket.
@@ -92,6 +106,25 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
         _ => return,
     };
     problems.push(("export.url", message.to_owned()));
+}
+
+pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem>) {
+    check_bucket(
+        ("decision_log.endpoint", settings.decision_log.endpoint.as_deref()),
+        ("decision_log.key_file", settings.decision_log_key.as_ref()),
+        problems,
+    );
+    let message = match settings.decision_log.at() {
+        Some(ExportAt::Bucket { name: "", .. }) => "has no bucket name: write s3://NAME or s3://NAME/PREFIX",
+        Some(ExportAt::Directory(path)) if path.to_string_lossy().contains("://") => {
+            "has an unsupported scheme"
+        }
+        Some(ExportAt::Directory(path)) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
+            "must be a directory or a bucket outside the store; to turn the log off, leave it empty"
+        }
+        Some(_) | None => return,
+    };
+    problems.push(("decision_log.url", message.to_owned()));
 }
 
 /// Whether one directory is or contains the other.

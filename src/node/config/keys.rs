@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 77] = [
+pub const KEYS: [Key; 81] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -355,6 +355,20 @@ pub const KEYS: [Key; 77] = [
         "",
         "a duration of at least \"1d\", such as \"730d\"",
         "Older conversations and items are not indexed. Default: no limit.",
+    ),
+    key(
+        "decision_log.url",
+        "",
+        "path of a directory, s3://BUCKET, s3://BUCKET/PREFIX",
+        "Where nodes log what a restore must not undo; shared by all nodes. See docs/runbook/backup.md.",
+    ),
+    key("decision_log.endpoint", "", "an http:// or https:// URL", "S3 endpoint. The default is Amazon S3."),
+    key("decision_log.region", "\"us-east-1\"", "name of a region", "Region of the decision log's bucket."),
+    key(
+        "decision_log.key_file",
+        "",
+        "path of a file with two words",
+        "Access key id and secret key. HOLDFAST_DECISION_LOG__KEY overrides it. Default: `AWS_` variables or role.",
     ),
     key(
         "export.url",

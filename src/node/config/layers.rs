@@ -37,13 +37,17 @@ const KEY_VARIABLE: &str = "HOLDFAST_FILES__KEY";
 /// The variable that holds the key of the export's bucket.
 const EXPORT_KEY_VARIABLE: &str = "HOLDFAST_EXPORT__KEY";
 
+/// The variable that holds the key of the decision log's bucket.
+const DECISION_LOG_KEY_VARIABLE: &str = "HOLDFAST_DECISION_LOG__KEY";
+
 /// Variables that hold secrets, and the keys of the files that may hold them instead.
-pub(super) const SECRETS: [(&str, &str); 5] = [
+pub(super) const SECRETS: [(&str, &str); 6] = [
     (SECRET_VARIABLE, "cluster.secret_file"),
     (EDGE_SECRET_VARIABLE, "cluster.edge_secret_file"),
     (PASSWORD_VARIABLE, "store.cassandra.password_file"),
     (KEY_VARIABLE, "files.key_file"),
     (EXPORT_KEY_VARIABLE, "export.key_file"),
+    (DECISION_LOG_KEY_VARIABLE, "decision_log.key_file"),
 ];
 
 /// Names of the layers, by which a value's place is found again.
@@ -121,6 +125,8 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
     settings.files_key = reading.secret(key, sources.environment.get(KEY_VARIABLE));
     let key = ("export.key_file", settings.export.key_file.as_deref());
     settings.export_key = reading.secret(key, sources.environment.get(EXPORT_KEY_VARIABLE));
+    let key = ("decision_log.key_file", settings.decision_log.key_file.as_deref());
+    settings.decision_log_key = reading.secret(key, sources.environment.get(DECISION_LOG_KEY_VARIABLE));
     if settings.node.role == Role::Edge {
         reading.forbidden(&sources.environment);
     }
@@ -304,6 +310,7 @@ impl Reading {
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
         let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
         let (search, export, admin) = (self.section("search"), self.section("export"), self.section("admin"));
+        let decision_log = self.section("decision_log");
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
         Some(Settings {
@@ -321,7 +328,9 @@ impl Reading {
             admin: admin?,
             search: search?,
             export: export?,
+            decision_log: decision_log?,
             export_key: None,
+            decision_log_key: None,
             files_key: None,
             secret: None,
             edge_secret: None,

@@ -76,6 +76,12 @@ pub struct Settings {
     /// The key of its bucket, from `export.key_file` or `HOLDFAST_EXPORT__KEY`. Never printed.
     #[serde(skip)]
     pub export_key: Option<SecretString>,
+    /// The location of the decision log.
+    #[serde(default)]
+    pub decision_log: Export,
+    /// The key of its bucket, from `decision_log.key_file` or `HOLDFAST_DECISION_LOG__KEY`. Never printed.
+    #[serde(skip)]
+    pub decision_log_key: Option<SecretString>,
     /// The key of the file bucket, from `files.key_file` or `HOLDFAST_FILES__KEY`. Never printed.
     #[serde(skip)]
     pub files_key: Option<SecretString>,

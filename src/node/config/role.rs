@@ -35,7 +35,9 @@ pub(super) fn forbidden(key: &str) -> Option<&'static str> {
         "cluster.advertise" | "cluster.ip" | "listen.peer.address" | "listen.peer.connections" => {
             Some("is not allowed on an edge, which has no peer listener")
         }
-        key if key.starts_with("store.") => Some("is not allowed on an edge, which has no store"),
+        key if key.starts_with("store.") || key.starts_with("decision_log.") => {
+            Some("is not allowed on an edge, which has no store")
+        }
         key if key.starts_with("files.") => Some("is not allowed on an edge, which stores no files"),
         key if key.starts_with("export.") => Some("is not allowed on an edge, which writes no export"),
         key if key.starts_with("search.") => Some("is not allowed on an edge, which has no search index"),

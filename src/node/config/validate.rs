@@ -25,6 +25,7 @@ pub fn check(settings: &Settings) -> Vec<Problem> {
         files::check(settings, &mut problems);
         search::check(settings, &mut problems);
         export::check(settings, &mut problems);
+        export::check_decision_log(settings, &mut problems);
     }
     check_cluster(settings, &mut problems);
     role::check(settings, &mut problems);

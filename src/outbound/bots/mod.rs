@@ -3,18 +3,14 @@
 
 mod buttons;
 pub mod dialogflow;
+pub(crate) mod knowledge;
 pub mod lex;
 pub mod llm;
-mod markers;
 pub mod rasa;
-mod reasoning;
 pub mod webhook;
-
-use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::circuit_breaker::COOLDOWN;
 use super::http::{self, Post, Response};
 use super::{Context, Failure, transcript};
 use crate::center::integrations::BotProtocol;
@@ -36,6 +32,7 @@ trait BotAdapter: Sync {
 pub(super) async fn take_turn(context: &Context<'_>, turn: &Turn) -> Result<Answer, Failure> {
     match (&turn.bot.protocol, turn.message()) {
         (BotProtocol::Webhook(secrets), _) => exchange(context, &webhook::Adapter { secrets, turn }).await,
+        (BotProtocol::Knowledge(bot), _) => knowledge::take_turn(context, bot, turn).await,
         // The other APIs have no invitation: they only respond to a message.
         (_, None) => Ok(Answer::Turn(Vec::new(), None)),
         (BotProtocol::Llm(llm), Some(message)) => match llm::answer_without_model(llm, turn, message) {
@@ -53,21 +50,9 @@ pub(super) async fn take_turn(context: &Context<'_>, turn: &Turn) -> Result<Answ
 }
 
 async fn exchange(context: &Context<'_>, adapter: &impl BotAdapter) -> Result<Answer, Failure> {
-    let Context { shared, destination, .. } = *context;
-    if destination.breaker.is_open(shared.clock()) {
-        return Err(Failure::CircuitOpen);
-    }
+    let shared = context.shared;
     let attempt = || async { adapter.answer(&http::send(shared, adapter.request(context).await?).await?) };
-    // A slow attempt is never abandoned for another: most of these APIs are not idempotent.
-    let outcome = context.retry(Duration::MAX, attempt).await;
-    // An empty response depends on what one customer wrote, and must not shut the bot off for everyone.
-    if matches!(outcome, Ok(_) | Err(Failure::EmptyResponse(_))) {
-        destination.breaker.record_success();
-    } else if destination.breaker.record_failure(shared.clock()) {
-        shared.health.record_circuit_opened(destination.kind, &destination.name);
-        tracing::warn!(outside = destination.name, seconds = COOLDOWN.as_secs(), "circuit breaker opened");
-    }
-    outcome
+    context.call().behind_breaker(attempt).await
 }
 
 /// A response that neither says anything nor ends the step would leave the customer waiting.
@@ -114,7 +99,7 @@ fn entry_json(entry: &TranscriptEntry) -> Value {
     json
 }
 
-const fn role_name(role: Role) -> &'static str {
+pub(super) const fn role_name(role: Role) -> &'static str {
     match role {
         Role::Customer => "customer",
         Role::Agent => "agent",

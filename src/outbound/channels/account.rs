@@ -8,6 +8,7 @@ use parking_lot::Mutex;
 
 use super::adapters::{self, Built};
 use super::hosts::AllowedHosts;
+use super::mailbox::Connection;
 use crate::center::messaging::Channel;
 
 /// Addresses whose rate is tracked. Further ones are limited only by the provider.
@@ -29,6 +30,8 @@ pub struct Account {
     pub(super) hosts: AllowedHosts,
     /// Locked while a token is fetched, so that a node fetches it once.
     pub(super) token: tokio::sync::Mutex<Option<Token>>,
+    /// The IMAP connection for attachments.
+    pub(super) downloads: tokio::sync::Mutex<Option<Connection>>,
     buckets: Mutex<AddressBuckets>,
 }
 
@@ -49,6 +52,7 @@ impl Account {
             public_url: public_url.to_owned(),
             hosts: AllowedHosts::new(&api_url, config.media_hosts.as_deref(), provider.media_hosts),
             token: tokio::sync::Mutex::default(),
+            downloads: tokio::sync::Mutex::default(),
             buckets: Mutex::default(),
             adapter,
             provider,

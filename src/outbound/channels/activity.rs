@@ -49,6 +49,9 @@ enum Key {
     ReceiptFault,
     /// A receipt reported a delivery.
     Delivered,
+    MailboxFault,
+    /// A mailbox was read for the first time, or after a fault.
+    MailboxRead,
     #[serde(untagged)]
     Topic(Topic),
 }
@@ -60,6 +63,7 @@ impl Key {
             (self, success),
             (Self::ResponseFault | Self::Topic(Topic::Failed), Self::Topic(Topic::Sent))
                 | (Self::ReceiptFault, Self::Delivered)
+                | (Self::MailboxFault, Self::MailboxRead)
         )
     }
 }
@@ -127,6 +131,13 @@ pub struct Activity {
     pub session: Option<String>,
 }
 
+impl Activity {
+    fn of(error: &Reason) -> Self {
+        let (class, text) = (error.class.name().to_owned(), error.to_string());
+        Self { class, text, fix: error.fix.clone(), ..Self::default() }
+    }
+}
+
 pub(super) struct ActivityLog {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
@@ -148,8 +159,7 @@ impl ActivityLog {
     }
 
     pub(super) fn note_error(&self, channel: &str, reason: &Reason, source: ErrorSource) {
-        let (class, text) = (reason.class.name().to_owned(), reason.to_string());
-        let error = Activity { class, text, fix: reason.fix.clone(), ..Activity::default() };
+        let error = Activity::of(reason);
         if Fault::of(&error).is_some() {
             let key = match source {
                 ErrorSource::Response => Key::ResponseFault,
@@ -158,6 +168,11 @@ impl ActivityLog {
             self.write_if_due(channel, key, error.clone());
         }
         self.write_if_due(channel, Key::Topic(Topic::Failed), error);
+    }
+
+    pub(super) fn note_mailbox(&self, channel: &str, fault: Option<&Reason>) {
+        let key = if fault.is_some() { Key::MailboxFault } else { Key::MailboxRead };
+        self.write_if_due(channel, key, fault.map(Activity::of).unwrap_or_default());
     }
 
     pub(super) fn note_test(&self, channel: &str, phrase: &str, session: SessionId) {
@@ -206,7 +221,11 @@ impl Channels {
         let rows = self.latest_activity(channel).await?.0.into_iter();
         let topics = rows.filter_map(|(key, activity)| match key {
             Key::Topic(topic) => Some((topic, activity)),
-            Key::ResponseFault | Key::ReceiptFault | Key::Delivered => None,
+            Key::ResponseFault
+            | Key::ReceiptFault
+            | Key::Delivered
+            | Key::MailboxFault
+            | Key::MailboxRead => None,
         });
         Ok(topics.collect())
     }
@@ -248,6 +267,11 @@ pub fn is_test_phrase(text: &str) -> bool {
 #[must_use]
 pub fn is_expiring(channel: &Channel, now: Time) -> bool {
     channel.token_expiry().is_some_and(|expiry| now.plus(EXPIRY_NOTICE) >= expiry)
+}
+
+pub(super) fn report_disconnected(name: &str, is_disconnected: bool) {
+    let gauge = metrics::messaging().failing.with_label_values(&["channel", name, "disconnected"]);
+    gauge.set(i64::from(is_disconnected));
 }
 
 /// Updates the gauge of expiring credentials before each scrape.

@@ -70,6 +70,7 @@ pub(super) fn build(name: &str, channel: &Channel) -> Built {
             token_secret: secret(&keys.token_secret),
         }),
         Provider::Smpp(keys) => Built::new("", |_| super::smpp::adapter(keys)),
+        Provider::Email(keys) => Built::new("", |_| super::mailbox::Adapter(keys.address().to_owned())),
     }
 }
 
@@ -130,6 +131,7 @@ pub(super) fn address(kind: ChannelKind, value: &str) -> Address {
         ChannelKind::Whatsapp if value.contains(".ENT.") => Scheme::Parent,
         ChannelKind::Whatsapp
         | ChannelKind::Open
+        | ChannelKind::Email
         | ChannelKind::Messenger
         | ChannelKind::Instagram
         | ChannelKind::Telegram

@@ -13,6 +13,7 @@ use super::{Channels, JobError, NoAccount, system};
 use crate::files::FileCopy;
 use crate::outbound::Shared;
 use crate::runtime::oneshot;
+use crate::session::email;
 use crate::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::Wait;
@@ -23,6 +24,8 @@ use crate::types::{MessageId, Time};
 pub(super) const NODE_DOWNLOADS: usize = 16;
 /// The waits between the five attempts, in seconds.
 const BACKOFF: [u64; 4] = [1, 5, 30, 120];
+/// A file in a mailbox does not expire. After these retries it stays pending, and its owner starts again.
+const EMAIL_RETRIES: usize = 3;
 /// The time limit of one attempt.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(600);
 /// The detail that holds how the provider presented a file.
@@ -84,7 +87,8 @@ pub(in crate::outbound) fn spawn_download(shared: Arc<Shared>, download: Downloa
 impl Channels {
     /// Ends when the conversation has been told the result, or could not be reached.
     async fn fetch_attachment(&self, download: &Download) {
-        let mut backoff = BACKOFF.into_iter();
+        let is_email = download.media.details.contains_key(email::CHANNEL);
+        let mut backoff = BACKOFF.into_iter().take(if is_email { EMAIL_RETRIES } else { BACKOFF.len() });
         let (why, largest) = loop {
             let cause = match self.import(download).await {
                 Ok(()) => return,
@@ -95,6 +99,14 @@ impl Channels {
                     Some(seconds) => {
                         self.runtime.sleep(Duration::from_secs(seconds)).await;
                         continue;
+                    }
+                    None if is_email => {
+                        tracing::warn!(
+                            outside = download.channel,
+                            error = cause,
+                            "cannot download an email's file yet"
+                        );
+                        return;
                     }
                     None => cause,
                 },
@@ -116,6 +128,13 @@ impl Channels {
                 NoAccount::NotConfigured => ImportError::Failed(error.to_string()),
                 NoAccount::Suspended => ImportError::Temporary(error.to_string()),
             })?;
+        let timed_out = || Err(ImportError::Temporary("the download timed out".to_owned()));
+        if let Some(mailbox) = account.config.mailbox() {
+            // The lock also limits memory to one file.
+            let mut connection = account.downloads.lock().await;
+            let attempt = self.import_from_mailbox(mailbox, &mut connection, download);
+            return self.timeout(ATTEMPT_TIMEOUT, attempt).await.unwrap_or_else(timed_out);
+        }
         // The semaphore is never closed.
         let _permit = self.downloads.acquire().await;
         let attempt = async {
@@ -129,7 +148,6 @@ impl Channels {
                 .import(download, IncomingFile { name, kind, size: file.size, chunks: file.chunks })
                 .await
         };
-        let timed_out = || Err(ImportError::Temporary("the download timed out".to_owned()));
         self.timeout(ATTEMPT_TIMEOUT, attempt).await.unwrap_or_else(timed_out)
     }
 }

@@ -94,6 +94,9 @@ impl Channels {
         if account.config.kind() == ChannelKind::Smpp && matches!(job, Job::Check) {
             return self.check_bind(account).await;
         }
+        if let (Some(mailbox), Job::Check) = (account.config.mailbox(), job) {
+            return self.check_mailbox(mailbox).await.map(Outcome::Checked).map_err(JobError::from);
+        }
         match self.attempt(account, job).await? {
             Finished::Done(outcome) => Ok(outcome),
             Finished::File(_) => Err(JobError::unexpected()),

@@ -6,7 +6,9 @@
 //! | `jobs`, `transport`, `hosts` | Run an adapter's steps over HTTP, to the allowed hosts only |
 //! | `incoming`, `outgoing` | Convert between the adapters' model and the conversation's |
 //! | `send` | Delivers one part of a message |
+//! | `check`, `setup` | Check a channel and exchange a test message, for the console and the command line |
 //! | `smpp` | The binds of SMPP channels, and the rows of their long messages |
+//! | `mailbox` | Reads and answers the mailboxes of email channels |
 //! | `attachments` | Downloads a file that a customer sent |
 //! | `profiles` | A customer's entry point, and the lookup of their name |
 //! | `activity` | The latest message and error of each channel, shared by all nodes |
@@ -19,9 +21,11 @@ pub mod check;
 pub mod hosts;
 mod incoming;
 mod jobs;
+mod mailbox;
 mod outgoing;
 mod profiles;
 mod send;
+pub(crate) mod setup;
 mod smpp;
 mod transport;
 

@@ -21,6 +21,9 @@ impl Channels {
             Err(NoAccount::NotConfigured) => return Outcome::failed(DeliveryReason::Unconfigured),
             Err(NoAccount::Suspended) => return Outcome::retry(DeliveryReason::Credentials),
         };
+        if let Some(mailbox) = account.config.mailbox() {
+            return self.send_email(&account, mailbox, (&*attempt.center, message)).await;
+        }
         let (delivery, segment, more) = match self.prepare(&account, message).await {
             Ok(prepared) => prepared,
             Err(outcome) => return outcome,

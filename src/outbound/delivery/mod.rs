@@ -32,6 +32,8 @@ pub(super) struct Destinations(Mutex<HashMap<(TargetKind, String, usize), Arc<De
 impl Destinations {
     fn get(&self, kind: TargetKind, name: &str, center: &Center) -> Arc<Destination> {
         let smtp = center.mail.as_ref().filter(|_| kind == TargetKind::Email);
+        let channel = center.configured_channel(name).filter(|_| kind == TargetKind::Channel);
+        let smtp = smtp.or_else(|| Some(&channel?.mailbox()?.mail));
         let concurrency = smtp.map_or(CONCURRENCY, |mail| mail.connections as usize);
         let create = || Arc::new(Destination::new(kind, name, concurrency));
         self.0.lock().entry((kind, name.to_owned(), concurrency)).or_insert_with(create).clone()

@@ -21,28 +21,40 @@ pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, F
 
 /// `id` becomes the `Message-ID`, by which most mailboxes recognize a duplicate.
 pub(super) fn headers(id: &str, from: Mailbox, email: &Email) -> Result<MessageBuilder, Failure> {
-    let to = email.to.trim();
+    let builder = addressed(id, from, &email.to, &email.subject)?;
+    Ok(builder
+        .header(MIME_VERSION_1_0)
+        .header(ContentType::TEXT_PLAIN)
+        .raw_header(automatic("auto-generated")))
+}
+
+/// Suppresses out-of-office replies (RFC 3834).
+pub(super) fn automatic(kind: &str) -> HeaderValue {
+    HeaderValue::new(HeaderName::new_from_ascii_str("Auto-Submitted"), kind.to_owned())
+}
+
+/// A reply token as an entry of `References`, where it survives if the provider replaces the `Message-ID`.
+pub(super) fn reference(token: &str, from: &Mailbox) -> String {
+    format!("<{token}.r@{}>", ascii_domain(from.email.domain()))
+}
+
+pub(super) fn addressed(id: &str, from: Mailbox, to: &str, subject: &str) -> Result<MessageBuilder, Failure> {
+    let to = to.trim();
     let to = to
         .parse::<Mailbox>()
         .or_else(|_| to.parse::<Address>().map(Mailbox::from))
         .map_err(|_| Failure::invalid_request("the recipient is not a valid email address"))?;
     // The subject can contain customer input, and a header must be one line.
-    let subject = email.subject.split_whitespace().collect::<Vec<_>>().join(" ");
-    // Suppresses out-of-office replies (RFC 3834).
-    let automatic =
-        HeaderValue::new(HeaderName::new_from_ascii_str("Auto-Submitted"), "auto-generated".into());
+    let subject = subject.split_whitespace().collect::<Vec<_>>().join(" ");
     Ok(Message::builder()
         .message_id(Some(format!("<{id}@{}>", ascii_domain(from.email.domain()))))
         .from(with_ascii_domain(from))
         .to(with_ascii_domain(to))
-        .subject(subject)
-        .header(MIME_VERSION_1_0)
-        .header(ContentType::TEXT_PLAIN)
-        .raw_header(automatic))
+        .subject(subject))
 }
 
 /// An internationalized domain in Punycode needs no SMTPUTF8, which many servers lack.
-fn with_ascii_domain(mut mailbox: Mailbox) -> Mailbox {
+pub(super) fn with_ascii_domain(mut mailbox: Mailbox) -> Mailbox {
     if !mailbox.email.domain().is_ascii()
         && let Ok(address) = Address::new(mailbox.email.user(), ascii_domain(mailbox.email.domain()))
     {

@@ -1,20 +1,24 @@
-//! Sends transcripts and resume emails.
+//! Sends transcripts, resume emails and the replies of email channels.
 
+pub(super) mod channel;
 mod message;
 pub(super) mod oauth;
 pub(super) mod resume;
 mod server;
 mod smtp;
+mod staff;
 
 use std::collections::BTreeMap;
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use lettre::message::{Mailbox, Message};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 
-use self::server::{Auth, Server};
-pub(super) use self::smtp::AUTH;
+use self::server::Server;
+pub(super) use self::server::{Auth, ascii_address};
 use self::smtp::Login;
+pub(super) use self::smtp::{AUTH, is_bad_address};
 use super::{Context, Failure, Shared};
 use crate::center::integrations::Mail;
 use crate::session::outbound::Email;
@@ -41,26 +45,36 @@ fn sender(mail: &Mail) -> Result<Mailbox, Failure> {
 }
 
 async fn attempt(shared: &Shared, server: &Server, message: Option<&Message>) -> Result<(), Failure> {
+    exchange(shared, server, message, &AtomicBool::new(false)).await
+}
+
+async fn exchange(
+    shared: &Shared,
+    server: &Server,
+    message: Option<&Message>,
+    may_be_sent: &AtomicBool,
+) -> Result<(), Failure> {
     let login = |mechanisms: &'static [Mechanism], user: &str, secret: &str| {
         Some(Login { mechanisms, credentials: Credentials::new(user.to_owned(), secret.to_owned()) })
     };
     match &server.auth {
-        Auth::None => smtp::deliver(shared, server, None, message).await,
+        Auth::None => smtp::deliver(shared, server, None, message, may_be_sent).await,
         Auth::Password { user, password } => {
             smtp::deliver(
                 shared,
                 server,
                 login(&[Mechanism::Plain, Mechanism::Login], user, password),
                 message,
+                may_be_sent,
             )
             .await
         }
-        Auth::Bearer { user, client } => {
-            let token = shared.smtp_token.get(shared, client).await?;
+        Auth::Bearer { user, grant } => {
+            let token = shared.smtp_token.get(shared, grant).await?;
             let login = login(&[Mechanism::Xoauth2], user, &token.value);
-            let outcome = smtp::deliver(shared, server, login, message).await;
+            let outcome = smtp::deliver(shared, server, login, message, may_be_sent).await;
             if let Err(failure @ Failure::Smtp { stage: smtp::AUTH, .. }) = &outcome {
-                shared.smtp_token.clear().await;
+                shared.smtp_token.clear(grant);
                 if token.was_cached {
                     // It may have been revoked, and a new one may work.
                     return Err(Failure::Unavailable(failure.to_string()));

@@ -1,9 +1,11 @@
-//! Access tokens for XOAUTH2, obtained with the OAuth 2.0 client credentials grant.
+//! Access tokens for XOAUTH2, obtained with the OAuth 2.0 client credentials or refresh token grant.
 
+use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::sync::Mutex;
+use parking_lot::Mutex;
 
+use crate::center::Secret;
 use crate::center::integrations::OAuthClient;
 use crate::json::bot_turn::plain;
 use crate::outbound::http::{self, Post};
@@ -11,52 +13,78 @@ use crate::outbound::{Failure, Shared};
 
 /// A token is renewed this long before it expires.
 const RENEWAL_MARGIN: Duration = Duration::from_secs(120);
+/// Accounts whose tokens are kept.
+const ACCOUNTS_MAX: usize = 256;
 
-/// Holds one token. Concurrent senders wait for a single request to the token endpoint.
+/// What obtains the tokens of one account.
+#[derive(Clone, PartialEq, Eq)]
+pub(in crate::outbound) struct Grant {
+    pub(super) client: OAuthClient,
+    pub(super) refresh_token: Option<Secret>,
+}
+
+/// Holds one token per account. Its concurrent users wait for a single request to the token endpoint.
 #[derive(Default)]
-pub(in crate::outbound) struct TokenCache(Mutex<Option<Cached>>);
+pub(in crate::outbound) struct TokenCache(Mutex<Vec<(Grant, Slot)>>);
+
+type Slot = Arc<tokio::sync::Mutex<Option<Cached>>>;
 
 struct Cached {
-    client: OAuthClient,
     value: String,
     renew_at: Duration,
 }
 
-pub(super) struct Token {
-    pub(super) value: String,
-    pub(super) was_cached: bool,
+pub(in crate::outbound) struct Token {
+    pub(in crate::outbound) value: String,
+    pub(in crate::outbound) was_cached: bool,
 }
 
 impl TokenCache {
-    pub(super) async fn get(&self, shared: &Shared, client: &OAuthClient) -> Result<Token, Failure> {
-        let mut cache = self.0.lock().await;
+    pub(in crate::outbound) async fn get(&self, shared: &Shared, grant: &Grant) -> Result<Token, Failure> {
+        let mut cache = self.slot(grant).lock_owned().await;
         let now = shared.clock();
-        if let Some(cached) =
-            cache.as_ref().filter(|cached| cached.client == *client && now < cached.renew_at)
-        {
+        if let Some(cached) = cache.as_ref().filter(|cached| now < cached.renew_at) {
             return Ok(Token { value: cached.value.clone(), was_cached: true });
         }
         let (value, lifetime) =
-            fetch(shared, client).await.map_err(|cause| Failure::Token(Box::new(cause)))?;
+            fetch(shared, grant).await.map_err(|cause| Failure::Token(Box::new(cause)))?;
         let renew_at = now.saturating_add(lifetime.saturating_sub(RENEWAL_MARGIN));
-        *cache = Some(Cached { client: client.clone(), value: value.clone(), renew_at });
+        *cache = Some(Cached { value: value.clone(), renew_at });
         Ok(Token { value, was_cached: false })
     }
 
-    pub(super) async fn clear(&self) {
-        *self.0.lock().await = None;
+    pub(in crate::outbound) fn clear(&self, grant: &Grant) {
+        self.0.lock().retain(|(known, _)| known != grant);
+    }
+
+    fn slot(&self, grant: &Grant) -> Slot {
+        let mut slots = self.0.lock();
+        if let Some((_, slot)) = slots.iter().find(|(known, _)| known == grant) {
+            return slot.clone();
+        }
+        slots.insert(0, (grant.clone(), Slot::default()));
+        slots.truncate(ACCOUNTS_MAX);
+        slots[0].1.clone()
     }
 }
 
-/// A token and its lifetime. Without `expires_in`, it is used once.
-async fn fetch(shared: &Shared, client: &OAuthClient) -> Result<(String, Duration), Failure> {
-    let form = form_urlencoded::Serializer::new(String::new())
-        .append_pair("grant_type", "client_credentials")
+fn form(Grant { client, refresh_token }: &Grant) -> String {
+    let (kind, key, value): (&str, &str, &str) = match refresh_token.as_deref() {
+        Some(token) => ("refresh_token", "refresh_token", token),
+        None => ("client_credentials", "scope", client.scope.as_str()),
+    };
+    form_urlencoded::Serializer::new(String::new())
+        .append_pair("grant_type", kind)
         .append_pair("client_id", &client.client_id)
         .append_pair("client_secret", &client.client_secret)
-        .append_pair("scope", &client.scope)
-        .finish();
-    let post = Post::new(http::parse_url(&client.token_url)?, "application/x-www-form-urlencoded", form);
+        .append_pair(key, value)
+        .finish()
+}
+
+/// A token and its lifetime. Without `expires_in`, it is used once.
+async fn fetch(shared: &Shared, grant: &Grant) -> Result<(String, Duration), Failure> {
+    let url = http::parse_url(&grant.client.token_url)?;
+    let post = Post::new(url, "application/x-www-form-urlencoded", form(grant));
     let json = http::parse_json(http::send(shared, post).await?.body()?)?;
     let token = json["access_token"]
         .as_str()

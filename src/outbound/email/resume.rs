@@ -1,12 +1,14 @@
 //! One attempt to send a resume email: the unread messages, a link to the conversation and an unsubscribe link.
 //! The links need a configured public URL, because a customer could forge the host of a request.
 
+use holdfast_mail::{Thread, TokenKey};
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message};
 
 use super::server::Server;
-use super::{ATTEMPT_MAX, message};
+use super::{ATTEMPT_MAX, ascii_address, channel, message};
 use crate::center::flow::survey;
+use crate::center::integrations::Mail;
 use crate::center::{Center, Service, ServiceText};
 use crate::outbound::link::Link;
 use crate::outbound::push::{page_path, resume_path, unread};
@@ -14,7 +16,7 @@ use crate::outbound::{Failure, Shared};
 use crate::session::event::{DeliveryReason, EventKind, StepState};
 use crate::session::outbound::{Email, TranscriptEntry};
 use crate::shard::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
-use crate::types::{Role, Seq};
+use crate::types::{Role, Seq, Time};
 
 /// How long an unsubscribe link works, in milliseconds.
 const UNSUBSCRIBE_LINK: u64 = 365 * 24 * 3_600_000;
@@ -35,14 +37,15 @@ pub(in crate::outbound) async fn send(
     let (Some(mail), Some(service)) = (&center.mail, center.services.get(&attempt.service)) else {
         return Outcome::failed(DeliveryReason::Unconfigured);
     };
-    if center.public_url().is_none() && is_resume_only(center, service) {
+    if center.lacks_resume_links(service) {
         return Outcome::failed(DeliveryReason::Unconfigured);
     }
     let transcript = entries(center, service, notification);
     let (Some(first), Some(last)) = (transcript.first(), transcript.last()) else {
         return Outcome::Skipped(DeliveryReason::Cancelled);
     };
-    let id = format!("{}.{}-{}", attempt.session, first.seq, last.seq);
+    let (reply_to, token) = reply_path(center, service, notification, last.at).unzip();
+    let id = token.unwrap_or_else(|| format!("{}.{}-{}", attempt.session, first.seq, last.seq));
     let language = notification.conversation.language();
     let email = Email {
         by: mail.clone(),
@@ -54,15 +57,25 @@ pub(in crate::outbound) async fn send(
     let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
     let footer = links.as_ref().map(|links| links.footer(service, language)).unwrap_or_default();
     let body = format!("{}\n{footer}", message::body(&email));
-    match deliver(shared, &email, (&id, links.as_ref(), body)).await {
+    match deliver(shared, &email, reply_to, (&id, links.as_ref(), body)).await {
         Ok(()) => Outcome::Sent(Sent::default()),
         Err(failure) => outcome(&failure),
     }
 }
 
-/// Without `leave_message`, a resume email requires its links and lists all unread messages.
-fn is_resume_only(center: &Center, service: &Service) -> bool {
-    service.asynchronous.resume_email && !center.features(service).leave_message
+/// The mailbox that receives a reply, and the token with which that continues the conversation.
+fn reply_path<'a>(
+    center: &'a Center,
+    service: &Service,
+    notification: &Notification,
+    written: Time,
+) -> Option<(&'a Mail, String)> {
+    let name = service.asynchronous.email_channel.as_deref()?;
+    let mailbox = center.configured_channel(name)?.mailbox()?;
+    let token =
+        channel::token(Thread::Web, notification.conversation.id(), notification.pending_seq, written);
+    let recipient = ascii_address(&notification.target.address);
+    Some((&mailbox.mail, TokenKey::new(&notification.secret, name).seal(&token, &recipient)))
 }
 
 /// The messages of the next email; empty if none is needed.
@@ -72,7 +85,7 @@ fn entries(center: &Center, service: &Service, notification: &Notification) -> V
     if center.public_url().is_none() || entries.iter().any(|entry| entry.seq <= emailed) {
         entries.retain(|entry| entry.role != Role::Flow || !is_in_survey(notification, entry.seq));
     }
-    if !is_resume_only(center, service) || entries.iter().all(|entry| entry.seq <= emailed) {
+    if !center.is_resume_only(service) || entries.iter().all(|entry| entry.seq <= emailed) {
         entries.retain(|entry| entry.seq > emailed);
     }
     entries
@@ -111,12 +124,18 @@ impl Links {
 async fn deliver(
     shared: &Shared,
     email: &Email,
+    reply_to: Option<&Mail>,
     (id, links, body): (&str, Option<&Links>, String),
 ) -> Result<(), Failure> {
     let from: Mailbox = super::sender(&email.by)?;
     let server = Server::new(&email.by, &from.email)?;
     let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
-    let mut headers = message::headers(id, from, email)?;
+    let mut headers = message::headers(id, from.clone(), email)?;
+    if let Some(mailbox) = reply_to {
+        headers = headers
+            .reply_to(message::with_ascii_domain(super::sender(mailbox)?))
+            .references(message::reference(id, &from));
+    }
     if let Some(Links { one_click, .. }) = links {
         headers = headers
             .raw_header(header("List-Unsubscribe", &format!("<{one_click}>")))

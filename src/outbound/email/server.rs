@@ -5,7 +5,8 @@ use lettre::transport::smtp::extension::ClientId;
 use percent_encoding::percent_decode_str;
 use reqwest::Url;
 
-use crate::center::integrations::{Mail, OAuthClient};
+use super::oauth::Grant;
+use crate::center::integrations::Mail;
 use crate::outbound::Failure;
 
 pub(super) struct Server {
@@ -31,10 +32,10 @@ pub(super) enum Tls {
     Off,
 }
 
-pub(super) enum Auth {
+pub(in crate::outbound) enum Auth {
     None,
     Password { user: String, password: String },
-    Bearer { user: String, client: OAuthClient },
+    Bearer { user: String, grant: Grant },
 }
 
 impl Server {
@@ -50,7 +51,9 @@ impl Server {
             (None, name) => decode(name)?,
         };
         let auth = match (&mail.oauth, mail.password.as_deref(), url.password()) {
-            (Some(client), _, _) => Auth::Bearer { user, client: client.clone() },
+            (Some(client), _, _) => {
+                Auth::Bearer { user, grant: Grant { client: client.clone(), refresh_token: None } }
+            }
             (None, Some(password), _) => Auth::Password { user, password: password.to_owned() },
             (None, None, Some(password)) => Auth::Password { user, password: decode(password)? },
             (None, None, None) => Auth::None,
@@ -84,4 +87,12 @@ impl Server {
 pub(super) fn ascii_domain(domain: &str) -> String {
     let url = Url::parse(&format!("http://{domain}")).ok();
     url.as_ref().and_then(Url::domain).unwrap_or(domain).to_owned()
+}
+
+/// An address with its domain in that form.
+pub(in crate::outbound) fn ascii_address(address: &str) -> String {
+    match address.rsplit_once('@') {
+        Some((local, domain)) if !domain.is_ascii() => format!("{local}@{}", ascii_domain(domain)),
+        Some(_) | None => address.to_owned(),
+    }
 }

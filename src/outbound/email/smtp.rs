@@ -2,12 +2,15 @@
 //! the connection.
 
 use std::error::Error as _;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use lettre::Message;
 use lettre::transport::smtp::Error;
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
+use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
+use lettre::transport::smtp::extension::{Extension, MailBodyParameter, MailParameter};
 
 use super::server::{Server, Tls};
 use crate::outbound::{CONNECT_TIMEOUT, Failure, Shared};
@@ -24,12 +27,13 @@ pub(super) struct Login {
     pub(super) credentials: Credentials,
 }
 
-/// Without a message, it only connects and signs in.
+/// Without a message, it only connects and signs in. `may_be_sent` is set once the server may have the message.
 pub(super) async fn deliver(
     shared: &Shared,
     server: &Server,
     login: Option<Login>,
     message: Option<&Message>,
+    may_be_sent: &AtomicBool,
 ) -> Result<(), Failure> {
     let mut connection = connect(server).await?;
     let offers_tls = connection.can_starttls();
@@ -50,10 +54,40 @@ pub(super) async fn deliver(
     }
     if let Some(message) = message {
         let content = message.formatted();
-        connection.send(message.envelope(), &content).await.map_err(|error| failure(MESSAGE, &error))?;
+        begin_message(&mut connection, message, content.is_ascii()).await?;
+        may_be_sent.store(true, Ordering::Relaxed);
+        connection.message(&content).await.map_err(|error| failure(MESSAGE, &error))?;
     }
     shared.timeout(QUIT_TIMEOUT, connection.quit()).await;
     Ok(())
+}
+
+/// The commands before the content.
+async fn begin_message(
+    connection: &mut AsyncSmtpConnection,
+    message: &Message,
+    is_ascii: bool,
+) -> Result<(), Failure> {
+    let (envelope, mut parameters) = (message.envelope(), Vec::new());
+    let needs_utf8 =
+        envelope.to().iter().chain(envelope.from()).any(|address| !address.to_string().is_ascii());
+    for (is_needed, extension, parameter) in [
+        (needs_utf8, Extension::SmtpUtfEight, MailParameter::SmtpUtfEight),
+        (!is_ascii, Extension::EightBitMime, MailParameter::Body(MailBodyParameter::EightBitMime)),
+    ] {
+        if is_needed && !connection.server_info().supports_feature(extension) {
+            return Err(Failure::InvalidRequest(format!(
+                "SMTP, {MESSAGE}: the server does not support {extension}"
+            )));
+        }
+        parameters.extend(is_needed.then_some(parameter));
+    }
+    let failed = |error: Error| failure(MESSAGE, &error);
+    connection.command(Mail::new(envelope.from().cloned(), parameters)).await.map_err(failed)?;
+    for recipient in envelope.to() {
+        connection.command(Rcpt::new(recipient.clone(), Vec::new())).await.map_err(failed)?;
+    }
+    connection.command(Data).await.map(drop).map_err(failed)
 }
 
 async fn connect(server: &Server) -> Result<AsyncSmtpConnection, Failure> {
@@ -77,9 +111,14 @@ fn tls_parameters(server: &Server) -> Result<TlsParameters, Failure> {
 pub(super) fn is_bounce(failure: &Failure) -> bool {
     let Failure::Smtp { status, code, stage: MESSAGE } = failure else { return false };
     match code.as_deref() {
-        Some(code) => matches!(code, "5.1.1" | "5.1.2" | "5.1.3" | "5.1.6" | "5.1.10" | "5.2.1"),
+        Some(code) => is_bad_address(code),
         None => matches!(status, 550 | 551 | 553),
     }
+}
+
+/// The same for an enhanced status code.
+pub(in crate::outbound) fn is_bad_address(code: &str) -> bool {
+    matches!(code, "5.1.1" | "5.1.2" | "5.1.3" | "5.1.6" | "5.1.10" | "5.2.1")
 }
 
 /// A reply's text can quote the recipient, so only its codes are kept.

@@ -34,6 +34,7 @@ pub enum Kind {
     Channel,
     Push,
     SignIn,
+    Model,
 }
 
 impl Kind {

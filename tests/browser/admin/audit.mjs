@@ -79,15 +79,16 @@ async function auditLog(cluster, page) {
   assert.ok(file.startsWith("\uFEFFat,actor,") && file.includes(`,'${DEVICE},`), file);
   for (const line of file.trim().split("\n").slice(1)) assert.match(line, /,agent:tim,/);
 
-  await page.getByRole("link", { name: "password_change" }).first().click();
-  await shown(5);
-  assert.match(await rows.nth(2).innerText(), /Rejected/);
+  await page.getByRole("link", { name: "Changed their password" }).first().click();
+  await shown(3);
+  assert.match(await rows.nth(1).innerText(), /Rejected/);
   assert.equal(await page.getByLabel("Action").inputValue(), "password_change");
   await page.getByLabel("Until").fill("2020-01-02");
   await sue.press("Search");
   await page.getByText("No entry matches.").waitFor();
   await page.getByRole("link", { name: "Clear filters" }).click();
-  await shown(100);
+  // The two entries of the export share a row.
+  await shown(99);
   assert.equal(await page.getByLabel("Who").inputValue(), "");
 }
 

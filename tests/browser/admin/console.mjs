@@ -42,7 +42,7 @@ function record(page, responses) {
   return page;
 }
 
-async function createEachKind(ann) {
+async function createEachKind(ann, cluster) {
   await ann.create("Skills", "German");
   await ann.create("Tags", "VIP");
   await ann.create("Workbins", "Follow-up");
@@ -58,9 +58,10 @@ async function createEachKind(ann) {
   await ann.create("Queues", "Billing");
   await ann.select("Skills", "German");
   await ann.field("Level of German").selectOption("3");
+  await ann.press("Deadlines and timers");
   await ann.field("Answer within").fill("1.5");
-  await ann.field("Unit of Answer within").selectOption("m");
-  await ann.page.getByRole("button", { name: /^More settings/ }).click();
+  await ann.field("Answer within: measured in").selectOption("m");
+  await ann.press("Routing");
   await ann.press("Add to Overflow");
   await ann.field("Queue").selectOption("desk");
   await ann.field("After waiting").fill("2");
@@ -72,12 +73,11 @@ async function createEachKind(ann) {
   await ann.field("Greeting").fill("Hello <b>there</b>");
   await ann.field("Add a translation of Greeting").selectOption("de");
   await ann.field("Greeting in German").fill("Guten Tag");
-  await ann.page.getByRole("button", { name: /^More settings/ }).click();
-  await ann.select("Masks", "order-number");
+  for (const group of ["Retention and masking", "Survey and wrap-up", "Deadlines and timers"]) await ann.press(group);
+  await ann.select("Masks", "Order number");
   await ann.field("Dispositions 1").fill("paid");
   await ann.press("Timers");
-  await ann.page.getByRole("checkbox", { name: "Off" }).check();
-  await look(ann.page, "admin-service");
+  await ann.page.getByRole("checkbox", { name: "Off", exact: true }).check();
   await ann.create("Bots", "Helper");
   await ann.field("Kind").selectOption("llm");
   await ann.field("URL").fill(`${hook}/v1`);
@@ -88,8 +88,8 @@ async function createEachKind(ann) {
   await ann.field("URL").fill(`${hook}/archive`);
   await ann.press("Generate");
   await ann.field("Events 1").fill("closed");
-  await ann.create("Channels", "Partner");
-  await ann.field("Kind").selectOption("open");
+  await ann.create("Channels", "Partner", "Custom (open API)");
+  await ann.field("Public URL").fill(cluster.nodes[0].public);
   await ann.field("Service").selectOption("invoices");
   await ann.field("URL").fill(`${hook}/partner`);
   await ann.field("Secret").fill(`whsec_${SIGNING_SECRET}`);
@@ -99,11 +99,11 @@ async function createEachKind(ann) {
   await ann.field("Secret").fill("canary-client-secret");
   await ann.field("Name of a new entry in Access by group").fill("Chat Team");
   await ann.press("Add to Access by group");
-  await ann.select("Units", "Shop");
+  await ann.select("Sees conversations of", "Shop");
   await ann.select("Roles", "Agent");
   await ann.create("API keys", "Deploy");
   await ann.select("Roles", "Admin");
-  await ann.create("Units", "Outlet");
+  await ann.create("Company", "Outlet");
   await ann.checked();
   assert.doesNotMatch(await ann.page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /canary|whsec_|hk_/);
   await ann.apply(2);
@@ -138,36 +138,36 @@ function assertCreated(text) {
 async function openEverySection(ann, cluster) {
   const { sections } = await cluster.ask("staff", "/v1/admin/config");
   for (const { name, kind } of sections.filter(({ kind }) => kind !== "flows")) {
-    await ann.page.locator(`.admin-nav a[href="?section=${name}"]`).click();
+    const link = ann.page.locator(`ul a[href="?section=${name}"]`);
+    const area = ann.page.locator(".admin-areas > li", { has: link });
+    if (!(await area.locator(link).isVisible())) await area.getByRole("link").first().click();
+    await area.locator(link).click();
     await ann.page.locator(`.admin-nav a[href="?section=${name}"][aria-current]`).waitFor();
     const { entries } = await cluster.ask("staff", `/v1/admin/config/${name}`);
     if (kind === "single" && entries.length === 0) await ann.press("Set up");
     else if (kind === "named" && entries.length > 0) await ann.page.getByRole("table").getByRole("link").first().click();
     else if (kind === "named") await ann.create(await ann.page.getByRole("heading", { level: 1 }).textContent(), "First");
     await ann.form();
-    const folded = ann.page.locator('.admin-fold > [aria-expanded="false"]');
+    const folded = ann.page.locator('.admin-form .admin-fold > [aria-expanded="false"]');
     while ((await folded.count()) > 0) await folded.first().click();
     assert.ok((await ann.page.locator(".admin-field").count()) > 0, name);
+    await ann.seesNoKeys({ oneUnit: false });
   }
   await ann.press("Discard");
   await ann.press("Discard all edits?");
 }
 
 async function flow(ann) {
-  await ann.create("Flows", "Night");
-  await ann.press("Queue");
+  await ann.create("Flows", "Night", "Welcome");
+  await ann.press("Text");
   const text = ann.field("Steps as TOML");
-  await ann.page
-    .locator("#flow-findings")
-    .getByRole("button", { name: /^Line \d/ })
-    .first()
-    .waitFor();
-  const steps = (await text.inputValue()).replace('queue = ""', 'queue = "desk"\non = { timeout = "bye" }');
-  await text.fill(
-    `${steps}\n${["thanks", "bye"].map((name) => `[[flow.night]]\nstep = "${name}"\nclose = "Goodbye"\n`).join("\n")}`,
-  );
-  await ann.page.getByRole("list", { name: "Diagram of the steps" }).getByText("timeout → bye").waitFor();
-  await look(ann.page, "admin-flow");
+  const steps = await text.inputValue();
+  await text.fill(steps.replace('"agents"', '"agents"\non = { timeout = "missing" }'));
+  await ann.page.getByRole("button", { name: /^Line \d/ }).waitFor();
+  await look(ann.page, "admin-flow-text");
+  await text.fill(steps.replace('"agents"', '"agents"\non = { timeout = "sorry" }'));
+  await ann.press("Diagram");
+  await ann.page.getByRole("list", { name: "Diagram of the steps" }).getByText("Waited too long → 3").waitFor();
   await ann.apply(3);
 }
 
@@ -192,7 +192,7 @@ async function twoAdmins(ann, bob, stored) {
   await bob.page.route(isApply, (route) => ann.apply(4).then(() => route.continue()), { times: 1 });
   await bob.press("Apply as version 4");
   await bob.change().getByText("Someone else also changed “Priority”").waitFor();
-  await bob.change().getByText("Queue desk · Title: Front desk").waitFor();
+  await bob.change().getByText("Queue Front desk · Title: Front desk").waitFor();
   await look(bob.page, "admin-conflict");
   await bob.press("Keep mine: 7");
   await bob.apply(5);
@@ -218,12 +218,8 @@ async function entryActions(ann, cy, cluster) {
   await ann.page.getByText(/^The test passed/).waitFor();
   assert.ok(hookCalls > 0);
   await ann.edit("Channels", "partner");
-  await ann.page
-    .getByRole("group", { name: /^Webhook URL/ })
-    .getByText("/partner")
-    .waitFor();
   await ann.press("Failed deliveries");
-  await ann.page.getByText("No conversation of your units has a failed delivery").waitFor();
+  await ann.page.getByText("No conversation that you can see has a failed delivery").waitFor();
   await look(ann.page, "admin-channel");
   await ann.edit("Agents", "cy");
   await ann.press("Sign out everywhere");
@@ -238,6 +234,7 @@ async function entryActions(ann, cy, cluster) {
   await ann.edit("Tags", "vip");
   await ann.press("Delete");
   await ann.edit("Services", "support");
+  await ann.press("Retention and masking");
   await ann.field("Keep conversations for").fill("30");
   await ann.change().getByText("conversations older than 30 days are permanently deleted").waitFor();
   await ann.apply(9);
@@ -259,6 +256,9 @@ async function readOnly(browser, cluster) {
   await page.keyboard.press("Enter");
   await page.getByLabel("Priorität", { exact: true }).fill("9");
   await page.getByText("Die Einheit, der die Warteschlange gehört.").waitFor();
+  await page.getByLabel("Technische Details").check();
+  await page.getByText("offer_timeout").waitFor();
+  await page.getByRole("button", { name: "1 Änderung ansehen" }).click();
   await page.getByRole("figure").getByText("priority = 9").waitFor();
   await page.getByText("Die Konfiguration wird außerhalb der Konsole verwaltet").waitFor();
   assert.equal(await page.getByRole("button", { name: /anwenden/ }).count(), 0);
@@ -276,7 +276,7 @@ test("the admin console", async ({ startCluster, person }) => {
   assert.equal(await cy.page.getByRole("link", { name: "Admin" }).count(), 0);
 
   const ann = await open("ann");
-  const key = await createEachKind(ann);
+  const key = await createEachKind(ann, cluster);
   assert.equal((await cluster.ask("staff", "/v1/admin/config", { token: key })).version, 2);
   assertCreated(await stored());
   await openEverySection(ann, cluster);
@@ -286,6 +286,7 @@ test("the admin console", async ({ startCluster, person }) => {
   await twoAdmins(ann, bob, stored);
   await overwriteAndReapply(ann, cluster, stored, older);
   await bob.page.goto(`${cluster.staff}/admin?page=versions&version=1`);
+  await bob.press("Show as text");
   await bob.page.getByRole("figure").getByText("[webhook.crm]").waitFor();
   await entryActions(ann, cy, cluster);
   assert.doesNotMatch(await stored(), /tag\.vip/);

@@ -6,17 +6,21 @@ import { readFile, writeFile } from "node:fs/promises";
 import http from "node:http";
 import path from "node:path";
 import { promisify } from "node:util";
+import { expect } from "@playwright/test";
 import { ReportsPage } from "../reports/page.mjs";
 import { look } from "../support/browser.mjs";
 import { listen } from "../support/cluster.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
 import { Agent } from "../support/pages.mjs";
-import { Admin } from "./support.mjs";
+import { Admin, LAPTOP } from "./support.mjs";
+import { assertStored, importAndRetention, secondService, servicePage } from "./tasks.mjs";
 
 const GUIDE = await readFile(new URL("../../../docs/getting-started/first-contact-center.md", import.meta.url), "utf8");
-const PASSWORDS = { ann: "a long password for Ann", ben: "a long password for Ben" };
+const PASSWORD = "a long password for Ann";
 const GREETING = "Welcome to the shop!";
+const [COLOR, RGB] = ["#7a1fa2", "rgb(122, 31, 162)"];
+const ACTIONS_MAX = 20;
 
 /** A label that the guide tells the reader to look for. */
 function named(label) {
@@ -24,57 +28,88 @@ function named(label) {
   return label;
 }
 
-async function describeCenter(ann) {
-  await look(ann.page, "admin-home");
-  await ann.create(named("Queues"), "Support");
-  await ann.create(named("Opening hours"), "Office");
-  await ann.field("Monday: closes at").fill("18:30");
-  await ann.change().getByText("mon 09:00-18:30, tue-fri 09:00-17:00").waitFor();
-  await look(ann.page, "admin-hours");
-  await ann.press(named("Always open"));
-  await ann.create(named("Agents"), "Ben");
-  await ann.field(named("Password")).fill(PASSWORDS.ben);
-  await ann.select("Queues", named("Support"));
-  await ann.create("Services", "Support");
-  await ann.field(named("Greeting")).fill(GREETING);
-  await ann.field("Opening hours").selectOption({ label: named("office") });
-  await ann.checked();
-  await look(ann.page, "admin-draft");
-  await ann.apply(2);
+/** From the sign-in page to an answered chat. Each click, entry and change of tab goes through `act`. */
+async function firstChat(ann, act) {
+  const { page } = ann;
+  await act(page.getByLabel("Name").fill("ann"));
+  await act(page.getByLabel("Password").fill(PASSWORD));
+  await act(ann.press("Sign in"));
+  await act(ann.field(named("Company name")).fill("Plum Bikes"));
+  await ann.checkpoint("setup-company");
+  await act(ann.press(named("Save and continue")));
+  await expect(page.getByRole("heading", { name: "Who answers chats?" })).toBeFocused();
+  await ann.checkpoint("setup-team");
+  await act(ann.press(named("Continue")));
+
+  await act(ann.field(named("Logo")).setInputFiles(path.join(import.meta.dirname, "logo.svg")), 2);
+  const widget = page.frameLocator("iframe");
+  await widget.locator(".logo").waitFor();
+  await act(ann.field(named("Color")).fill(COLOR));
+  await expect(widget.getByRole("button", { name: "Start chat" })).toHaveCSS("background-color", RGB);
+  await ann.seesNoKeys();
+  await ann.inspect("setup-widget");
+  await act(ann.press("Save and continue"));
+
+  const [tab] = await Promise.all([
+    page.waitForEvent("popup"),
+    act(page.getByRole("link", { name: named("Open the desk") }).click()),
+  ]);
+  const desk = new Agent(tab, "Ann's desk");
+  await desk.connected();
+  await act(tab.getByRole("button", { name: "Unavailable" }).click());
+  await tab.locator('#ready[aria-pressed="true"]').waitFor();
+  await act(page.bringToFront());
+  await expect(widget.locator(".logo")).toHaveJSProperty("naturalHeight", 72);
+  await act(widget.getByLabel("Your question").fill("Where is my order?"));
+  await act(widget.getByLabel("Your name").fill("Maria"));
+  await act(widget.getByRole("button", { name: "Start chat" }).click());
+  await act(tab.bringToFront());
+  await act(desk.accept());
+  await act(desk.say("It arrives tomorrow."));
+  await widget.getByText("It arrives tomorrow.").first().waitFor();
+  await ann.checkpoint("setup-test");
+  await widget.getByRole("button", { name: "Menu" }).click();
+  await widget.getByRole("button", { name: "End chat" }).click();
+  await page.getByText("Your first chat has reached an agent.").waitFor();
+  await desk.conclude("solved", "");
+  assert.deepEqual(desk.errors, []);
+  await tab.close();
 }
 
-/** Returns the snippet, after the preview has shown the widget. */
 async function widgetSnippet(ann, node) {
   const snippet = await ann.page.getByRole("group", { name: "Widget snippet" }).locator("code").textContent();
   assert.ok(GUIDE.includes(snippet.replace(node.public, "http://127.0.0.1:7080")), snippet);
-  await ann.press("Live preview");
-  await ann.page.frameLocator("iframe").getByRole("button", { name: "Start chat" }).waitFor();
   const policy = async (page) => (await fetch(node.staff + page)).headers.get("content-security-policy");
   assert.ok((await policy("/admin")).includes(`frame-src ${node.public}`));
   assert.doesNotMatch(await policy("/history"), /frame-src/);
   return snippet;
 }
 
-/** Starts a chat on the site, and returns the widget. */
-async function visit(page, site, question) {
-  await page.goto(site);
-  await page.getByRole("button", { name: "Chat with us" }).click();
-  const widget = page.frameLocator("iframe");
-  await widget.getByLabel("Your name").fill("Maria");
-  await widget.getByLabel("Your question").fill(question);
-  await widget.getByRole("button", { name: "Start chat" }).click();
-  return widget;
-}
-
-async function chat(ben, widget) {
-  await widget.getByText(GREETING).first().waitFor();
-  await ben.accept();
-  await ben.sees("Where is my order?");
-  await ben.say("It arrives tomorrow.");
-  await widget.getByText("It arrives tomorrow.").first().waitFor();
-  await widget.getByRole("button", { name: "Menu" }).click();
-  await widget.getByRole("button", { name: "End chat" }).click();
-  await ben.conclude("solved", "");
+/** A site with a strict policy gets the stored appearance, unless its snippet has attributes. */
+async function visit(page, node, snippet) {
+  const policy = `default-src 'none'; script-src ${node.public}; frame-src ${node.public}; require-trusted-types-for 'script'`;
+  const site = http.createServer(({ url }, response) => {
+    const tag = url === "/own" ? snippet.replace("async", 'data-accent="#8a3f22" data-side="end"') : snippet;
+    response
+      .writeHead(200, { "Content-Type": "text/html", "Content-Security-Policy": policy })
+      .end(`<!doctype html><h1>Shop</h1>${tag}`);
+  });
+  const url = await listen(site);
+  const [button, widget] = [page.getByRole("button", { name: "Chat with us" }), page.frameLocator("iframe")];
+  for (const [address, color, side] of [
+    ["/", RGB, "left"],
+    ["/own", "rgb(138, 63, 34)", "right"],
+  ]) {
+    await page.goto(url + address);
+    await expect(button).toHaveCSS("background-color", color);
+    await expect(button).toHaveCSS(side, "24px");
+    await button.click();
+    await widget.getByRole("heading", { name: "Ride on!" }).waitFor();
+    await widget.getByText(GREETING).waitFor();
+    await widget.getByLabel("Order number").waitFor();
+    await expect(widget.getByRole("button", { name: "Start chat" })).toHaveCSS("background-color", color);
+    await page.evaluate(() => window.Holdfast.close());
+  }
 }
 
 async function report(page) {
@@ -98,19 +133,19 @@ async function changeAndRollBack(ann) {
     .click();
   await ann.edit("Services", "support");
   await ann.field("Greeting").fill("A greeting by mistake");
-  await ann.apply(3);
+  await ann.apply(5);
   await ann.go(named("Versions"));
-  await ann.page.getByRole("link", { name: named("Version 3") }).click();
-  await ann.press(named("Roll back to version 2"));
+  await ann.page.getByRole("link", { name: "Version 5" }).click();
+  await ann.press(`${named("Roll back")} to version 4`);
   await ann.page.getByRole("dialog").getByText(`Greeting: “${GREETING}” instead of “A greeting by mistake”`).waitFor();
   await look(ann.page, "admin-rollback");
-  await ann.press(named("Apply as version 4"));
-  await ann.page.getByRole("heading", { level: 1, name: "Version 4" }).waitFor();
+  await ann.press(`${named("Apply")} as version 6`);
+  await ann.page.getByRole("heading", { level: 1, name: "Version 6" }).waitFor();
 }
 
 test("the getting-started guide", async ({ folder, startNode, person }) => {
   const file = (name) => path.join(folder, name);
-  await writeFile(file("password"), PASSWORDS.ann);
+  await writeFile(file("password"), PASSWORD);
   const { stdout } = await promisify(execFile)(BINARY, ["init", "--admin", "ann", "--password-file", "password"], {
     cwd: folder,
   });
@@ -118,21 +153,22 @@ test("the getting-started guide", async ({ folder, startNode, person }) => {
     assert.ok(stdout.includes(printed) && GUIDE.includes(printed), `init and the guide must both say ${printed}`);
   }
   const node = await startNode(await readFile(file("center.toml"), "utf8"), {}, ["--config", file("holdfast.toml")]);
-  let snippet = "";
-  const site = http.createServer((_, response) =>
-    response.setHeader("Content-Type", "text/html").end(`<!doctype html><title>Shop</title><h1>Shop</h1>${snippet}`),
-  );
-  const siteUrl = await listen(site);
-  const ann = await Admin.open(await person(), node.staff, "ann", PASSWORDS.ann);
-  await ann.page.getByRole("heading", { name: "Set up your contact center" }).waitFor();
-  await describeCenter(ann);
-  snippet = await widgetSnippet(ann, node);
-  const ben = new Agent(await person(), "Ben");
-  await ben.signIn(node.staff, "ben", PASSWORDS.ben);
-  await chat(ben, await visit(await person(), siteUrl, "Where is my order?"));
+  const ann = new Admin(await person(LAPTOP, { timezoneId: "Europe/Berlin" }), "Ann");
+  ann.page.on("response", (response) => response.status() >= 400 && ann.errors.push(`${response.status()} ${response.url()}`));
+  await ann.page.goto(`${node.staff}/admin`);
+  let actions = 0;
+  await firstChat(ann, (action, count = 1) => action.then(() => (actions += count)));
+  assert.ok(actions <= ACTIONS_MAX, `the first chat took ${actions} clicks and entries`);
+  const snippet = await widgetSnippet(ann, node);
+  await ann.press(named("Finish"));
+  await servicePage(ann, GREETING);
   await report(ann.page);
   await changeAndRollBack(ann);
-  const next = await visit(await person(), siteUrl, "Hello again");
-  await next.getByText(GREETING).first().waitFor();
-  assert.deepEqual([...ann.errors, ...ben.errors], []);
+  await visit(await person(), node, snippet);
+  await secondService(ann);
+  await importAndRetention(ann);
+  const key = (await readFile(file("admin.key"), "utf8")).trim();
+  assertStored((await promisify(execFile)(BINARY, ["export", "--ops", node.ops], { env: { HOLDFAST_KEY: key } })).stdout);
+  assert.deepEqual(ann.errors, []);
+  console.log(`the first answered chat took ${actions} clicks and entries`);
 });

@@ -46,7 +46,7 @@ await Cluster.run(CENTER, (cluster) =>
     };
     const link = (name) => page.getByRole("link", { name, exact: true });
 
-    await step("overview", () => page.getByText("5,000 entries").waitFor());
+    await step("overview", () => page.getByRole("heading", { name: "Overview" }).waitFor());
     await step("list", () => ann.go("Agents").then(() => link("user-0098").waitFor()));
     await step("next page", () => ann.press("Next").then(() => link("user-0198").waitFor()));
     await step("search", () =>
@@ -64,13 +64,14 @@ await Cluster.run(CENTER, (cluster) =>
       ann
         .field("Search Queues")
         .fill("0177")
-        .then(() => ann.select("Queues", "team-0177")),
+        .then(() => ann.select("Queues", "Team 0177")),
     );
     await step("validation", () => ann.checked());
     await step("apply", () => ann.apply(2));
     await step("first version", async () => {
       await ann.go("Versions");
       await link("Version 1").click();
+      await ann.press("Show as text");
       await page.getByText("Further lines are not shown").waitFor();
     });
 

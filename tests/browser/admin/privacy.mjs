@@ -117,7 +117,7 @@ async function holdAndExport(history) {
 
   console.log("privacy: retention and the access export");
   await openTab(page, "Retention");
-  await page.getByRole("row", { name: /Conversations of support.*730d/ }).waitFor();
+  await page.getByRole("row", { name: /Conversations of Support.*730 days/ }).waitFor();
   await look(page, "privacy-retention");
   await openTab(page, "Access export");
   await page.getByLabel(/^Name, email/).fill("kim@example.com");
@@ -146,7 +146,17 @@ async function erase(admin, history) {
   await page.getByText("There are no legal holds.").waitFor();
   await openTab(page, "Erasure");
   await page.getByText("Complete", { exact: true }).waitFor();
-  assert.match(JSON.parse(await downloaded(page, "Certificate")).certificate, /^eyJ/);
+  await admin.press("Certificate");
+  await page
+    .getByRole("dialog")
+    .getByText(/^Conversations: \d+, messages and events: \d+/)
+    .waitFor();
+  await look(page, "privacy-certificate");
+  await page.emulateMedia({ media: "print" });
+  assert.ok((await page.getByText("What erasure does not remove").isVisible()) && (await page.locator(".admin-nav").isHidden()));
+  await page.emulateMedia({ media: "screen" });
+  assert.match(JSON.parse(await downloaded(page, "Download the signed file")).certificate, /^eyJ/);
+  await admin.press("Close");
   assert.match(String(await downloaded(page, "Public key")), /BEGIN PUBLIC KEY/);
   await look(page, "privacy-erasure");
   await page.setViewportSize({ width: 390, height: 800 });

@@ -1,9 +1,12 @@
 // Drives the admin console by its labels and roles, as a user would.
 
+import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { look } from "../support/browser.mjs";
 import { Agent } from "../support/pages.mjs";
 
 export const PASSWORD = "holdfast-demo";
+export const LAPTOP = { width: 1366, height: 768 };
 const [HASH] = /password_hash = ".*"/.exec(await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8"));
 
 /** The table of a staff member of the unit and queue in `SHOP`, who signs in with `PASSWORD`. */
@@ -18,34 +21,39 @@ export class Admin extends Agent {
     return admin;
   }
 
-  /** Follows a link of the console's navigation, and waits for its page. */
+  /** Opens the best match of the console's search. */
+  async find(words) {
+    await this.page.getByRole("searchbox", { name: "Find a setting" }).fill(words);
+    await this.page.keyboard.press("Enter");
+  }
+
+  /** Opens a page of the console by its title. */
   async go(title) {
-    await this.page
-      .locator(".admin-nav")
-      .getByRole("link", { name: new RegExp(`^${title}`) })
-      .first()
-      .click();
+    await this.find(title);
     await this.page.getByRole("heading", { level: 1, name: title }).waitFor();
   }
 
-  /** Opens an entry of a section. */
+  /** Opens an entry of a section, by the name that it has in the configuration. */
   async edit(section, name) {
     await this.go(section);
-    await this.page.getByRole("table").getByRole("link", { name, exact: true }).click();
+    await this.page
+      .getByRole("table")
+      .locator(`a[href$="name=${encodeURIComponent(name)}"]`)
+      .click();
     await this.form();
   }
 
-  /** Adds an entry to the draft, and opens it. */
-  async create(section, name) {
+  /** Adds an entry to the draft, and opens it. Flows and channels start from a `tile`. */
+  async create(section, name, tile = "New") {
     await this.go(section);
-    await this.press("New");
+    await this.press(tile);
     await this.page.getByRole("dialog").getByRole("textbox").fill(name);
     await this.press("Continue");
     await this.form();
   }
 
   form() {
-    return this.page.locator(".admin-form, .admin-flow").waitFor();
+    return this.page.locator(".admin-form, .admin-flow").first().waitFor();
   }
 
   /** An input of the open form. */
@@ -61,6 +69,37 @@ export class Admin extends Agent {
   /** The panel of the pending change. */
   change() {
     return this.page.getByRole("complementary");
+  }
+
+  /** Opens the list of pending changes. */
+  review() {
+    return this.change()
+      .getByRole("button", { name: /^Review/ })
+      .click();
+  }
+
+  /** Fails if the page shows a key, a table header or a command, or with `oneUnit` the word "unit". */
+  async seesNoKeys({ oneUnit = true } = {}) {
+    // These are claims of identity providers.
+    const text = (await this.page.locator("main").innerText()).replace(/phone_number\b|realm_access/g, "");
+    assert.deepEqual(text.match(/.*(\b[a-z]+_[a-z]|\[[a-z]|\w = |TOML|holdfast [a-z]).*/g), null);
+    if (oneUnit) assert.deepEqual(text.match(/.*\bunits?\b.*/gi), null);
+  }
+
+  /** Checks the page on a laptop and on a phone, where nothing may scroll sideways. */
+  async inspect(name) {
+    await this.page.setViewportSize({ width: 390, height: 780 });
+    await look(this.page, `${name}-phone`);
+    const overflow = await this.page.locator(".admin-body").evaluate((body) => body.scrollWidth - body.clientWidth);
+    assert.equal(overflow, 0, name);
+    await this.page.setViewportSize(LAPTOP);
+    await look(this.page, name);
+  }
+
+  /** A stop on a manager's way. Inspecting each takes too long for CI, so it needs `INSPECT_ALL=1`. */
+  async checkpoint(name) {
+    await this.seesNoKeys();
+    if (process.env.INSPECT_ALL) await this.inspect(name);
   }
 
   /** Waits until the server has accepted the draft. */

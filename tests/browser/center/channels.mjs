@@ -2,14 +2,12 @@
 // message, in Chromium. The providers are `holdfast-simulator`, from the server's folder.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { readFile } from "node:fs/promises";
-import path from "node:path";
 import { look, PICTURES } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
+import { startSimulator } from "../support/simulator.mjs";
 import { DeskUser } from "./setup.mjs";
 
 const TIMEOUT_MS = 30_000;
@@ -18,14 +16,7 @@ const DAY_S = 86_400;
 let node;
 /** The URL of the simulator. */
 let providers;
-
-async function control(route, body) {
-  const post = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
-  const response = await fetch(`${providers}/control/${route}`, body ? post : {});
-  const text = await response.text();
-  assert.ok(response.ok, `${route}: ${response.status} ${text}`);
-  return response.headers.get("Content-Type")?.includes("json") ? JSON.parse(text) : text;
-}
+let control;
 
 const fault = (target, name) => control("faults", { target, fault: name, times: 1 });
 
@@ -283,10 +274,7 @@ const TESTS = {
 };
 
 test("channels on the desk", async ({ startNode, person }) => {
-  const simulator = spawn(path.join(path.dirname(BINARY), "holdfast-simulator"), ["--port", "0", "--until-stdin-closes"], {
-    stdio: ["pipe", "pipe", "inherit"],
-  });
-  providers = String(await once(simulator.stdout, "data")).trim();
+  ({ url: providers, control } = await startSimulator(BINARY));
   node = await startNode(await center());
   await control("nodes", [node.public]);
   await addResponses();

@@ -51,9 +51,12 @@ test("the responses page", async ({ startCluster, person }) => {
   await save("A response named delivery already exists");
   await page.getByLabel("Name").fill("Money <b>back</b>");
   await save(/text.: invalid template/);
-  await text.fill("It is on its way, {{ nick }}.");
+  await text.fill("It is on its way, ");
+  await press(/^Customer name$/);
+  await page.keyboard.type(".");
+  assert.equal(await text.inputValue(), "It is on its way, {Customer name}.");
   await page.getByLabel("Add a language").selectOption("de");
-  await page.getByLabel("Text in German").fill('Ihr "Geld" kommt, {{ nick }}.');
+  await page.getByLabel("Text in German").fill('Ihr "Geld" kommt{, Customer name}{Customer phone|.}');
   await page.getByLabel("Shortcut").fill("/ref");
   // What was typed outlives the node and the page, and a change of another response is no conflict.
   await cluster.killAny();
@@ -61,6 +64,7 @@ test("the responses page", async ({ startCluster, person }) => {
   await text.waitFor();
   await apply(FILE.replace("morning", "day"));
   await save("Agents can use it now");
+  await page.getByText("It is on its way, [Customer name].").waitFor();
   await look(page, "responses");
 
   const ann = new Agent(await person(), "Ann");

@@ -110,12 +110,20 @@ async function reports(page, node) {
 
 async function adminConsole(page, node) {
   const sue = await Admin.open(page, node.staff, "sue", PASSWORD);
-  await sue.edit("Queues", "support");
-  await sue.field("An offer rings for").fill("20");
-  await sue.field("Priority").fill("5");
+  await sue.press("Set-up checklist");
+  await sue.press("Continue");
+  const brand = async () => {
+    await sue.field("Logo").setInputFiles(fileURLToPath(new URL("../admin/logo.svg", import.meta.url)));
+    await sue.field("Color").fill("#7a1fa2");
+    await sue.field("Headline").fill("Ride on!");
+    await page.frameLocator("iframe").locator("main:has(.logo)").getByText("Ride on!").waitFor();
+  };
+  await brand();
+  await shoot(page, "checklist", { width: 1366, height: 768 });
+  await sue.edit("Services", "support");
+  await brand();
   await sue.checked();
-  await page.getByLabel("Note for the version history").fill("Support waits too long since the sale");
-  await shoot(page, "console", { width: 1440, height: 900 });
+  await shoot(page, "console", { width: 1366, height: 768 });
 }
 
 async function referencePages(page, node, token) {

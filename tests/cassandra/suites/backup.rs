@@ -1,39 +1,53 @@
-//! The runbook's backup, taken while people talk, and restored into an empty keyspace: what was acknowledged before it began is
-//! there, nothing is missing in the midst, and conversations go on. Runs the commands of the document itself.
+//! Runs the runbook's commands twice: a backup under traffic, decisions after it, and a restore into an empty
+//! keyspace. Everything acknowledged before a backup is restored, and no later decision is undone.
+
+#[path = "../../it/restore/story.rs"]
+mod story;
 
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
+use std::time::Duration;
 
+use holdfast_simulator::Simulator;
 use serde_json::json;
 use tokio::task::JoinSet;
+use tokio::time::{Interval, MissedTickBehavior};
 
+use self::story::Round;
 use super::documents::store;
 use super::fresh::Fresh;
 use crate::faults::node::support::customer::texts;
 use crate::faults::node::support::http::ask;
-use crate::faults::node::support::node::{Node, Plan};
+use crate::faults::node::support::node::{KEY, Node};
 use crate::faults::node::support::wait::until;
-use crate::faults::node::support::{Customer, Desk};
+use crate::faults::node::support::{self, Customer, Desk};
 
-/// The commands are taken from here.
-const RUNBOOK: &str = include_str!("../../../docs/runbook/backup.md");
+/// Customers who write during the backup.
+const WRITERS: usize = 4;
+/// The messages of each before the backup begins, and at least after it ends.
+const MESSAGES: usize = 5;
 
-/// People who talk all the time.
-const TALKERS: usize = 8;
-
-/// Messages of each before the backup begins, and at least after it.
-const SOME: usize = 10;
-
-/// The one server under test, as an operator has it.
-struct Server {
-    desk: Desk,
-    data: PathBuf,
-    settings: Vec<(&'static str, String)>,
+/// The runbook's blocks of commands, in order.
+#[derive(Clone, Copy)]
+enum Step {
+    Snapshot = 1,
+    Copy,
+    Record,
+    Schema,
+    Import,
+    Prepare,
+    Verify,
+    Release,
 }
 
-impl Server {
-    /// If there is one alone, and this machine started it.
+/// An operator's shell on the only Cassandra server.
+struct Operator {
+    desk: Desk,
+    data: PathBuf,
+}
+
+impl Operator {
     fn of(fresh: &Fresh) -> Option<Self> {
         let variable = |name: &str| std::env::var(name).ok();
         let (Some(xtask), Some(first), 1) = (
@@ -56,10 +70,12 @@ impl Server {
             ("DATA", data.display().to_string()),
             ("BACKUP", desk.folder().join("backup").display().to_string()),
             ("REPLICATION", format!("{}:1", options.datacenter)),
+            ("HOLDFAST_DECISION_LOG__URL", "decisions".into()),
+            ("HOLDFAST_KEY", KEY.into()),
         ];
-        let settings = store(fresh);
-        let desk = variables.iter().chain(&settings).fold(desk, |desk, (name, value)| desk.set(name, value));
-        // The commands name a server by its host; here its port of management is told otherwise.
+        let desk =
+            variables.iter().chain(&store(fresh)).fold(desk, |desk, (name, value)| desk.set(name, value));
+        // The test server has its own management port, which only xtask knows.
         let ours = std::env::vars().filter(|(name, _)| name.starts_with("HOLDFAST_CASSANDRA"));
         let ours: String = ours.map(|(name, value)| format!("export {name}='{value}'\n")).collect();
         let here = std::env::current_dir().expect("a folder");
@@ -68,51 +84,104 @@ impl Server {
             here.display()
         );
         desk.program("nodetool", &nodetool);
-        Some(Self { desk, data, settings: settings.into() })
+        desk.program(
+            "holdfast-backup",
+            &std::fs::read_to_string("deploy/holdfast-backup").expect("the script"),
+        );
+        Some(Self { desk, data })
     }
 
-    /// Runs the runbook's commands of this number.
-    async fn runs(&self, number: usize) {
-        let commands = RUNBOOK.split("```bash\n").nth(number).expect("the runbook has them");
-        self.desk.runs(commands.split("```").next().unwrap_or_default()).await;
+    async fn run(&self, step: Step) {
+        let runbook = std::fs::read_to_string("docs/runbook/backup.md").expect("the runbook");
+        let block = runbook.split("```bash\n").nth(step as usize).expect("a block of commands");
+        self.desk.runs(block.split("```").next().unwrap_or_default()).await;
+    }
+
+    /// Returns the writers, each with its number of acknowledged messages when the backup began.
+    async fn back_up_under_traffic(&self, node: &Node) -> Vec<(Arc<Writer>, usize)> {
+        let (is_over, mut tasks, mut writers) =
+            (Arc::new(AtomicBool::new(false)), JoinSet::new(), Vec::new());
+        tasks.spawn(open_and_close(node.public(), is_over.clone()));
+        for _ in 0..WRITERS {
+            let customer = Customer::create(node, "inbox").await;
+            let writer = Arc::new(Writer { customer, sent: AtomicUsize::new(0), seq: AtomicUsize::new(0) });
+            tasks.spawn(writer.clone().write(is_over.clone()));
+            writer.sends_more().await;
+            writers.push(writer);
+        }
+        let acknowledged: Vec<usize> = writers.iter().map(|writer| writer.sent.load(SeqCst)).collect();
+        self.run(Step::Snapshot).await;
+        for writer in &writers {
+            writer.sends_more().await;
+        }
+        is_over.store(true, SeqCst);
+        tasks.join_all().await;
+        self.run(Step::Copy).await;
+        self.run(Step::Record).await;
+        writers.into_iter().zip(acknowledged).collect()
+    }
+
+    async fn lose_everything_and_restore(&self, fresh: &Fresh, node: &mut Node) {
+        node.kill();
+        fresh.run("DROP KEYSPACE @").await;
+        std::fs::remove_dir_all(self.data.join(&fresh.options.keyspace)).expect("removed");
+        std::fs::remove_dir_all(node.data()).expect("removed");
+        for step in [Step::Schema, Step::Import, Step::Prepare] {
+            self.run(step).await;
+        }
+        std::fs::remove_dir_all(self.desk.folder().join("backup")).expect("removed");
+        node.start_again().await;
     }
 }
 
-/// Somebody who says 1, 2, 3 and so on, each when the one before is acknowledged.
-struct Talker {
+/// Limits the traffic, which would otherwise take the CPU from `nodetool`.
+fn pace() -> Interval {
+    let mut interval = tokio::time::interval(Duration::from_millis(500));
+    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    interval
+}
+
+/// A customer who sends 1, 2, 3 and so on, each after the previous one is acknowledged.
+struct Writer {
     customer: Customer,
-    said: AtomicUsize,
+    sent: AtomicUsize,
     /// The seq of the last acknowledgement.
     seq: AtomicUsize,
 }
 
-impl Talker {
-    async fn talks(self: Arc<Self>, over: Arc<AtomicBool>) {
-        while !over.load(SeqCst) {
-            let number = self.said.load(SeqCst) + 1;
-            // Whoever is too fast is told so, and says the same again.
+impl Writer {
+    async fn write(self: Arc<Self>, is_over: Arc<AtomicBool>) {
+        let mut pace = pace();
+        while !is_over.load(SeqCst) {
+            pace.tick().await;
+            let number = self.sent.load(SeqCst) + 1;
             let seq = until("an acknowledgement", || async {
-                let answer = self.customer.send(&format!("m{number}"), &number.to_string()).await;
-                answer.json()["seq"].as_u64().filter(|_| answer.status < 300)
+                let response = self.customer.send(&format!("m{number}"), &number.to_string()).await;
+                response.json()["seq"].as_u64().filter(|_| response.status < 300)
             });
-            self.seq.store(usize::try_from(seq.await).expect("small"), SeqCst);
-            self.said.store(number, SeqCst);
+            self.seq.store(usize::try_from(seq.await).expect("a small number"), SeqCst);
+            self.sent.store(number, SeqCst);
         }
     }
 
-    async fn has_said(&self, count: usize) {
-        until("they talk", || async { (self.said.load(SeqCst) >= count).then_some(()) }).await;
+    async fn sends_more(&self) {
+        let count = self.sent.load(SeqCst) + MESSAGES;
+        until("more messages", || async { (self.sent.load(SeqCst) >= count).then_some(()) }).await;
     }
 
-    /// What is there after the restore, of so many that must be.
-    async fn goes_on(&self, must: usize) {
-        let (said, seq) = (self.said.load(SeqCst), self.seq.load(SeqCst));
-        let refused = self.customer.ask("GET", &format!("/events?from={seq}")).send().await;
-        assert_eq!((refused.status, refused.code().as_str()), (409, "rewound"), "{}", refused.text);
-        let there = self.numbers().await;
-        assert_eq!(there, (1..=there.len()).collect::<Vec<_>>(), "none is missing in the midst");
-        assert!((must..said).contains(&there.len()), "{must} <= {} < {said}", there.len());
-        let next = there.len() + 1;
+    /// The restored conversation has at least the `acknowledged` messages, without gaps, and takes another.
+    async fn continues(&self, acknowledged: usize) {
+        let (sent, seq) = (self.sent.load(SeqCst), self.seq.load(SeqCst));
+        let rejected = self.customer.ask("GET", &format!("/events?from={seq}")).send().await;
+        assert_eq!((rejected.status, rejected.code().as_str()), (409, "rewound"), "{}", rejected.text);
+        let restored = self.numbers().await;
+        assert_eq!(restored, (1..=restored.len()).collect::<Vec<_>>());
+        assert!(
+            (acknowledged..sent).contains(&restored.len()),
+            "{acknowledged} <= {} < {sent}",
+            restored.len()
+        );
+        let next = restored.len() + 1;
         let body = json!({"id": format!("m{next}"), "text": next.to_string(), "after": 0});
         self.customer.ask("POST", "/messages").json(&body).send().await.good();
         assert_eq!(self.numbers().await.len(), next);
@@ -123,65 +192,43 @@ impl Talker {
     }
 }
 
-/// Conversations that begin and end all the time.
-async fn come_and_go(node: String, over: Arc<AtomicBool>) {
-    while !over.load(SeqCst) {
+async fn open_and_close(node: String, is_over: Arc<AtomicBool>) {
+    let mut pace = pace();
+    while !is_over.load(SeqCst) {
+        pace.tick().await;
         let body = json!({"service": "support", "nick": "Cleo", "text": "in a hurry"});
-        let made = ask("POST", &format!("{node}/v1/sessions")).json(&body).send().await.json();
-        let (Some(session), Some(token)) = (made["session"].as_str(), made["token"].as_str()) else {
-            continue;
-        };
-        let close = ask("POST", &format!("{node}/v1/sessions/{session}/close")).bearer(token);
-        close.json(&json!({"id": "close"})).send().await.good();
+        let created = ask("POST", &format!("{node}/v1/sessions")).json(&body).send().await.json();
+        if let (Some(session), Some(token)) = (created["session"].as_str(), created["token"].as_str()) {
+            let close = ask("POST", &format!("{node}/v1/sessions/{session}/close")).bearer(token);
+            close.json(&json!({"id": "close"})).send().await.good();
+        }
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_backup_under_traffic_is_restored_into_an_empty_keyspace() {
     let Some(fresh) = Fresh::of("backup").await else { return };
-    let Some(server) = Server::of(&fresh) else { return };
-    server.runs(3).await;
-    let mut node = start(&server).await;
-    let over = Arc::new(AtomicBool::new(false));
-    let mut tasks = JoinSet::new();
-    tasks.spawn(come_and_go(node.public(), over.clone()));
-    let mut talkers = Vec::new();
-    for _ in 0..TALKERS {
-        let customer = Customer::create(&node, "support").await;
-        let talker = Arc::new(Talker { customer, said: AtomicUsize::new(0), seq: AtomicUsize::new(0) });
-        tasks.spawn(talker.clone().talks(over.clone()));
-        talkers.push(talker);
+    let Some(mut operator) = Operator::of(&fresh) else { return };
+    operator.run(Step::Schema).await;
+    let simulator = Simulator::start(0, 1).await.unwrap();
+    let plan = story::plan(&simulator, &operator.desk.folder().join("decisions"));
+    let mut node = store(&fresh).iter().fold(plan, |plan, (name, value)| plan.set(name, value)).start().await;
+    simulator.connect(&[node.public()]).unwrap();
+    operator.desk = operator.desk.set("HOLDFAST_OPS_URL", &node.ops());
+    let mut rounds = Vec::new();
+    for number in 0..2 {
+        rounds.push(Round::begin(&node, &simulator, number).await);
+        let writers = operator.back_up_under_traffic(&node).await;
+        rounds[number].decide(&node).await;
+        operator.lose_everything_and_restore(&fresh, &mut node).await;
+        for round in &rounds {
+            round.check(&node).await;
+        }
+        for (writer, acknowledged) in writers {
+            writer.continues(acknowledged).await;
+        }
+        rounds[number].check_deliveries(&node, operator.run(Step::Verify), operator.run(Step::Release)).await;
+        let metrics = node.admin("GET", "/metrics").send().await.text;
+        assert!(metrics.lines().any(|line| line == "holdfast_sessions_quarantined 0"));
     }
-    for talker in &talkers {
-        talker.has_said(SOME).await;
-    }
-    let before: Vec<usize> = talkers.iter().map(|talker| talker.said.load(SeqCst)).collect();
-    server.runs(1).await;
-    let at_its_end: Vec<usize> = talkers.iter().map(|talker| talker.said.load(SeqCst)).collect();
-    for (talker, said) in talkers.iter().zip(at_its_end) {
-        talker.has_said(said + SOME).await;
-    }
-    over.store(true, SeqCst);
-    while let Some(task) = tasks.join_next().await {
-        task.expect("they talked");
-    }
-    node.kill();
-    server.runs(2).await;
-
-    fresh.run("DROP KEYSPACE @").await;
-    std::fs::remove_dir_all(server.data.join(&fresh.options.keyspace)).expect("nothing is left of it");
-    std::fs::remove_dir_all(node.data()).expect("the node has nothing either");
-    server.runs(3).await;
-    server.runs(4).await;
-    node.start_again().await;
-    for (talker, must) in talkers.iter().zip(before) {
-        talker.goes_on(must).await;
-    }
-    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
-    let quarantined = metrics.lines().find(|line| line.starts_with("holdfast_sessions_quarantined"));
-    assert_eq!(quarantined, Some("holdfast_sessions_quarantined 0"));
-}
-
-async fn start(server: &Server) -> Node {
-    server.settings.iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value)).start().await
 }

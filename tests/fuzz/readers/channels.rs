@@ -1,4 +1,4 @@
-//! What messaging providers send: webhooks, responses to our requests, and SMPP PDUs.
+//! What messaging providers send: webhooks, responses to our requests, SMPP PDUs and email.
 
 use holdfast_channels::push::{fcm, web};
 use holdfast_channels::render::payload;
@@ -10,13 +10,14 @@ use holdfast_channels::{
 use super::Reader;
 use super::accounts::{self, Signed, context};
 
-pub const READERS: [(&str, Reader); 5] = [
+pub const READERS: [(&str, Reader); 6] = [
     ("webhooks", |bytes| {
         webhook_events(bytes);
     }),
     ("webhook-signatures", signatures),
     ("provider-responses", responses),
     ("smpp", holdfast_smpp::fuzzed::pdu),
+    ("email", email),
     ("channel-values", |bytes| {
         let text = String::from_utf8_lossy(bytes);
         let _ = (Address::decode(&text), payload::decode(&text), payload::decode_form(&text));
@@ -24,6 +25,20 @@ pub const READERS: [(&str, Reader); 5] = [
         let _ = (web::VapidKey::from_pem(&text).is_ok(), fcm::Account::from_json(&text).is_ok());
     }),
 ];
+
+/// A seed is one line, so `|` stands for a line break.
+fn email(bytes: &[u8]) {
+    let raw: Vec<u8> = bytes.iter().map(|byte| if *byte == b'|' { b'\n' } else { *byte }).collect();
+    let email = holdfast_mail::Email::read(&raw, raw.len());
+    assert!(!email.headers.subject.contains(['\r', '\n']));
+    assert_eq!(holdfast_mail::TokenKey::new(&[0; 32], "mail").latest(&email.tokens, None), None);
+    let Ok(body) = email.body else { return };
+    assert_eq!(body.new_text().is_empty(), body.text.is_empty());
+    for file in body.files {
+        let location = holdfast_mail::FileLocation::parse(&file.location.to_string()).expect("its own form");
+        assert_eq!(location.decode(&raw[location.range.clone()]).map(|it| it.len()), Some(file.size));
+    }
+}
 
 /// How many events each provider's adapter finds in an authentic body.
 pub fn webhook_events(body: &[u8]) -> [usize; 8] {

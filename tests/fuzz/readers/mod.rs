@@ -7,6 +7,7 @@ mod edge;
 mod external;
 mod gms;
 pub mod imports;
+mod knowledge;
 mod peers;
 mod store;
 mod templates;
@@ -20,7 +21,7 @@ pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
     let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS).chain(&bots::READERS);
     let ours = ours.chain(&gms::READERS).chain(&templates::READERS).chain(&imports::READERS);
     let ours = ours.chain(&channels::READERS).chain(&typed::READERS).chain(&external::READERS);
-    ours.chain(&holdfast_cluster::fuzzed::READERS).copied()
+    ours.chain(&knowledge::READERS).chain(&holdfast_cluster::fuzzed::READERS).copied()
 }
 
 /// What was read is the same once it was written and read again.

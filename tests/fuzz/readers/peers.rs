@@ -1,6 +1,7 @@
 //! What nodes say to each other, in frames whose sender may be of a neighbouring release.
 
 use bytes::Bytes;
+use holdfast::shard::api::overview::SessionFilter;
 use holdfast::shard::api::request::Request;
 use holdfast::shard::router::{StreamFrame, StreamOpen};
 use holdfast::shard::wire::{Answer, Down, Feed, Open, PeerNote, Up};
@@ -8,7 +9,10 @@ use holdfast::shard::wire::{Answer, Down, Feed, Open, PeerNote, Up};
 use super::{Reader, same};
 
 pub const READERS: [(&str, Reader); 4] = [
-    ("peer-calls", |bytes| same(bytes, Request::decode, |request| request.encode().to_vec())),
+    ("peer-calls", |bytes| {
+        same(bytes, Request::decode, |request| request.encode().to_vec());
+        same(bytes, SessionFilter::decode, |filter| filter.encode().to_vec());
+    }),
     ("peer-answers", |bytes| same(bytes, Answer::decode, |answer| answer.encode().to_vec())),
     ("peer-notes", |bytes| {
         same(bytes, PeerNote::decode, |note| note.encode().to_vec());

@@ -26,8 +26,20 @@ use holdfast_reports::{IntervalRow, Vector};
 
 use super::{Reader, same, several};
 
-pub const READERS: [(&str, Reader); 12] = [
+pub const READERS: [(&str, Reader); 14] = [
     ("privacy-rows", holdfast_privacy::fuzz_row),
+    ("store-status", |bytes| {
+        use holdfast::store::status::StoreStatus;
+        if let Ok(status) = StoreStatus::from_bytes(bytes) {
+            assert!(StoreStatus::from_bytes(&status.to_bytes()).is_ok_and(|again| again == status));
+        }
+    }),
+    ("decision", |bytes| {
+        use holdfast::decisions::Decision;
+        if let Ok(decision) = Decision::from_bytes(bytes) {
+            assert!(Decision::from_bytes(&decision.to_bytes()).is_ok_and(|again| again == decision));
+        }
+    }),
     ("session-event", |bytes| {
         same(bytes, |bytes| decode_event(Seq(7), bytes), |event| written(|out| encode_event(event, out)));
     }),
@@ -50,6 +62,7 @@ pub const READERS: [(&str, Reader); 12] = [
     }),
     ("report-rows", |bytes| {
         let _ = (Vector::decode(bytes).is_ok(), IntervalRow::decode(bytes).is_ok());
+        let _ = holdfast::shard::account_security::AccountSecurity::from_bytes(bytes).is_ok();
         same(bytes, holdfast_audit::Entry::from_bytes, holdfast_audit::Entry::to_bytes);
     }),
 ];

@@ -42,10 +42,10 @@ def until(what, condition, seconds=120):
     raise TimeoutError(what)
 
 
-def request(url, body=None, token=None):
+def request(url, body=None, token=None, seconds=30):
     headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
     data = None if body is None else json.dumps(body).encode()
-    with urllib.request.urlopen(urllib.request.Request(url, data, headers), timeout=30) as response:
+    with urllib.request.urlopen(urllib.request.Request(url, data, headers), timeout=seconds) as response:
         return json.load(response)
 
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Checks outbound requests against programs that others wrote. Not part of CI: it downloads llama.cpp and a
-# 270 MB model into target/interop, and needs python3, openssl and, for `llm`, llama-server or micromamba.
+# Checks outbound requests against programs that others wrote. Not part of CI: it downloads llama.cpp and
+# 360 MB of models into target/interop, and needs python3, openssl and, for those, llama-server or micromamba.
 #
-#   tests/interop/outbound/run.sh [email] [webhook] [llm]     default: all three
+#   tests/interop/outbound/run.sh [email] [webhook] [llm] [knowledge]     default: all
 #
 # HOLDFAST_BIN names the binary (default: target/debug/holdfast).
 set -euo pipefail
@@ -10,7 +10,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 cd "$here/../../.."
 work=${INTEROP_DIR:-$PWD/target/interop}
 export HOLDFAST_BIN=${HOLDFAST_BIN:-$PWD/target/debug/holdfast} PYTHONDONTWRITEBYTECODE=1
-[ $# -gt 0 ] || set -- email webhook llm
+[ $# -gt 0 ] || set -- email webhook llm knowledge
 
 [ -d "$work/venv" ] || python3 -m venv "$work/venv"
 python=$work/venv/bin/python
@@ -26,7 +26,7 @@ for check in "$@"; do
       install standardwebhooks
       "$python" "$here/check_webhook.py"
       ;;
-    llm)
+    llm | knowledge)
       PATH=$PATH:$work/llama/bin
       command -v llama-server >/dev/null || micromamba create -y -q -p "$work/llama" -c conda-forge 'llama.cpp=*=cpu*'
       if [ ! -f "$work/model.gguf" ]; then
@@ -34,10 +34,15 @@ for check in "$@"; do
         "$python" "$here/convert_model.py" "$work/model.partial"
         mv "$work/model.partial" "$work/model.gguf"
       fi
-      "$python" "$here/check_llm.py" "$work/model.gguf"
+      if [ "$check" = knowledge ] && [ ! -f "$work/embeddings.gguf" ]; then
+        install gguf huggingface_hub numpy safetensors
+        "$python" "$here/convert_embeddings.py" "$work/embeddings.partial"
+        mv "$work/embeddings.partial" "$work/embeddings.gguf"
+      fi
+      "$python" "$here/check_$check.py" "$work/model.gguf" "$work/embeddings.gguf"
       ;;
     *)
-      echo "usage: $0 [email] [webhook] [llm]" >&2
+      echo "usage: $0 [email] [webhook] [llm] [knowledge]" >&2
       exit 2
       ;;
   esac

@@ -40,7 +40,11 @@ impl Scene {
         for (line, _) in script::lines("scene.txt", permissions) {
             let Some(request) = scene.prepare(&line) else { continue };
             let response = scene.send(&request, &request.first).await;
-            assert!(response.status < 300, "{line}: {}", response.body);
+            assert!(
+                response.status < 300 || request.expects_error(&response.body),
+                "{line}: {}",
+                response.body
+            );
         }
         scene
     }

@@ -2,10 +2,13 @@
 
 mod access;
 mod access_export;
+mod accounts;
+mod appearance;
 mod audit;
 mod config;
 mod coverage;
 mod erased;
+mod flows;
 mod import;
 mod init;
 mod integrations;
@@ -15,4 +18,4 @@ mod provenance;
 mod records;
 mod redacted_copies;
 mod redaction;
-mod support;
+pub mod support;

@@ -144,6 +144,14 @@ async fn resume_email_alone_sends_nothing_without_a_public_url() {
     let events = wait_for(&chat.node, &chat.customer.session, "delivery_recorded", 1).await;
     let record = events.iter().find(|event| event["type"] == "delivery_recorded").unwrap();
     assert_eq!([&record["outcome"], &record["reason"]], ["failed", "unconfigured"]);
+    chat.post("close", json!({})).await;
+    let session = chat.customer.session.as_str();
+    listed(&chat.ann, &[session]).await;
+    assert_eq!(reach(&chat.ann, session).await, (json!("widget"), json!("no_public_url")));
+    let replied = reply(&chat.ann, session, "k1", json!({"text": "Second answer"})).await.good();
+    assert_eq!(replied["via"], "widget");
+    let events = wait_for(&chat.node, replied["session"].as_str().unwrap(), "assigned", 1).await;
+    assert!(events.iter().all(|event| event["type"] != "delivery_target_added"));
     assert!(chat.smtp.record.lock().messages.is_empty());
 }
 

@@ -4,6 +4,7 @@ mod attachments;
 mod channels;
 mod customers;
 mod delivery;
+mod email;
 mod follow_ups;
 mod gateway;
 mod inbound;

@@ -4,7 +4,7 @@ use std::process::Stdio;
 
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
-use holdfast_simulator::Kind;
+use holdfast_simulator::{Action, Kind};
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 
@@ -65,6 +65,40 @@ async fn the_command_prints_the_settings_and_exchanges_a_message() {
         succeeded && output.contains("is registered") && output.contains("sends no receipts"),
         "{output}"
     );
+}
+
+#[tokio::test]
+async fn the_console_checks_every_kind_and_exchanges_a_message() {
+    let harness = Harness::start(&Kind::ALL).await;
+    for kind in Kind::ALL {
+        let request = |route: &str, body: &Value| {
+            harness.staff("POST", &format!("/v1/admin/channels/{}/{route}", kind.name())).json(body)
+        };
+        let options = json!({"register": kind == Kind::Telegram});
+        let checked = request("check", &options).send().await.good();
+        let findings = checked["findings"].as_array().expect("findings");
+        assert!(findings.iter().all(|finding| finding["fix"].is_null()), "{kind:?}: {checked}");
+        assert_eq!(checked["webhook"].is_null(), kind == Kind::Smpp);
+        assert_eq!(checked["templates"][0]["key"].is_string(), kind == Kind::WhatsApp);
+
+        let started = request("test", &json!({})).send().await.good();
+        assert_eq!(started["problem"]["text"], "The test message did not arrive.");
+        assert_eq!(request("test", &json!({"phrase": "hello", "since": 0})).send().await.status, 422);
+        let phone = harness.phone(kind, 1);
+        phone.text(started["phrase"].as_str().expect("a phrase")).await;
+        let poll = json!({"phrase": started["phrase"], "since": started["since"]});
+        until(kind.name(), || async {
+            let progress = request("test", &poll).send().await.good();
+            // Instagram reports only that a message was read.
+            if kind == Kind::Instagram && progress["sent"] == true {
+                phone.send(Action::Read).await;
+            }
+            progress["problem"].is_null().then_some(())
+        })
+        .await;
+        assert_eq!(phone.received().iter().filter(|it| it.text.contains("your test message")).count(), 1);
+        assert!(status(&harness, kind.name()).await["last_bad_signature_at"].is_null(), "{kind:?}");
+    }
 }
 
 async fn status(harness: &Harness, name: &str) -> Value {

@@ -23,9 +23,15 @@ pub struct InProcess {
 
 impl InProcess {
     pub async fn start() -> Self {
+        Self::start_behind(|rows| rows).await
+    }
+
+    /// With a wrapper around the store.
+    pub async fn start_behind(wrap: fn(Arc<dyn Rows>) -> Arc<dyn Rows>) -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         let runtime: Arc<dyn Runtime> = Real::start();
         let rows: Arc<dyn Rows> = embedded::open(embedded::Options::new(directory.path())).expect("a store");
+        let rows = wrap(rows);
         let options = Options { shards: 4, fence_checks: CheckPace::default() };
         let (outbound, local) = (Arc::new(NoOutbound), LocalSettings::default());
         let shards = shard::start_reaching(runtime.clone(), rows.clone(), options, outbound, local).await;

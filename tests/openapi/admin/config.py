@@ -27,6 +27,8 @@ def tour(documents):
             {"section": "service", "name": "support", "set": {"keep": "30d"}},
         ]
         assert post("changes?dry_run=true", 1, edits=[{"section": "none"}])["errors"]
+        assert staff.request("POST /v1/admin/flows/night/convert", KEY, json={"toml": FLOW}).json()["steps"]
+        assert staff.request("POST /v1/admin/flows/night/trial", KEY, json={"edits": edits}).json()["entries"]
         assert post("changes", 1, edits=edits, note="Nights")["retention"]
         assert staff.request("GET /v1/admin/config/flow/night", key["key"]).json()["graph"]
         ops.request("PUT /v1/config", KEY, headers={"If-Match": "2"}, content=original)

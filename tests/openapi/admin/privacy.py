@@ -15,6 +15,10 @@ def tour(documents):
         request = erasure(staff, body)
         for record in ops.request("GET /v1/admin/erasure-export", KEY).json()["records"]:
             assert ops.request("POST /v1/admin/erasure-replay", KEY, json=record).json()["outcome"] != "added"
+        assert not ops.request("GET /v1/admin/store", KEY).json()["held"]
+        for action in ["release", "key-rotations", "verifications"]:
+            ops.request(f"POST /v1/admin/store/{action}", KEY, json={})
+        ops.request("POST /v1/admin/store/maintenance", KEY, json={"task": "backup"})
         staff.request(f"DELETE /v1/admin/holds/{hold['id']}", KEY, 204)
         until("the erasure", lambda: staff.request(f"GET {request}", KEY).json()["status"] == "complete")
         assert staff.request(f"GET {request}/certificate", KEY).json()["earlier"]

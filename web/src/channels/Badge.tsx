@@ -1,7 +1,7 @@
 /** The icon and title of a messaging channel. */
 
 import { channelOf, channelTitle } from "../staff/choices.ts";
-import { BubbleIcon, CameraIcon, type Icon, PhoneIcon, PlaneIcon, SmsIcon, WebIcon } from "../ui/index.tsx";
+import { BubbleIcon, CameraIcon, type Icon, MailIcon, PhoneIcon, PlaneIcon, SmsIcon, WebIcon } from "../ui/index.tsx";
 
 import "./channels.css";
 
@@ -9,9 +9,12 @@ const ICONS = new Map<string | undefined, Icon>([
   ["whatsapp", PhoneIcon],
   ["twilio", SmsIcon],
   ["smpp", SmsIcon],
+  ["email", MailIcon],
   ["telegram", PlaneIcon],
   ["instagram", CameraIcon],
 ]);
+
+export const iconOfKind = (kind: string | undefined): Icon => ICONS.get(kind) ?? BubbleIcon;
 
 interface ChannelProps {
   /** Absent or empty for a web chat. */
@@ -19,7 +22,7 @@ interface ChannelProps {
 }
 
 export function ChannelIcon({ channel, ...props }: ChannelProps & Parameters<Icon>[0]) {
-  const KindIcon = channel ? (ICONS.get(channelOf(channel)?.kind) ?? BubbleIcon) : WebIcon;
+  const KindIcon = channel ? iconOfKind(channelOf(channel)?.kind) : WebIcon;
   return <KindIcon {...props} />;
 }
 

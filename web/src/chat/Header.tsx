@@ -11,12 +11,12 @@ import { browserPush } from "./notify/push.ts";
 import { hasSound } from "./notify/sound.ts";
 import { tellSite } from "./site/host.ts";
 
-export function Header({ chat, title }: { chat: Chat; title: string }) {
+export function Header({ chat, title, logo }: { chat: Chat; title: string; logo?: string | null }) {
   const partner = chat.partner.value;
   const state = chat.line.value;
   return (
     <header>
-      {partner && <Avatar name={partner.nick ?? ""} highlighted />}
+      {partner ? <Avatar name={partner.nick ?? ""} highlighted /> : logo && <img class="logo" src={logo} alt="" />}
       <div class="grow">
         <h1 id="title" class="cut" dir="auto">
           {partner?.nick || title}

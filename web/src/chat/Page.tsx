@@ -36,7 +36,7 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
         if (key.key === "Escape") tellSite("close");
       }}
     >
-      <Header chat={chat} title={title} />
+      <Header chat={chat} title={title} logo={service?.appearance?.logo} />
       {isForm && <Greeting service={service} />}
       <Form chat={chat} service={service} hidden={!isForm} />
       <Conversation chat={chat} title={title} />
@@ -63,7 +63,9 @@ function Greeting({ service }: { service: ServiceShown | null }) {
   const isForLater = takesMessage(service);
   return (
     <div class="hello">
-      <h2>{isForLater ? t("form.leave") : isClosed ? opens(service.opens_at) : t("form.hello")}</h2>
+      <h2 dir="auto">
+        {isForLater ? t("form.leave") : isClosed ? opens(service.opens_at) : service?.appearance?.headline || t("form.hello")}
+      </h2>
       {isForLater && <p>{replyTime(service?.opens_at)}</p>}
       {service?.greeting && !isClosed && <p dir="auto">{service.greeting}</p>}
       <svg class="wave" viewBox="0 0 400 26" preserveAspectRatio="none" aria-hidden="true">

@@ -9,9 +9,7 @@ import { Menu } from "../staff/parts/Menu.tsx";
 import { Tags } from "../staff/parts/Tags.tsx";
 import { problemText, useAction } from "../staff/requests.ts";
 import { Avatar, Button, EditIcon } from "../ui/index.tsx";
-import { EditDialog } from "./dialogs/EditDialog.tsx";
-import { FindDialog } from "./dialogs/FindDialog.tsx";
-import { MergeDialog } from "./dialogs/MergeDialog.tsx";
+import { EditDialog, FindDialog, MergeDialog } from "./deferred.ts";
 import { tContact } from "./i18n.ts";
 import { contactName } from "./labels.ts";
 import { type ContactModel, linkConversation } from "./model.ts";
@@ -45,6 +43,8 @@ interface ContactPanelProps {
   status?: ComponentChildren;
   /** Buttons below the name. */
   actions?: ComponentChildren;
+  /** Rarely used buttons, below the profile. */
+  rareActions?: ComponentChildren;
   readOnly?: boolean;
   /** The conversation of the history that is being read. */
   selected?: string | undefined;
@@ -60,6 +60,7 @@ export function ContactPanel({
   conversation,
   status,
   actions,
+  rareActions,
   readOnly = false,
   selected,
   onOpen,
@@ -104,10 +105,7 @@ export function ContactPanel({
             </Menu>
           )}
         </div>
-        <div class="contact-actions">
-          {actions}
-          {profile && <PrivacyMenu of={{ contact: profile.contact_id }} />}
-        </div>
+        <div class="contact-actions">{actions}</div>
         <dl class="facts">
           <Identifiers identifiers={identifiers} />
           {rows.map(([key, value]) => (
@@ -123,6 +121,10 @@ export function ContactPanel({
           onChange={canEdit ? (change) => void run(() => contact.changeTags(change)) : undefined}
         />
         {conversation && <Links session={conversation.session} revision={conversation.revision} />}
+        <div class="contact-actions">
+          {rareActions}
+          {profile && <PrivacyMenu of={{ contact: profile.contact_id }} />}
+        </div>
         {isHidden && !readOnly && <p class="small-text soft">{tContact("notRouted")}</p>}
         <ErrorLine text={error.value || (problem && !readOnly && !isHidden ? problemText(problem) : "")} />
       </section>

@@ -4,7 +4,7 @@ import type { ContactSummary } from "../api/index.ts";
 import { isolate } from "../i18n/index.ts";
 import { tContact } from "./i18n.ts";
 
-const KNOWN = ["identity", "channel", "customer", "email", "phone", "name", "page", "language"] as const;
+const KNOWN = ["identity", "channel", "customer", "email", "phone", "name", "page", "subject", "language"] as const;
 
 /** "Order number" for `customer.order_number`. Identifier kinds and common keys are translated. */
 export function labelOf(key: string): string {

@@ -8,7 +8,7 @@ import { problemText } from "../staff/requests.ts";
 
 /** The pause in typing after which the server is asked. */
 const DEBOUNCE_MS = 250;
-const MIN_CHARS = 2;
+export const MIN_CHARS = 2;
 
 export interface ContactSearch {
   contacts: readonly ContactSummary[];
@@ -19,8 +19,8 @@ export interface ContactSearch {
 
 const PENDING: ContactSearch = { contacts: [], error: "", isDone: false };
 
-/** Never returns the results of an earlier text. */
-export function useContactSearch(text: string): ContactSearch {
+/** Never returns the results of an earlier text. A new `revision` repeats the search. */
+export function useContactSearch(text: string, revision: unknown = null): ContactSearch {
   const q = text.trim();
   const result = useSignal({ q: "", ...PENDING });
   useEffect(() => {
@@ -37,6 +37,6 @@ export function useContactSearch(text: string): ContactSearch {
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [q]);
+  }, [q, revision]);
   return result.value.q === q ? result.value : PENDING;
 }

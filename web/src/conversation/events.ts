@@ -4,7 +4,7 @@ import type { Event, EventOf, NoticeKind, TextRange } from "../api/index.ts";
 
 /** The text of a message or the name of a shared file; null for other events. */
 export function messageText(event: Event): string | null {
-  if (event.type === "message") return event.text;
+  if (event.type === "message") return newText(event);
   return event.type === "notice" && event.kind === "file" ? event.name : null;
 }
 
@@ -30,3 +30,8 @@ const RESETS_IDLE: Record<NoticeKind, boolean> = { url: true, custom: true, file
 
 /** Whether a notice dismisses the idle countdown. An unknown kind does. */
 export const resetsIdle = ({ kind }: EventOf<"notice">): boolean => RESETS_IDLE[kind] ?? true;
+
+/** The text of a message without an email's quotes and signature. */
+export function newText({ text, new_text: range }: { text: string; new_text?: { start: number; end: number } }): string {
+  return range ? [...text].slice(range.start, range.end).join("") : text;
+}

@@ -2,6 +2,7 @@
 
 import type { Event } from "../api/index.ts";
 import { isolate, time } from "../i18n/index.ts";
+import { displayTitle } from "../i18n/names.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { type DescribeEvent, describeForCustomer, nameOf, type StaffEvent } from "./timeline/describe.ts";
 
@@ -31,9 +32,15 @@ export const describeForStaff: DescribeEvent = (event, model) => {
   }
 };
 
+/** `customer.order-number` becomes "Order number (customer)", because customers can set such keys themselves. */
+function dataLabel(key: string): string {
+  const name = displayTitle(key.replace(/^(customer|system)\./, "").replace(/[.-]/g, " "));
+  return key.startsWith("customer.") ? tStaff("event.customerData", { name: isolate(name) }) : name;
+}
+
 const pairs = (set: Record<string, string> = {}): string =>
   Object.entries(set)
-    .map(([key, value]) => `${key} = ${isolate(String(value))}`)
+    .map(([key, value]) => `${dataLabel(key)} = ${isolate(String(value))}`)
     .join(", ");
 
 /** The note under a message that is temporarily shown unmasked. */

@@ -8,20 +8,18 @@ import { ContactDialog } from "../contacts/index.ts";
 import { Frame, me, pageAddress, SignIn } from "../staff/index.ts";
 import { beginAlarm } from "./alarm/index.ts";
 import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
-import { KeyList } from "./commands/KeyList.tsx";
 import { commandOf } from "./commands/keys.ts";
-import { Palette } from "./commands/Palette.tsx";
+import { Directory, FollowUpSheet, Inbox, KeyList, Palette, Preview } from "./deferred.ts";
 import { Embedded, embeddedSession } from "./embedded/Embedded.tsx";
-import { FollowUpSheet } from "./followUps/FollowUpSheet.tsx";
 import { Lines } from "./list/Lines.tsx";
 import { Status } from "./list/Status.tsx";
-import { Preview } from "./parking/Preview.tsx";
 import { Empty } from "./sheet/Empty.tsx";
 import { NewMessage } from "./sheet/NewMessage.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
 import { Trouble } from "./sheet/Trouble.tsx";
 import { Side } from "./side/Side.tsx";
 import { Desk } from "./state/desk.ts";
+import { deskView } from "./state/view.ts";
 
 import "./desk.css";
 
@@ -52,6 +50,7 @@ function Work({ desk }: { desk: Desk }) {
   const isList = useSignal(true);
   const { value: one } = desk.current;
   const { value: preview } = desk.preview;
+  const { value: view } = deskView;
   const page = useMemo<PageActs>(
     () => ({
       showCommands: () => (palette.value = palette.value ? null : commands(desk, page)),
@@ -86,16 +85,31 @@ function Work({ desk }: { desk: Desk }) {
     isList.value = one === null && preview === null;
   }, [one, preview]);
   return (
-    <Frame page="" socket={desk.socket} status={<Status desk={desk} />} onKeys={page.showKeys} class="desk">
-      <main class={isList.value ? "shows-list" : ""}>
+    <Frame
+      page={view}
+      socket={desk.socket}
+      status={<Status desk={desk} />}
+      onKeys={page.showKeys}
+      class={view || isList.value ? "desk" : "desk full-width"}
+    >
+      <main class={isList.value && !view ? "shows-list" : ""}>
         <Lines desk={desk} onCommands={page.showCommands} onOpen={open} />
-        {one ? (
+        {view === "inbox" ? (
+          <Inbox desk={desk} />
+        ) : view === "contacts" ? (
+          <Directory opened={contact} />
+        ) : one ? (
           <div key={one.session} class="panel" data-phase={one.facts.value.phase} data-session={one.session}>
             <Sheet desk={desk} one={one} onList={() => (isList.value = true)} onPerson={() => page.showPerson()} />
             <Side desk={desk} one={one} isOpen={isPerson.value} onClose={() => (isPerson.value = false)} />
           </div>
         ) : preview && "reason" in preview ? (
-          <FollowUpSheet key={preview.session} desk={desk} entry={preview} />
+          <FollowUpSheet
+            key={preview.session}
+            desk={desk}
+            entry={preview}
+            onClose={() => desk.choose(desk.near(0) ?? null, false)}
+          />
         ) : preview ? (
           <Preview key={preview.session} desk={desk} entry={preview} />
         ) : (

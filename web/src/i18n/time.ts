@@ -25,12 +25,14 @@ export function languageName(code: string): string {
   }
 }
 
+/** The time of day on every page. The language decides between 12 and 24 hours. */
+export const TIME = { hour: "numeric", minute: "2-digit" } as const;
+
 /** "12:02" */
-export const time = (at: Instant): string => format("time", { hour: "numeric", minute: "2-digit" }).format(new Date(at));
+export const time = (at: Instant): string => format("time", TIME).format(new Date(at));
 
 /** "12:02:44" */
-export const clockTime = (at: Instant): string =>
-  format("clock", { hour: "2-digit", minute: "2-digit", second: "2-digit" }).format(new Date(at));
+export const clockTime = (at: Instant): string => format("clock", { ...TIME, second: "2-digit" }).format(new Date(at));
 
 /** "Thursday, 24 December 2026 at 12:02" */
 export const fullTime = (at: Instant): string => format("full", { dateStyle: "full", timeStyle: "short" }).format(new Date(at));

@@ -14,8 +14,11 @@ type Load<English> = () => Promise<{ default: Texts<English> }>;
 
 /** The page's language, as a BCP 47 tag. */
 export const language = signal("en");
+/** The language that the user chose. It takes precedence over the wanted ones. */
+export const preferredLanguage = signal<string | null>(null);
 
 const RIGHT_TO_LEFT = ["ar", "fa", "he", "ur"];
+let requested = "en";
 const loaders: ((code: string) => Promise<void>)[] = [];
 
 /** Isolates user text, so that its direction cannot reorder the text around it. */
@@ -27,10 +30,13 @@ export function createTranslator<English extends Record<string, Text>>(
   translations: Record<string, Load<English>> = {},
 ) {
   const catalog = signal<{ code: string; texts: Texts<English> }>({ code: "en", texts: english });
-  loaders.push(async (code) => {
+  const loader = async (code: string) => {
     const load = translations[code];
     catalog.value = load ? { code, texts: (await load()).default } : { code: "en", texts: english };
-  });
+  };
+  loaders.push(loader);
+  // A part that loads after the page has set its language. If this fails, it stays in English.
+  if (requested !== "en") loader(requested).catch(() => {});
   return (key: keyof English, values: Values = {}): string => {
     const { code, texts } = catalog.value;
     const text = texts[key] ?? english[key];
@@ -60,7 +66,8 @@ export function chooseLanguage(wanted: readonly string[], available: readonly st
 
 /** Sets the page's language and text direction. Falls back to English if a catalog fails to load. */
 export async function setLanguage(wanted: readonly string[], available: readonly string[]): Promise<void> {
-  const code = chooseLanguage(wanted, available);
+  const code = chooseLanguage([preferredLanguage.peek() ?? "", ...wanted], available);
+  requested = code;
   try {
     await Promise.all(loaders.map((load) => load(code)));
   } catch {

@@ -30,7 +30,7 @@ export function icon(): SVGElement {
   return svg;
 }
 
-const side = ({ side }: Settings): Rules => (side === "start" ? { insetInlineStart: "24px" } : { insetInlineEnd: "24px" });
+const side = ({ side }: Settings): Rules => ({ insetInline: side === "start" ? "24px auto" : "auto 24px" });
 
 export function paintButton(button: HTMLElement, settings: Settings, isShown: boolean): void {
   const isDark = settings.theme ? settings.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;

@@ -1,16 +1,19 @@
 /** A loaded report: its period, notices, tiles, charts and tables. */
 
 import type { ComponentChildren } from "preact";
-import { Breakdown } from "./charts/Breakdown.tsx";
-import { HeatMap } from "./charts/HeatMap.tsx";
-import { Trend, Volume } from "./charts/Trends.tsx";
+import { deferred } from "../staff/parts/deferred.tsx";
+import { Breakdown, HeatMap, Trend, Volume } from "./charts/deferred.ts";
 import { t } from "./i18n.ts";
 import type { Loaded } from "./load.ts";
 import { formatBounds, formatInstant } from "./logic/format.ts";
 import { isProvisional } from "./logic/ranges.ts";
+import { baseQuery, queryString } from "./logic/selection.ts";
 import { GroupTable } from "./parts/GroupTable.tsx";
 import { Tiles } from "./parts/Tiles.tsx";
 import type { View } from "./view.ts";
+
+const Unanswered = deferred(async () => (await import("./parts/Unanswered.tsx")).Unanswered);
+const Comments = deferred(async () => (await import("./parts/Comments.tsx")).Comments);
 
 /** Statistics normally lag by seconds, or by a few minutes at a very large site. */
 const DELAYED_MS = 15 * 60_000;
@@ -34,8 +37,9 @@ export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
 function Figures({ view }: { view: View }) {
   const { volume, trends, heatMap, tables, breakdowns } = view.tab;
   const beside = trends.length && !volume ? 1 : 0;
-  const below = breakdowns.slice(beside);
-  const sharesRow = view.data.selection.tab === "satisfaction";
+  const below = breakdowns.slice(beside).filter((metric) => metric !== "bot_lookups");
+  const { selection, total } = view.data;
+  const sharesRow = selection.tab === "satisfaction";
   return (
     <>
       <Tiles view={view} />
@@ -51,6 +55,15 @@ function Figures({ view }: { view: View }) {
       {below.map((metric) => (
         <Breakdown key={metric} view={view} metric={metric} half={sharesRow || below.length > 1} />
       ))}
+      {Object.keys(total.breakdowns["bot_lookups"] ?? {}).length > 0 && (
+        <>
+          <Breakdown view={view} metric="bot_lookups" half={false} />
+          <Unanswered selection={selection} />
+        </>
+      )}
+      {selection.tab === "satisfaction" && !!total.metrics["survey_answers"] && (
+        <Comments key={queryString(baseQuery(selection))} selection={selection} />
+      )}
     </>
   );
 }

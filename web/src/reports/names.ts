@@ -16,6 +16,8 @@ const ADDED = ["none", "other", "no_answer", "external_work"];
 
 export const partName = (part: string): string => (ADDED.includes(part) ? builtIn(part) : displayTitle(part));
 
+export const lookupName = (outcome: string): string => builtIn(`lookup.${outcome}`);
+
 const NAMES: Record<Dimension, (id: string) => string> = {
   unit: (id) => displayTitle(id, choices.value?.units.find(({ unit }) => unit === id)?.title),
   service: serviceTitle,

@@ -5,7 +5,8 @@ import type { Key, Metric } from "./i18n.ts";
 export const DIMENSIONS = ["unit", "service", "queue", "channel", "agent", "bot", "tag", "missed_deadline"] as const;
 export type Dimension = (typeof DIMENSIONS)[number];
 
-export type BreakdownName = "wait_histogram" | "dispositions" | "survey_scores" | "bot_results" | "not_ready_reasons";
+export type BreakdownName =
+  "wait_histogram" | "dispositions" | "survey_scores" | "bot_results" | "bot_lookups" | "not_ready_reasons";
 
 export interface TableLayout {
   title: Key;
@@ -143,7 +144,7 @@ const tabs = {
         ],
       },
     ],
-    breakdowns: ["bot_results", "survey_scores"],
+    breakdowns: ["bot_results", "survey_scores", "bot_lookups"],
   },
   channels: {
     filters: COMMON,

@@ -1,34 +1,40 @@
 /** What all staff pages have around them: the rail with the pages, and the status bar that says how current they are. */
 
-import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { clockTime } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { base, type ConnectionState } from "../transport/index.ts";
 import {
-  Avatar,
-  Button,
   ChartIcon,
   DeskIcon,
   GaugeIcon,
   HistoryIcon,
   type Icon,
   LogoIcon,
+  PersonIcon,
   SlashIcon,
   SlidersIcon,
+  TrayIcon,
 } from "../ui/index.tsx";
-import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
-import { PasswordDialog } from "./parts/Password.tsx";
+import { AccountMenu } from "./account/Menu.tsx";
+import { isAdmin, isSupervisor, me } from "./me.ts";
 import type { StaffSocket } from "./socket.ts";
 import { asOf, isCurrent, keepTime } from "./time.ts";
 
 import "./frame.css";
 
-export type StaffPage = "" | "watch" | "history" | "reports" | "responses" | "admin";
+export type StaffPage = "" | "inbox" | "contacts" | "watch" | "history" | "reports" | "responses" | "admin";
+
+/** The inbox and the contacts are views of the desk, so offers keep arriving there. */
+const isOnDesk = (page: StaffPage): boolean => page === "" || page === "inbox" || page === "contacts";
+
+const servesCustomers = () => isSupervisor.value || !!me.value?.roles?.includes("agent");
 
 const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; isShown?: () => boolean }[] = [
   { page: "", icon: DeskIcon, word: "page.desk" },
+  { page: "inbox", icon: TrayIcon, word: "page.inbox", isShown: servesCustomers },
+  { page: "contacts", icon: PersonIcon, word: "page.contacts", isShown: servesCustomers },
   { page: "watch", icon: GaugeIcon, word: "page.watch", isShown: () => isSupervisor.value },
   { page: "history", icon: HistoryIcon, word: "page.history" },
   { page: "reports", icon: ChartIcon, word: "page.reports" },
@@ -47,8 +53,8 @@ const BESIDE = "holdfast-beside";
  * So its links open beside it, and others lead back to it without loading it again (the "#").
  */
 export const way = (from: StaffPage, to: StaffPage) => ({
-  href: `${pageAddress(to)}${to === "" ? "#" : ""}`,
-  target: from === to ? undefined : from === "" ? BESIDE : to === "" ? DESK : undefined,
+  href: isOnDesk(to) ? `${isOnDesk(from) ? "" : pageAddress("")}#${to}` : pageAddress(to),
+  target: isOnDesk(from) === isOnDesk(to) ? undefined : isOnDesk(to) ? DESK : BESIDE,
 });
 
 interface FrameProps {
@@ -66,7 +72,7 @@ interface FrameProps {
 export function Frame({ page, socket, status, onKeys, class: more, children }: FrameProps) {
   useEffect(() => keepTime(() => socket.lastReceivedAt), [socket]);
   useEffect(() => {
-    if (page === "") window.name = DESK;
+    if (isOnDesk(page)) window.name = DESK;
   }, [page]);
   return (
     <div class={`staff ${more ?? ""}`}>
@@ -78,7 +84,7 @@ export function Frame({ page, socket, status, onKeys, class: more, children }: F
             <span>{tStaff(word)}</span>
           </a>
         ))}
-        <Self />
+        <AccountMenu />
       </nav>
       {children}
       <footer class={`status ${isCurrent.value ? "" : "lost"}`}>
@@ -108,30 +114,5 @@ export function AsOf({ state }: { state?: ConnectionState }) {
         {isCurrent.value ? "" : tStaff("status.away")}
       </span>
     </>
-  );
-}
-
-/** The reader, and the way out. */
-function Self() {
-  const name = me.value?.nick ?? me.value?.agent ?? "";
-  const isChangingPassword = useSignal(false);
-  return (
-    <div class="self">
-      <button type="button" popovertarget="self" aria-label={tStaff("self.menu", { name })} title={name}>
-        <Avatar name={name} highlighted />
-      </button>
-      <div id="self" popover="auto" class="menu">
-        <p>
-          <b dir="auto">{name}</b>
-        </p>
-        <Button small popovertarget="self" onClick={() => (isChangingPassword.value = true)}>
-          {tStaff("password.change")}
-        </Button>
-        <Button small onClick={() => void signOut()}>
-          {tStaff("self.signOut")}
-        </Button>
-      </div>
-      {isChangingPassword.value && <PasswordDialog onClose={() => (isChangingPassword.value = false)} />}
-    </div>
   );
 }

@@ -7,10 +7,11 @@ import { staffErrorText } from "../i18n/staff/errors.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { Problem, withRetry } from "../transport/index.ts";
 import { Button, Field, LogoIcon } from "../ui/index.tsx";
-import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn, temporarySignIn } from "./me.ts";
-import { TemporaryPasswordForm } from "./parts/Password.tsx";
-import { begin, type Failure, fetchMethods, finish, isReturning, takeFailure } from "./sso/flow.ts";
+import { AccountStep } from "./account/deferred.ts";
+import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn } from "./me.ts";
+import { begin, type Failure, fetchMethods, finish, takeFailure } from "./sso/flow.ts";
 import { tSso } from "./sso/i18n.ts";
+import { isReturning, signInStep } from "./steps.ts";
 
 import "./frame.css";
 import "./sso/sso.css";
@@ -23,13 +24,13 @@ interface Trouble {
 const describe = (failure: Failure | null): Trouble | null => failure && { text: tSso(failure.reason), detail: failure.detail };
 
 export function SignIn() {
-  const temporary = temporarySignIn.value;
+  const step = signInStep.value;
   return (
     <main class="sign-in">
       <div class="methods">
         <LogoIcon class="mark" />
-        <h1>{tStaff(temporary ? "password.choose" : "signIn.title")}</h1>
-        {temporary ? <TemporaryPasswordForm signIn={temporary} /> : <Step />}
+        {!step && <h1>{tStaff("signIn.title")}</h1>}
+        {step ? <AccountStep step={step} /> : <Step />}
       </div>
     </main>
   );
@@ -61,7 +62,13 @@ function Choice() {
   const providers = methods.value?.providers ?? [];
   const why = signedOutBy.value;
   const ended = why && (why === SIGN_OUT_UNCONFIRMED ? tSso("unconfirmed") : staffErrorText({ code: why }));
-  const form = <PasswordForm isMain={providers.length === 0} onTrouble={(text) => (trouble.value = { text })} />;
+  const forgot = async () => {
+    const current = await fetchMethods().catch(() => methods.peek());
+    signInStep.value = { kind: "forgot", byEmail: !!current?.password_reset };
+  };
+  const form = (
+    <PasswordForm onForgot={forgot} isMain={providers.length === 0} onTrouble={(text) => (trouble.value = { text })} />
+  );
   const isForAdmins = methods.value?.passwords === "admins";
   return (
     <>
@@ -87,7 +94,13 @@ function Choice() {
   );
 }
 
-function PasswordForm({ isMain, onTrouble }: { isMain: boolean; onTrouble: (text: string) => void }) {
+interface PasswordFormProps {
+  isMain: boolean;
+  onForgot: () => void;
+  onTrouble: (text: string) => void;
+}
+
+function PasswordForm({ isMain, onForgot, onTrouble }: PasswordFormProps) {
   const isBusy = useSignal(false);
   const submit = async (form: HTMLFormElement) => {
     const fields = new FormData(form);
@@ -129,6 +142,9 @@ function PasswordForm({ isMain, onTrouble }: { isMain: boolean; onTrouble: (text
       />
       <Button type="submit" primary={isMain} disabled={isBusy.value}>
         {tStaff("signIn.go")}
+      </Button>
+      <Button bare onClick={onForgot}>
+        {tStaff("signIn.forgot")}
       </Button>
     </form>
   );

@@ -40,6 +40,7 @@ export const describeWithNames: DescribeEvent = (event, model) => {
   const text = describeCenter(event, model);
   if (text !== undefined) return text;
   if (event.type === "data" && event.set?.[DEFERRED]) return describeDeferral(event.set);
+  if (event.type === "data" && event.set?.["system.knowledge"]) return null;
   return HIDDEN.includes(event.type) ? null : describeForStaff(withNames(event, model), model);
 };
 

@@ -1,17 +1,18 @@
-/** Who is signed in on this page. The sign-in lives as long as the tab; only the name of the device outlives it. */
+/** Who is signed in. All tabs of a browser share one sign-in. */
 
 import { computed, signal } from "@preact/signals";
 import type { Call, ErrorCode, SignedIn } from "../api/index.ts";
-import { backoff, Problem, type RequestOptions, request, Store, uid, wait, withRetry } from "../transport/index.ts";
+import { backoff, Problem, type RequestOptions, request, uid, wait, withRetry } from "../transport/index.ts";
+import { isReturning, signInStep } from "./steps.ts";
+import { browserStore, type Me, onOtherTab, signInStore, storedSignIn, TOKEN_MARK } from "./storage.ts";
 
-/** A page of an earlier release stored only the token and the name. */
-export type Me = Pick<SignedIn, "token" | "agent"> & Partial<SignedIn>;
+export { browserStore, type Me, staffStore } from "./storage.ts";
 
-export const staffStore = new Store("sessionStorage", "holdfast.desk.");
-export const browserStore = new Store("localStorage", "holdfast.");
+/** A tab that follows a link or is in the middle of a sign-in must finish that, whoever else is signed in. */
+const isSigningIn = () => signInStep.peek() !== null || isReturning();
 
 /** Null: nobody is signed in. */
-export const me = signal<Me | null>(staffStore.get<Me>("me"));
+export const me = signal<Me | null>(isSigningIn() ? null : storedSignIn());
 /** Also while it is not known, as after a sign-in on a page of an earlier release: the server decides. */
 export const isSupervisor = computed(() => me.value?.roles?.includes("supervisor") ?? me.value !== null);
 export const isAdmin = computed(() => me.value?.roles?.includes("admin") ?? false);
@@ -31,50 +32,74 @@ export function device(): string {
   return name;
 }
 
-export interface TemporarySignIn {
-  agent: string;
-  token: string;
-  password: string;
+/** Signs in, or moves to the step that the server asks for. */
+export async function signIn(agent: string, password: string, code?: string): Promise<void> {
+  const body = { agent, password, device: device() };
+  try {
+    const response = code
+      ? callStaff("POST /v1/sign-in/second-factor", { body: { ...body, code } })
+      : callStaff("POST /v1/sign-in", { body });
+    finishSignIn(await response, password);
+  } catch (problem) {
+    const why = problem instanceof Problem && problem.code;
+    if (why !== "second_factor_required" && why !== "second_factor_setup_required") throw problem;
+    signInStep.value = { kind: why === "second_factor_required" ? "code" : "setup", credentials: { agent, password } };
+  }
 }
 
-/** A sign-in whose token permits only the change of its password. It is never stored. */
-export const temporarySignIn = signal<TemporarySignIn | null>(null);
-
-export async function signIn(agent: string, password: string): Promise<void> {
-  const signedIn = await callStaff("POST /v1/sign-in", { body: { agent, password, device: device() } });
-  if (signedIn.must_change_password) temporarySignIn.value = { agent: signedIn.agent, token: signedIn.token, password };
+export function finishSignIn(signedIn: SignedIn, password: string): void {
+  const { agent, token, must_change_password } = signedIn;
+  if (must_change_password) signInStep.value = { kind: "temporary", credentials: { agent, password }, token };
   else remember(signedIn);
 }
 
-/** A password change ends the old token, and may close the socket before the response brings the new one. */
-export const passwordChanges = { done: 0, pending: null as Promise<unknown> | null };
+export function cancelSignIn(): void {
+  signInStep.value = null;
+  followOtherTabs();
+}
 
-export async function changePassword(token: string, current: string, next: string): Promise<void> {
-  const change = callStaff("POST /v1/agents/me/password", { token, body: { current, new: next } }).then((signedIn) => {
-    passwordChanges.done += 1;
+/** A new password or second factor ends the old token, and may close the socket before the new one arrives. */
+export const tokenChanges = { done: 0, pending: null as Promise<unknown> | null };
+
+/** Awaits a request that ends the token and returns the next one. */
+export async function replaceToken(response: Promise<SignedIn>): Promise<void> {
+  const change = response.then((signedIn) => {
+    tokenChanges.done += 1;
     remember(signedIn);
-    temporarySignIn.value = null;
   });
-  passwordChanges.pending = change.catch(() => {}).then(() => (passwordChanges.pending = null));
+  tokenChanges.pending = change.catch(() => {}).then(() => (tokenChanges.pending = null));
   await change;
 }
 
-/** Stores a sign-in for the next page that this tab loads. */
+function followOtherTabs(): void {
+  const stored = storedSignIn();
+  if (isSigningIn() || stored?.token === me.peek()?.token) return;
+  tokenChanges.done += 1;
+  signedOutBy.value = undefined;
+  me.value = stored;
+}
+
+onOtherTab(signInStore, "me", followOtherTabs);
+
+/** Stores a sign-in for other tabs and for the next page. */
 export function persist({ token, agent, nick, roles, expires_at }: Me): Me {
   const kept = JSON.parse(JSON.stringify({ token, agent, nick, roles, expires_at })) as Me;
-  staffStore.set("me", kept);
+  if (me.peek()?.agent !== agent) signInStore.remove("hasLanguage");
+  signInStore.set("me", kept);
   return kept;
 }
 
 export function remember(next: Me): void {
   const kept = persist(next);
   signedOutBy.value = undefined;
+  signInStep.value = null;
   me.value = kept;
 }
 
 /** The token is good no more. Conversations and drafts stay for the next sign-in. */
 export function signedOut(why?: ErrorCode): void {
-  staffStore.remove("me");
+  // Removing the stored sign-in could remove a newer one, which another tab is just storing.
+  if (me.peek()) signInStore.set("rejected", me.peek()?.token.slice(-TOKEN_MARK));
   signedOutBy.value = why;
   me.value = null;
 }
@@ -86,6 +111,7 @@ const SIGN_OUT_ATTEMPTS = 6;
 export async function signOut(): Promise<void> {
   const { value } = me;
   signedOut();
+  signInStore.remove("me");
   browserStore.set("signedOut", true);
   if (!value) return;
   // A retry after the next sign-in would revoke that one too.

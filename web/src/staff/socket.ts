@@ -8,7 +8,7 @@ import type { ErrorCode, Frame, StaffClientFrame } from "../api/index.ts";
 import type { ConversationModel, ModelOptions } from "../conversation/model.ts";
 import { StaffConversationModel } from "../conversation/staffModel.ts";
 import { type ConnectionState, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
-import { callStaff, type Me, me, passwordChanges, remember, signedOut } from "./me.ts";
+import { callStaff, type Me, me, remember, signedOut, tokenChanges } from "./me.ts";
 
 export interface StaffSocketOptions {
   /** Holds the outboxes of the conversations. */
@@ -36,9 +36,9 @@ export class StaffSocket {
   private readonly who: Me;
   private socket: ReconnectingSocket;
   private renewTimer: ReturnType<typeof setTimeout> | undefined;
-  private passwordChangesAtConnect = 0;
+  private tokenChangesAtConnect: number;
   /** The same for the latest attempt, which may be a second connection that is never used. */
-  private passwordChangesAtAttempt = 0;
+  private tokenChangesAtAttempt = 0;
   /** Conversations that the server streams unrequested on every connection. */
   private readonly resumedByServer = new Set<string>();
   /** Conversations that the server is streaming but that are not open here. */
@@ -47,6 +47,7 @@ export class StaffSocket {
   constructor(who: Me, options: StaffSocketOptions) {
     this.options = options;
     this.who = who;
+    this.tokenChangesAtConnect = tokenChanges.done;
     this.socket = this.createSocket();
   }
 
@@ -54,7 +55,7 @@ export class StaffSocket {
     return new ReconnectingSocket({
       path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
       token: () => {
-        this.passwordChangesAtAttempt = passwordChanges.done;
+        this.tokenChangesAtAttempt = tokenChanges.done;
         return me.value?.token ?? this.who.token;
       },
       onFrame: (frame) => this.receive(frame),
@@ -156,7 +157,7 @@ export class StaffSocket {
   }
 
   private onConnect(): void {
-    this.passwordChangesAtConnect = this.passwordChangesAtAttempt;
+    this.tokenChangesAtConnect = this.tokenChangesAtAttempt;
     this.unopened.clear();
     this.state.value = "connected";
     // Exactly as many as the URL announced, with no other frame in between.
@@ -168,7 +169,7 @@ export class StaffSocket {
   }
 
   private receive(frame: Frame): void {
-    if (frame.token && me.value) {
+    if (frame.token && me.value?.agent === this.who.agent) {
       remember({ ...me.value, ...frame.token });
       this.scheduleRenewal();
     }
@@ -194,9 +195,10 @@ export class StaffSocket {
   }
 
   private end(why?: ErrorCode): void {
-    if (passwordChanges.pending) {
-      void passwordChanges.pending.then(() => this.state.peek() !== "ended" && this.end(why));
-    } else if (passwordChanges.done !== this.passwordChangesAtConnect) {
+    if (tokenChanges.pending) {
+      void tokenChanges.pending.then(() => this.state.peek() !== "ended" && this.end(why));
+    } else if (tokenChanges.done !== this.tokenChangesAtConnect) {
+      this.tokenChangesAtConnect = tokenChanges.done;
       this.socket.stop();
       this.socket = this.createSocket();
       this.start();
@@ -220,7 +222,9 @@ export class StaffSocket {
     const { value } = me;
     if (!value) return;
     try {
-      remember({ ...value, ...(await callStaff("POST /v1/agents/me/token", { body: {} })) });
+      const renewed = await callStaff("POST /v1/agents/me/token", { body: {} });
+      // Another tab may have signed out or switched the account meanwhile.
+      if (me.peek() === value) remember({ ...value, ...renewed });
     } catch (problem) {
       if (!(problem instanceof Problem) || !problem.retryable) return;
       await wait(RENEW_MS.retry);

@@ -8,7 +8,7 @@ export function parseColor(color: string): Rgb | null {
   return parts ? (parts.map((part) => Number.parseInt(part.repeat(3 - part.length), 16)) as unknown as Rgb) : null;
 }
 
-const toHex = (rgb: Rgb): string => `#${rgb.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
+export const toHex = (rgb: Rgb): string => `#${rgb.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
 
 /** Relative luminance and contrast as WCAG defines them. */
 function luminance(rgb: Rgb): number {

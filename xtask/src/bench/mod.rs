@@ -3,6 +3,7 @@
 //! conversation: `holdfast load` does, and its verdict must be ok for a figure to count.
 
 mod beside;
+mod conversations;
 mod dormant;
 mod floor;
 mod idle;
@@ -39,6 +40,7 @@ Examples:
   cargo xtask bench sends --rounds 5 --seconds 20 --outstanding 4 --verbose
   cargo xtask bench sends --binary /usr/local/bin/holdfast
   cargo xtask bench peers --baseline old/holdfast
+  cargo xtask bench conversations --baseline old/holdfast
   cargo xtask bench sockets --count 9000
   cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses them
   cargo xtask bench parked --count 100000
@@ -70,6 +72,8 @@ enum What {
     Sends(sends::Args),
     /// Durable sends per second, compared with PostgreSQL, Redis streams and ejabberd
     Peers(peers::Args),
+    /// Whole conversations per CPU second of three nodes and Cassandra, compared with another release
+    Conversations(conversations::Args),
     /// Memory per idle WebSocket, and send latency with 10,000 idle connections
     Sockets(sockets::Args),
     /// Memory and startup time with a million dormant sessions
@@ -108,6 +112,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
         What::Sends(args) => sends::run(args),
         What::Peers(args) => peers::run(args),
+        What::Conversations(args) => conversations::run(args),
         What::Sockets(args) => sockets::run(args),
         What::Dormant(args) => dormant::run(args),
         What::Parked(args) => parked::run(args),

@@ -58,6 +58,7 @@ fn write_archive(binary: &Path, directory: &str, archive: &Path) -> anyhow::Resu
     let entries = [
         Entry::program(&format!("{directory}/holdfast"), binary),
         Entry::file(&format!("{directory}/holdfast.service"), &step::root().join("deploy/holdfast.service")),
+        Entry::program(&format!("{directory}/holdfast-backup"), &step::root().join("deploy/holdfast-backup")),
         Entry::file(&format!("{directory}/LICENSE"), &step::root().join("LICENSE")),
     ];
     let tar = archive.with_extension("");

@@ -1,5 +1,7 @@
 //! The parts of `cargo xtask test`: which ones the options select, and what each needs.
 
+use std::path::Path;
+
 use super::{Args, browser, cassandra, chart, rust, tools, web};
 use crate::dashboards::PROMTOOL;
 use crate::{k8s, step};
@@ -13,6 +15,7 @@ pub enum Part {
     Rules,
     EndToEnd,
     OpenApi,
+    Email,
     Browser,
     Chart,
     Kubernetes,
@@ -34,6 +37,7 @@ impl Part {
             (Self::Rules, is_unfiltered),
             (Self::EndToEnd, true),
             (Self::OpenApi, is_unfiltered),
+            (Self::Email, is_unfiltered),
             (Self::Browser, is_unfiltered && !args.skip_browser),
             (Self::Chart, true),
             (Self::Kubernetes, args.kubernetes),
@@ -52,6 +56,7 @@ impl Part {
             Self::Rules => "Prometheus rules",
             Self::EndToEnd => "end-to-end tests",
             Self::OpenApi => "OpenAPI and Python client",
+            Self::Email => "email with Postfix and Dovecot",
             Self::Browser => "browser tests",
             Self::Chart => "Helm chart",
             Self::Kubernetes => "tests on Kubernetes",
@@ -77,6 +82,7 @@ impl Part {
             Self::EndToEnd => &["curl", "jq", "openssl", "python3"],
             Self::Pages | Self::Browser => &["npm"],
             Self::OpenApi => &["python3"],
+            Self::Email => &["openssl", "python3"],
             Self::Chart => &["python3", "go"],
             Self::Cassandra => &["mvn"],
             Self::Doctests | Self::Rules | Self::Kubernetes | Self::Simulation => &[],
@@ -91,10 +97,17 @@ impl Part {
             Self::Pages => web::missing(),
             Self::Rules => (!step::installed(PROMTOOL)).then(|| is_missing(PROMTOOL)),
             Self::OpenApi => (!tools::has_python()).then(|| is_missing("Python 3.11 or later with pip")),
+            Self::Email => missing_for_email().map(is_missing),
             Self::Browser => browser::missing(),
             Self::Chart => chart::missing().map(is_missing),
             Self::Kubernetes => k8s::missing().map(is_missing),
             Self::Cassandra => cassandra::missing_if_optional().map(is_missing),
         }
     }
+}
+
+fn missing_for_email() -> Option<&'static str> {
+    let server =
+        ["/usr/sbin/postfix", "/usr/lib/dovecot/imap"].into_iter().find(|path| !Path::new(path).exists());
+    server.or_else(|| (!holdfast_testkit::cassandra::is_root()).then_some("root access"))
 }

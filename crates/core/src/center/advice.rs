@@ -18,6 +18,8 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
         let warnings = [
             ("flow", ignored_settings(center, service)),
             ("flow", uncounted_rating(center, service)),
+            ("answer_bot", unused_answer_bot(center, service)),
+            ("assist_model", unused_assist_model(service)),
             ("hours", turned_away(center, service)),
             ("leave_message", missing_email(center, service).filter(|_| !has_warned_of_email)),
             ("ask_rating", unused_survey(center, service)),
@@ -61,6 +63,16 @@ fn ignored_settings(center: &Center, service: &Service) -> Option<String> {
             ignored.join(" and ")
         )
     })
+}
+
+fn unused_answer_bot(center: &Center, service: &Service) -> Option<String> {
+    (service.answer_bot && center.chat_flow_of(service).is_some())
+        .then(|| "has no effect with a `flow`; add a step with a bot of the kind `knowledge`".to_owned())
+}
+
+fn unused_assist_model(service: &Service) -> Option<String> {
+    (service.assist_model.is_some() && !service.assist)
+        .then(|| "has no effect unless `assist` is on".to_owned())
 }
 
 fn turned_away(center: &Center, service: &Service) -> Option<String> {

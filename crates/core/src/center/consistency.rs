@@ -18,6 +18,7 @@ pub(super) fn check(center: &Center, findings: &Findings) -> Vec<Problem> {
         let errors = [
             ("weight", check_weight(center, service)),
             ("wake_step", check_wake_step(center, service)),
+            ("email_channel", check_email_channel(center, service)),
             ("resume_email", check_resume_email(center, service)),
         ];
         problems.extend(errors.into_iter().filter_map(|(key, message)| {
@@ -52,7 +53,9 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
     });
     let emails = |name: &String| center.services.get(name).is_some_and(|s| s.asynchronous.resume_email);
     let services = findings.references.tables("service").filter(|(name, _)| emails(name));
-    let needs_url = findings.references.tables("channel").chain(services).next();
+    let is_mailbox = |name: &String| center.channels.get(name).is_some_and(|it| it.mailbox().is_some());
+    let needs_url =
+        findings.references.tables("channel").filter(|(name, _)| !is_mailbox(name)).chain(services).next();
     let url = needs_url.filter(|_| center.messaging.is_none()).map(|(_, at)| {
         at.problem(
             "needs a public URL: add [messaging] with `public_url`, unless every node has the setting \
@@ -88,6 +91,11 @@ fn check_step_templates(center: &Center, findings: &Findings) -> Vec<Problem> {
         ));
     }
     problems
+}
+
+fn check_email_channel(center: &Center, service: &Service) -> Option<String> {
+    let channel = center.channels.get(service.asynchronous.email_channel.as_ref()?)?;
+    channel.mailbox().is_none().then(|| "must name a channel with kind = \"email\"".to_owned())
 }
 
 fn check_resume_email(center: &Center, service: &Service) -> Option<String> {

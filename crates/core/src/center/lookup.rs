@@ -6,8 +6,8 @@ use std::sync::LazyLock;
 use super::sections::Center;
 use super::sections::contacts::Contacts;
 use super::sections::flow::steps::{Flow, StepAction};
-use super::sections::flow::survey;
-use super::sections::integrations::Subscription;
+use super::sections::flow::{answers, survey};
+use super::sections::integrations::{Bot, Subscription};
 use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
 use super::sections::reports::Survey;
 use super::sections::routing::deadlines::ReplyDeadlines;
@@ -62,6 +62,18 @@ impl Center {
         of_services.chain([self.contact_rules().phone_region.as_deref()]).collect()
     }
 
+    /// Whether a service has `resume_email` without `leave_message`. Its emails list all unread messages.
+    #[must_use]
+    pub fn is_resume_only(&self, service: &Service) -> bool {
+        service.asynchronous.resume_email && !self.features(service).leave_message
+    }
+
+    /// Whether a service sends no email to web customers, because it requires links and there is no public URL.
+    #[must_use]
+    pub fn lacks_resume_links(&self, service: &Service) -> bool {
+        self.public_url().is_none() && self.is_resume_only(service)
+    }
+
     /// All channels, even those whose secrets this node cannot read.
     pub fn configured_channels(&self) -> impl Iterator<Item = (&String, &Channel)> {
         self.channels.iter().chain(&self.suspended.channels)
@@ -91,11 +103,14 @@ impl Center {
         self.relayed_email || self.mail.is_some()
     }
 
-    /// A configured flow or the built-in survey, with its name.
+    /// A configured or built-in flow, with its name.
     #[must_use]
     pub fn flow(&self, name: &str) -> Option<(&str, &Flow)> {
         if name == survey::NAME {
             return Some((survey::NAME, survey::flow()));
+        }
+        if name == answers::NAME {
+            return Some((answers::NAME, answers::flow()));
         }
         self.flows.get_key_value(name).map(|(name, flow)| (name.as_str(), flow))
     }
@@ -104,6 +119,20 @@ impl Center {
     #[must_use]
     pub fn flow_of(&self, service: &Service) -> Option<(&str, &Flow)> {
         self.flow(service.flow.as_ref()?)
+    }
+
+    /// The service's custom flow, unless the built-in flow runs the chat because it has only steps after it.
+    pub(crate) fn chat_flow_of(&self, service: &Service) -> Option<(&str, &Flow)> {
+        self.flow_of(service).filter(|(_, flow)| !(flow.is_after(0) && self.features(service).with_flow))
+    }
+
+    /// A configured bot, or the default one of the service's `answer_bot`.
+    #[must_use]
+    pub fn bot(&self, name: &str, service: &Service) -> Option<&Bot> {
+        match self.bots.get(name) {
+            None if service.answer_bot && name == answers::BOT => Some(answers::bot()),
+            configured => configured,
+        }
     }
 
     /// A service's opening hours.

@@ -35,7 +35,9 @@ pub use diff::{Change, Difference, diff};
 pub use export::{export, with_current_header};
 pub use lookup::meant;
 pub use parse::{Parsed, Source, parse, read};
-pub use reader::{KeyInfo, Origin, Problem, Shape, TableInfo, VariantInfo, built_in, quoted};
+pub use reader::{
+    FormGroup, KeyInfo, Origin, Placement, Problem, Shape, TableInfo, VariantInfo, built_in, quoted,
+};
 pub use sections::contacts::{Contacts, IdentifyBy};
 pub use sections::crm_link::CrmLink;
 pub use sections::integrations::gms::{Gms, Repeats, Upstream};
@@ -47,6 +49,7 @@ pub use sections::routing::hours::Hours;
 pub use sections::routing::queue::{Overflow, Queue};
 pub use sections::routing::skill::{SKILL_LEVEL_MAX, Skill, SkillLevels};
 pub use sections::routing::workbin::Workbin;
+pub use sections::service::appearance::{Appearance, Side};
 pub use sections::service::asynchronous::{Asynchronous, PARK_FOR_MAX};
 pub use sections::service::features::{FeatureKeys, Features};
 pub use sections::service::files::{FileRefusal, Files, FilesSent, Scan};
@@ -54,6 +57,7 @@ pub use sections::service::form::{FIELD_KINDS, FieldKind, FormField};
 pub use sections::service::texts::{ServiceText, Texts};
 pub use sections::service::timers::{OnUnanswered, Timers};
 pub use sections::service::{AtClosing, Rate, Service};
+pub use sections::staff::accounts::{AccountRules, SecondFactorRule};
 pub use sections::staff::agent::Agent;
 pub use sections::staff::api_key::ApiKey;
 pub use sections::staff::roles::StaffRole;

@@ -1,15 +1,20 @@
 //! A customer's address on a messaging channel, in the form under which it is looked up.
 
-use super::{Identifier, limits};
+use super::{Identifier, IdentifierKind, limits};
 use crate::center::messaging::ChannelKind;
 use crate::codec::Redacted;
 use crate::text::phone;
 
-/// A normalized address. A phone number has a `+`; anything else is kept as the provider wrote it.
+/// Precedes the email address of a sender who is not authenticated, which gives them a separate thread.
+const UNVERIFIED: &str = "unverified:";
+
+/// A normalized address. A phone number has a `+`, and an email address is in lower case. Anything else is
+/// kept as the provider wrote it.
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub struct ChannelAddress {
     key: String,
     is_phone: bool,
+    is_email: bool,
 }
 
 impl ChannelAddress {
@@ -20,6 +25,9 @@ impl ChannelAddress {
             return None;
         }
         let number = match kind {
+            ChannelKind::Email => {
+                return Some(Self { key: address.to_ascii_lowercase(), is_phone: false, is_email: true });
+            }
             ChannelKind::Whatsapp | ChannelKind::Twilio | ChannelKind::Smpp => phone::from_provider(address),
             ChannelKind::Open => phone::from_provider(address).filter(|_| address.starts_with('+')),
             // Their numeric user ids can look like phone numbers.
@@ -30,7 +38,11 @@ impl ChannelAddress {
             | ChannelKind::Wechat
             | ChannelKind::X => None,
         };
-        Some(Self { is_phone: number.is_some(), key: number.unwrap_or_else(|| address.to_owned()) })
+        Some(Self {
+            is_email: false,
+            is_phone: number.is_some(),
+            key: number.unwrap_or_else(|| address.to_owned()),
+        })
     }
 
     /// The normalized form. Stored keys are derived from it.
@@ -49,13 +61,42 @@ impl ChannelAddress {
     #[must_use]
     pub fn alternative(&self) -> Option<Self> {
         let key = self.is_phone.then(|| phone::alternative(&self.key))??;
-        Some(Self { key, is_phone: true })
+        Some(Self { key, is_phone: true, is_email: false })
     }
 
-    /// The verified identifiers that it stands for on this channel.
+    /// The address of an email sender's verified or unverified thread.
+    #[must_use]
+    pub fn of_email(email: &str, is_verified: bool) -> String {
+        if is_verified { email.to_owned() } else { format!("{UNVERIFIED}{email}") }
+    }
+
+    /// The arguments of [`Self::of_email`].
+    #[must_use]
+    pub fn split_email(address: &str) -> (&str, bool) {
+        address.strip_prefix(UNVERIFIED).map_or((address, true), |email| (email, false))
+    }
+
+    /// The address of the same email sender's other thread.
+    #[must_use]
+    pub fn other_thread(&self) -> Option<Self> {
+        let (email, is_verified) = Self::split_email(&self.key);
+        self.is_email.then(|| Self {
+            key: Self::of_email(email, !is_verified),
+            is_phone: false,
+            is_email: true,
+        })
+    }
+
+    /// The identifiers that it stands for on this channel.
     pub(super) fn identifiers(&self, channel: &str) -> impl Iterator<Item = Identifier> + use<> {
         let phone = self.is_phone.then(|| Identifier::provider_phone(&self.key));
-        std::iter::once(Identifier::channel(channel, &self.key)).chain(phone)
+        let (address, is_verified) = Self::split_email(&self.key);
+        let email = self.is_email.then(|| Identifier::normalize(IdentifierKind::Email, address, None).ok());
+        // Normalization could turn a lookalike into another person's address.
+        let email =
+            email.flatten().map(|it| Identifier { verified: is_verified && it.value == address, ..it });
+        let own = (is_verified || !self.is_email).then(|| Identifier::channel(channel, &self.key));
+        own.into_iter().chain(phone).chain(email)
     }
 }
 

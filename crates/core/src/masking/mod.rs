@@ -211,11 +211,7 @@ impl Masks {
         {
             return self.hide_json(text, &tokens, depth);
         }
-        let mut hits = self.hits(text, Reading::Literal, key);
-        if escapes::has_escapes(text) {
-            hits.extend(self.hits(text, Reading::Decoded, key));
-        }
-        let hits = joined(hits, |rule| self.rules[rule].live);
+        let hits = self.joined_hits(text, key);
         if hits.is_empty() {
             return Masked::unchanged(text);
         }
@@ -235,6 +231,20 @@ impl Masks {
             return shown;
         }
         Cow::Owned(shown.chars().map(|c| if fold::digit(c).is_some() { HIDDEN } else { c }).collect())
+    }
+
+    /// Where the rules match a text that is not JSON, in order.
+    #[must_use]
+    pub fn matches(&self, text: &str) -> Vec<Range<usize>> {
+        self.joined_hits(text, "").into_iter().map(|hit| hit.place).collect()
+    }
+
+    fn joined_hits(&self, text: &str, key: &str) -> Vec<Hit> {
+        let mut hits = self.hits(text, Reading::Literal, key);
+        if escapes::has_escapes(text) {
+            hits.extend(self.hits(text, Reading::Decoded, key));
+        }
+        joined(hits, |rule| self.rules[rule].live)
     }
 
     fn has_own(&self) -> bool {

@@ -23,6 +23,8 @@ pub struct Messaging {
     pub deliveries: IntCounterVec,
     /// Destinations that need attention, by kind, name and reason.
     pub failing: IntGaugeVec,
+    email_oldest: IntGaugeVec,
+    email_review: IntCounterVec,
     pending: IntGaugeVec,
     oldest: IntGaugeVec,
     /// By kind and name.
@@ -36,11 +38,23 @@ impl Messaging {
             requests: counters(registry, table::CHANNEL_WEBHOOKS),
             billable: counters(registry, table::CHANNEL_BILLABLE),
             deliveries: counters(registry, table::DELIVERIES),
+            email_oldest: gauges(registry, table::EMAIL_OLDEST),
+            email_review: counters(registry, table::EMAIL_REVIEW),
             pending: gauges(registry, table::DELIVERIES_PENDING),
             failing: gauges(registry, table::DELIVERY_FAILING),
             oldest: gauges(registry, table::DELIVERY_OLDEST),
             backlogs: Mutex::default(),
         }
+    }
+
+    /// Reports the arrival of a channel's oldest waiting email in Unix seconds, or 0.
+    pub fn set_oldest_email(&self, channel: &str, seconds: u64) {
+        self.email_oldest.with_label_values(&[channel]).set(seconds.cast_signed());
+    }
+
+    /// Counts an email for the review folder.
+    pub fn count_email_review(&self, channel: &str, reason: &str) {
+        self.email_review.with_label_values(&[channel, reason]).inc();
     }
 
     /// Exports a destination's delivery counters, starting at zero.

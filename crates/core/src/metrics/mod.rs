@@ -8,10 +8,12 @@ mod contacts;
 mod copied;
 mod files;
 mod held;
+mod knowledge;
 mod messaging;
 mod page;
 mod privacy;
 mod reports;
+mod restore;
 pub mod table;
 #[cfg(test)]
 mod tests;
@@ -28,12 +30,14 @@ pub use contacts::Contacts;
 pub use copied::Copied;
 pub use files::Files;
 pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
+pub use knowledge::Knowledge;
 pub use messaging::Messaging;
 pub use page::page;
 pub use privacy::Privacy;
 /// A gauge by itself, for who counts in more places than one.
 pub use prometheus::IntGauge;
 pub use reports::Reports;
+pub use restore::Restore;
 
 /// All handles, registered.
 struct All {
@@ -47,9 +51,12 @@ struct All {
     files: Files,
     contacts: Contacts,
     messaging: Messaging,
+    knowledge: Knowledge,
     reports: Reports,
     privacy: Privacy,
+    restore: Restore,
     process: Process,
+    config_behind: IntGauge,
 }
 
 static ALL: LazyLock<All> = LazyLock::new(|| {
@@ -68,9 +75,12 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         files: Files::register(&registry),
         contacts: Contacts::register(&registry),
         messaging: Messaging::register(&registry),
+        knowledge: Knowledge::register(&registry),
         reports: Reports::register(&registry),
         privacy: Privacy::register(&registry),
+        restore: Restore::register(&registry),
         process: Process::register(&registry),
+        config_behind: held::gauge(&registry, table::CONFIG_BEHIND),
         registry,
     }
 });
@@ -104,6 +114,11 @@ pub fn shed(reason: &'static str) {
 /// Adds to the WebSocket connections that are open on a surface.
 pub fn sockets(surface: &'static str, delta: i64) {
     ALL.edge.sockets.with_label_values(&[surface]).add(delta);
+}
+
+/// The seconds for which polling the configuration has failed.
+pub(crate) fn config_behind() -> &'static IntGauge {
+    &ALL.config_behind
 }
 
 /// What shard workers count.
@@ -158,6 +173,18 @@ pub fn reports() -> &'static Reports {
 #[must_use]
 pub fn privacy() -> &'static Privacy {
     &ALL.privacy
+}
+
+/// The metrics of backups, restores and the decision log.
+#[must_use]
+pub fn restore() -> &'static Restore {
+    &ALL.restore
+}
+
+/// The metrics of articles and models.
+#[must_use]
+pub fn knowledge() -> &'static Knowledge {
+    &ALL.knowledge
 }
 
 /// What is counted of files.

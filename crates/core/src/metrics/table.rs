@@ -169,6 +169,12 @@ metrics! {
         "Webhook requests from a messaging provider by outcome: ok, signature_bad, too_large, unavailable.";
     CHANNEL_BILLABLE = Counter "holdfast_channel_billable_messages_total" ["channel"] "messages"
         "Messages that a `paid` channel's provider accepted. An SMS counts once per segment.";
+    EMAIL_OLDEST = Gauge "holdfast_email_oldest_timestamp_seconds" ["channel"] "unix time"
+        "Arrival of the oldest email that waits in a channel's inbox. 0 if there is none, and on nodes that do \
+         not run the maintenance task.";
+    EMAIL_REVIEW = Counter "holdfast_email_review_total" ["channel", "reason"] "emails"
+        "Emails for the review folder by reason: too_large, too_complex, malformed, no_sender, own_address, \
+         unknown_bounce, rejected.";
     DELIVERIES = Counter "holdfast_deliveries_total" ["kind", "name", "outcome"] "attempts"
         "Delivery attempts by kind (channel, webhook, push, email), name and outcome: sent, \
          possibly_duplicated, retrying, unknown, failed, skipped, undelivered.";
@@ -196,6 +202,14 @@ metrics! {
         "Disk space that the search index may still use before indexing pauses. 0 on nodes without an index.";
     EXPORT_AGE = Gauge "holdfast_export_age_seconds" [] "seconds"
         "Time since the nightly export was last up to date. 0 on nodes that do not run it.";
+    ARTICLE_SEARCHES = Counter "holdfast_article_searches_total" ["method"] "searches"
+        "Searches of the knowledge base: `keywords`, `hybrid`, or `fallback` to keywords because the embeddings \
+         are incomplete or the model did not respond.";
+    MODEL_REQUESTS = Counter "holdfast_model_requests_total" ["feature", "outcome"] "requests"
+        "Requests to models (`ok` or `failed`), by feature: `lookup`, `answer`, `search`, `draft`, `summary`, \
+         `translation`, `indexing`.";
+    MODEL_TOKENS = Counter "holdfast_model_tokens_total" ["feature", "kind"] "tokens"
+        "The `input` and `output` tokens that model servers report, by feature.";
     ERASURES_OPEN = Gauge "holdfast_erasures_open" [] "requests"
         "Erasure requests that are still running. 0 on nodes that do not run the maintenance task.";
     ERASURES_FAILING = Gauge "holdfast_erasures_failing" [] "requests"
@@ -207,6 +221,14 @@ metrics! {
         "Erased data, by kind (conversation, contact, agent_day) and reason (request, retention).";
     RETENTION_PAUSED = Gauge "holdfast_retention_paused" [] "0 or 1"
         "1 while retention waits for an admin to confirm the date after a clock jump.";
+    DECISIONS_PENDING = Gauge "holdfast_decisions_pending" [] "entries"
+        "Decisions that this node has not written to the decision log yet.";
+    DECISIONS_DROPPED = Counter "holdfast_decisions_dropped_total" [] "entries"
+        "Decisions that this node gave up writing to the decision log.";
+    RESTORE_HELD = Gauge "holdfast_restore_held" [] "0 or 1"
+        "1 while deliveries and retention wait for their release after a restore.";
+    STORE_MAINTAINED = Gauge "holdfast_store_maintenance_timestamp_seconds" ["task"] "seconds"
+        "When the last backup or repair was recorded, as Unix time; 0 if none was.";
     AUDIT_DROPPED = Counter "holdfast_audit_dropped_total" [] "entries"
         "Audit entries about access that were not stored because the queue was full.";
     PARKED = Counter "holdfast_parked_total" [] "conversations"
@@ -309,6 +331,8 @@ metrics! {
         "Always 1; the label gives the running version.";
     READY = Gauge "holdfast_ready" [] "0 or 1"
         "1 while the node accepts traffic, as reported by /readyz.";
+    CONFIG_BEHIND = Gauge "holdfast_config_behind_seconds" [] "seconds"
+        "How long this node has failed to read revocations and configuration changes. 0 outside a cluster.";
     CONFIG_VERSION = Gauge "holdfast_config_version" [] "version"
         "Version of the active contact center configuration.";
 }

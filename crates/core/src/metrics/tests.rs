@@ -18,12 +18,15 @@ fn every_declared_metric_is_scraped() {
     shard().flow_steps.with_label_values(&["support", "hello"]).inc();
     shard().consults_total.with_label_values(&["consult", "accepted"]).inc();
     messaging().inbound.with_label_values(&["wa", "stored"]).inc();
+    messaging().set_oldest_email("mail", 1);
+    messaging().count_email_review("mail", "malformed");
     messaging().requests.with_label_values(&["wa", "ok"]).inc();
     messaging().billable.with_label_values(&["wa"]).inc();
     messaging().deliveries.with_label_values(&["channel", "wa", "sent"]).inc();
     drop(messaging().enter_backlog("channel", "wa", 1));
     reports().set_service_level("support", (8, 2), 80);
     messaging().failing.with_label_values(&["channel", "wa", "circuit_open"]).set(1);
+    restore().maintained_at.with_label_values(&["backup"]).set(1);
     listeners().open.with_label_values(&["public"]).set(1);
     listeners().accepted.with_label_values(&["public"]).inc();
     listeners().tls_failures.with_label_values(&["public"]).inc();

@@ -27,10 +27,12 @@ pub mod content;
 mod decide;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod effects;
+pub mod email;
 pub mod event;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod follow_up;
 pub mod input;
+pub mod lookup;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod properties;
 pub mod redaction;

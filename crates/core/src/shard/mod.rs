@@ -38,10 +38,15 @@ pub mod wire;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod worker;
 
+pub use config::accounts::security as account_security;
+pub use config::documents::Documents;
+pub use config::off_thread;
 pub use config::passwords::{password_mark, password_overrides, restore_password_overrides};
 pub use config::secrets::read_secret_files;
+pub use config::versions::stored_level;
+pub use history::record_pages::is_cursor;
 pub use history::records::{FIRST_RECORD, next_month as next_record_month};
-pub use history::records::{index_names, is_cursor, matches as record_matches, month as record_month};
+pub use history::records::{index_names, matches as record_matches, month as record_month};
 pub use history::redaction::unlist_redacted;
 pub use history::threads::{following as thread_following, successor as thread_successor};
 pub use history::workbins::{rows as dated_workbin_rows, undated_rows as workbin_rows};

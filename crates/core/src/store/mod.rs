@@ -10,4 +10,6 @@ pub mod erasure;
 pub mod journal;
 pub mod monthly;
 pub mod reading;
+pub mod revisions;
 pub mod rows;
+pub mod status;

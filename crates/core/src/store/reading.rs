@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
+use futures_util::future::try_join;
 
 use crate::limits;
 use crate::store::erasure::Marker;
@@ -77,7 +78,21 @@ pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof
     Ok((read, proof))
 }
 
-/// Whether the interaction is over: its marker, or else part 0 of its record. Begins after every other read of the journal has ended.
+/// Like [`open`], in one round trip if the journal is archived or erased, and with one more read otherwise. A
+/// record is final whenever it is found; only its absence must be read last.
+pub(crate) async fn open_archived(
+    rows: &dyn Rows,
+    id: &JournalId,
+) -> Result<(Read, Option<Proof>), ReadError> {
+    let (mut read, mut found) = try_join(heads(rows, id), proof(rows, id)).await?;
+    if found.is_none() {
+        segments(rows, id, &mut read).await?;
+        found = proof(rows, id).await?;
+    }
+    Ok((read, found))
+}
+
+/// The journal's marker, or else part 0 of its record. `None` counts only if the journal was read before.
 ///
 /// # Errors
 /// When the store gives no answer, or what it gives cannot be read.

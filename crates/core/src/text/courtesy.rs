@@ -108,7 +108,8 @@ pub fn is_goodbye_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -
 }
 
 /// Whether a message only greets, introduces one of `names`, or offers help.
-pub(crate) fn is_greeting<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
+#[must_use]
+pub fn is_greeting<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
     text.len() <= BYTES_MAX
         && text.contains(char::is_alphanumeric)
         && consists_of(&OPENINGS, &text.replace(QUESTION_MARKS, " "), names)

@@ -100,11 +100,13 @@ impl Key {
                 self.when = Some(quote!(#value));
                 self.flags.extend(quote!(.conditional()));
             }
+            ("group", _) => self.flags.extend(quote!(.group(reader::FormGroup::#value))),
+            ("order", _) => self.flags.extend(quote!(.order(#value))),
             ("also", _) => self.also = Some(quote!(self.#value)),
             _ => {
                 return Err(Error::new_spanned(
                     argument,
-                    "expected `name`, `default`, `fallback`, `when` or `also`",
+                    "expected `name`, `default`, `fallback`, `when`, `group`, `order` or `also`",
                 ));
             }
         }

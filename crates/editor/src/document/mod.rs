@@ -160,6 +160,38 @@ impl Document {
 
     /// Changes an array of tables. A table that remains keeps its comments, also at another position.
     fn assign_items(&mut self, path: &[String], old: &[Value], new: &[Value]) {
+        self.assign_paired(path, (old, new), pair_elements(old, new));
+    }
+
+    /// Changes the steps of a text that has only this flow. A removed step takes its own comments along, but not
+    /// those that blank lines set apart from it.
+    pub fn assign_steps(&mut self, path: &[String], steps: (&[Value], &[Value]), pairs: Vec<Option<usize>>) {
+        let mut orphaned = String::new();
+        for (index, id) in self.headers.get(path).into_iter().flatten().enumerate() {
+            let gap = &mut self.blocks[*id].gap;
+            if pairs.contains(&Some(index)) {
+                // The first step has no blank line above it, and may be moved.
+                let blank = if index == 0 && gap.is_empty() { "\n" } else { "" };
+                gap.insert_str(0, &(std::mem::take(&mut orphaned) + blank));
+            } else if gap.contains('#') {
+                orphaned.extend([gap.trim_end(), "\n"]);
+            }
+        }
+        self.end.insert_str(0, &orphaned);
+        self.assign_paired(path, steps, pairs);
+        if let Some(&first) = self.blocks_below(path).first() {
+            let gap = std::mem::take(&mut self.blocks[first].gap);
+            self.blocks[first].header.insert_str(0, gap.trim_start());
+        }
+    }
+
+    /// `pairs` has, for each new table, the index of the old one that it continues.
+    fn assign_paired(
+        &mut self,
+        path: &[String],
+        (old, new): (&[Value], &[Value]),
+        pairs: Vec<Option<usize>>,
+    ) {
         let mut items: Vec<Vec<Block>> = Vec::new();
         for block in self.take_blocks(path) {
             match items.last_mut() {
@@ -170,7 +202,7 @@ impl Document {
         let first = items.first().and_then(|item| item.first());
         let position = first.map_or_else(|| self.section_end(path), |block| block.rank.0);
         let empty = Value::Object(Map::new());
-        for (index, value) in pair_elements(old, new).into_iter().zip(new) {
+        for (index, value) in pairs.into_iter().zip(new) {
             let kept = index.and_then(|index| Some((std::mem::take(items.get_mut(index)?), &old[index])));
             let (blocks, old) = kept.unwrap_or_else(|| (vec![header(path, true)], &empty));
             let mut item = Self { additions: self.additions, ..Self::of(blocks) };

@@ -89,7 +89,9 @@ fn restore_from(new: &mut Value, candidates: Vec<(&Value, &Value)>) -> bool {
         candidates.into_iter().flat_map(|(stored, shown)| elements(stored).iter().zip(elements(shown)));
     let mut candidates: Vec<_> = candidates.collect();
     if let Some(id) = identity(new) {
-        candidates.sort_by_key(|(stored, _)| identity(stored) != Some(id));
+        // A renamed step must not take the credential of another webhook's step.
+        let webhook = new.get("call");
+        candidates.sort_by_key(|(stored, _)| (identity(stored) != Some(id), stored.get("call") != webhook));
     }
     match new {
         Value::String(text) if text.starts_with(PLACEHOLDER) || text.contains(HIDDEN) => {

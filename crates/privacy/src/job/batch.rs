@@ -4,12 +4,15 @@
 use std::fmt::Display;
 use std::time::Duration;
 
+use bytes::Bytes;
 use holdfast_core::contact::{ContactErasure, provenance};
 use holdfast_core::metrics;
 use holdfast_core::session::Refusal;
 use holdfast_core::shard::api::RequestError;
 use holdfast_core::shard::api::background::supplied::supplied_by;
+use holdfast_core::store::erasure::ERASED;
 use holdfast_core::store::reading;
+use holdfast_core::store::rows::{Batch, Mutation, Table, WriteError};
 use holdfast_core::types::{JournalId, SessionId};
 use tokio::sync::MutexGuard;
 
@@ -66,7 +69,7 @@ impl Turn<'_> {
         let privacy = &self.job.privacy;
         for _ in 0..COMMIT_ATTEMPTS {
             let seen = privacy.state().await?;
-            let coverage = Coverage::new(privacy, &seen.holds);
+            let coverage = Coverage::new(privacy, privacy.holds_after(&seen).await?);
             let checks =
                 subjects.iter().map(|subject| self.admit(&seen, &coverage, subject, cause)).collect();
             let entries: Vec<BatchEntry> = try_concurrently(checks).await?.into_iter().flatten().collect();
@@ -174,13 +177,26 @@ impl Job {
         Ok(!has_record && matches!(source.scan(session).await, Ok(None)))
     }
 
+    /// An owner retries a rejected write forever, and its caller sees only a timeout. A delete of a row that never
+    /// exists reveals whether the store rejects the timestamp of erasures, and with which error.
+    async fn cause(&self, error: impl Display) -> String {
+        let (partition, clustering) = (Bytes::from_static(b"erasure probe"), Bytes::new());
+        let probe = Mutation::Delete { table: Table::Audit, partition, clustering, timestamp: ERASED };
+        match self.privacy.source.rows().write(Batch { mutations: vec![probe] }).await {
+            Err(WriteError::Unknown(cause)) => format!("the store does not accept the write: {cause}"),
+            Ok(()) | Err(WriteError::Refused(_)) => error.to_string(),
+        }
+    }
+
     /// Returns `false` if the subject turns out to be in use, and is kept.
     async fn erase(&self, subject: &Subject, earlier_steps: Result<()>) -> Result<bool> {
         earlier_steps?;
         match subject.clone() {
             Subject::Conversation { session } => match self.eraser.erase(JournalId::Session(session)).await {
                 Ok(_) => Ok(true),
-                Err(error) => Err(failure(format!("erasing conversation {session}"), error)),
+                Err(error) => {
+                    Err(failure(format!("erasing conversation {session}"), self.cause(error).await))
+                }
             },
             Subject::AgentDay { agent, run } => match self.eraser.erase(JournalId::Agent(agent, run)).await {
                 Ok(_) => Ok(true),
@@ -191,7 +207,7 @@ impl Job {
                 let erasure = ContactErasure { contact, keep, unused_since, excluded_before };
                 match self.eraser.erase_contact(erasure).await {
                     Ok(erased) => Ok(!erased.profiles.is_empty()),
-                    Err(error) => Err(failure(format!("erasing contact {contact}"), error)),
+                    Err(error) => Err(failure(format!("erasing contact {contact}"), self.cause(error).await)),
                 }
             }
         }
@@ -201,7 +217,7 @@ impl Job {
 impl State {
     /// Adds the entries, unless the holds have changed since `seen` was read.
     fn commit(&mut self, seen: &Self, entries: &[BatchEntry]) -> Result<()> {
-        if self.holds == seen.holds {
+        if self.holds == seen.holds && self.hold_changes == seen.hold_changes {
             let new: Vec<_> = entries.iter().filter(|entry| !self.batch.contains(entry)).cloned().collect();
             if self.batch.len() + new.len() > COMMITTED_MAX {
                 return Err(PrivacyError::Unavailable("earlier erasures keep failing; see the log".into()));

@@ -9,9 +9,10 @@ use holdfast_core::types::{AgentId, ContactId, JournalId, SessionId, Time};
 
 use super::Job;
 use super::batch::BATCH;
+use crate::hold_list::ActiveHolds;
 use crate::holds::Coverage;
 use crate::retention::lists::{MonthList, months};
-use crate::rows::{Cause, FinishedMonth, Rule, Scope, State, Subject};
+use crate::rows::{Cause, FinishedMonth, Rule, Scope, Subject};
 use crate::{DAY, Privacy, PrivacyError, Result, concurrently};
 
 /// List rows per read.
@@ -133,8 +134,7 @@ impl<'a> Walk<'a> {
                 if !self.may_continue(scope).await? {
                     return Ok(());
                 }
-                let state = privacy.state().await?;
-                let coverage = Coverage::new(privacy, &state.holds);
+                let coverage = Coverage::new(privacy, privacy.active_holds().await?);
                 let judge =
                     |session: &SessionId| job.judge_conversation(&coverage, *session, service, cutoff);
                 let verdicts = concurrently(page.iter().map(judge).collect()).await;
@@ -175,8 +175,8 @@ impl<'a> Walk<'a> {
 
     /// Returns whether the rule still deletes.
     async fn contact_page(&mut self, contacts: &[ContactId], cutoff: Time) -> Result<bool> {
-        let (job, state) = (self.job, self.job.privacy.state().await?);
-        let judge = |contact: &ContactId| job.judge_contact(&state, *contact, cutoff);
+        let (job, holds) = (self.job, self.job.privacy.active_holds().await?);
+        let judge = |contact: &ContactId| job.judge_contact(&holds, *contact, cutoff);
         let verdicts = concurrently(contacts.iter().map(judge).collect()).await;
         self.apply(&Scope::Contacts, verdicts).await?;
         self.may_continue(&Scope::Contacts).await
@@ -239,7 +239,7 @@ impl Job {
     }
 
     /// The directory checks again under its locks that no member has a conversation or a later change.
-    async fn judge_contact(&self, state: &State, id: ContactId, cutoff: Time) -> Result<Verdict> {
+    async fn judge_contact(&self, holds: &ActiveHolds, id: ContactId, cutoff: Time) -> Result<Verdict> {
         let (privacy, reader) = (&self.privacy, self.privacy.contacts());
         let Some(contact) = reader.stored_contact(id).await?.filter(|contact| contact.id() == id) else {
             return Ok(Verdict::Gone);
@@ -250,7 +250,7 @@ impl Job {
         if !history.entries.is_empty() {
             return Ok(Verdict::Kept);
         }
-        if Coverage::new(privacy, &state.holds).covers_contact(id).await? {
+        if Coverage::new(privacy, holds.clone()).covers_contact(id).await? {
             return Ok(Verdict::Held);
         }
         let subject = Subject::Contact {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_core::contact::EntryId;
 use holdfast_core::metrics;
+use holdfast_core::store::revisions::Watch;
 use holdfast_core::store::rows::Refused;
 
 use super::request::Checked;
@@ -56,11 +57,15 @@ struct Queue {
     seen: BTreeMap<EntryId, Seen>,
     batch_retry: Retry,
     next_rechecks: Duration,
+    watch: Watch,
+    /// The row as it was last read.
+    state: State,
 }
 
 impl Queue {
     /// Takes over the entries of the row, and returns those to run now.
-    fn follow(&mut self, state: &State, now: Duration) -> Vec<OpenRequest> {
+    fn follow(&mut self, now: Duration) -> Vec<OpenRequest> {
+        let state = &self.state;
         let mut known = std::mem::take(&mut self.seen);
         for entry in &state.requests {
             let same = known.remove(&entry.id).filter(|seen| seen.entry == *entry);
@@ -80,7 +85,8 @@ impl Queue {
 impl Job {
     /// Runs requests as they arrive.
     pub(super) async fn run_requests(&self) {
-        let (mut queue, mut retry) = (Queue::default(), Retry::default());
+        let (mut queue, mut retry) =
+            (Queue { watch: self.privacy.watch(), ..Queue::default() }, Retry::default());
         loop {
             retry = match self.round(&mut queue).await {
                 Ok(ROUND) => continue,
@@ -97,9 +103,12 @@ impl Job {
             let has_more = self.open_rechecks().await?;
             queue.next_rechecks = self.clock() + if has_more { TICK } else { RECHECKS_EVERY };
         }
-        let state = self.privacy.state().await?;
-        let due = queue.follow(&state, self.clock());
-        let has_leftovers = !state.batch.is_empty() && self.clock() >= queue.batch_retry.at;
+        let changed = queue.watch.refresh(self.privacy.state()).await?;
+        if let Some(state) = changed {
+            queue.state = state;
+        }
+        let due = queue.follow(self.clock());
+        let has_leftovers = !queue.state.batch.is_empty() && self.clock() >= queue.batch_retry.at;
         if due.is_empty() && !has_leftovers {
             return Ok(0);
         }
@@ -122,7 +131,7 @@ impl Job {
                 Err(error) => Err(error),
             };
             if let Ok(status) = result {
-                let stopped_at_release = Some(state.releases);
+                let stopped_at_release = Some(queue.state.releases);
                 let stopped =
                     OpenRequest { is_reserved: false, is_recheck: false, stopped_at_release, ..*entry };
                 self.replace_entry(entry, (status != Status::Complete).then_some(stopped)).await?;

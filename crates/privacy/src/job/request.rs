@@ -9,7 +9,7 @@ use holdfast_core::types::{ContactId, JournalId, SessionId, Time};
 use super::batch::{BATCH, Turn};
 use super::{Job, JobEvent};
 use crate::api::Erasure;
-use crate::certificate::{self, REMAINS, Statement};
+use crate::certificate::{self, MAILBOX_REMAINS, REMAINS, Statement};
 use crate::holds::Coverage;
 use crate::rows::{Cause, Place, RECHECKS, Request, State, Status, Subject};
 use crate::{DAY, PrivacyError, Result, text, try_concurrently};
@@ -121,7 +121,7 @@ impl Job {
 
     async fn inspect(&self, sessions: &[SessionId]) -> Result<Tally> {
         let state = self.privacy.state().await?;
-        let coverage = Coverage::new(&self.privacy, &state.holds);
+        let coverage = Coverage::new(&self.privacy, self.privacy.holds_after(&state).await?);
         let reads =
             sessions.iter().map(|session| self.find_conversation(&state, &coverage, *session)).collect();
         let mut tally = Tally::default();
@@ -207,7 +207,10 @@ impl Job {
             Some(_) if !request.are_contacts_erased => {}
             Some(_) | None => return Ok(Found::Erased(Marker::default())),
         }
-        if Coverage::new(&self.privacy, &state.holds).covers_contact(contact).await? {
+        if Coverage::new(&self.privacy, self.privacy.holds_after(&state).await?)
+            .covers_contact(contact)
+            .await?
+        {
             return Ok(Found::Held);
         }
         // The directory erases all members, and the requester has confirmed only some of them.
@@ -268,6 +271,7 @@ impl Job {
 
     fn statement(&self, request: &Request, tally: &Tally, search_pending: &[String]) -> Statement {
         let (erasure, center) = (Erasure::from(request), self.privacy.source.center());
+        let has_mailbox = center.configured_channels().any(|(_, channel)| channel.mailbox().is_some());
         Statement {
             request: erasure.id,
             reference: erasure.reference,
@@ -291,7 +295,11 @@ impl Job {
                 .map(write_duration),
             integrations: request.integrations.clone(),
             search_pending: search_pending.to_vec(),
-            remains: REMAINS.map(str::to_owned).to_vec(),
+            remains: REMAINS
+                .into_iter()
+                .chain(has_mailbox.then_some(MAILBOX_REMAINS))
+                .map(str::to_owned)
+                .collect(),
         }
     }
 }

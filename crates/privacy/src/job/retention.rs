@@ -1,6 +1,7 @@
 //! Follows the configured periods, and starts and finishes passes.
 
 use holdfast_core::metrics;
+use holdfast_core::store::revisions::Watch;
 use holdfast_core::types::Time;
 
 use super::pass::Walk;
@@ -10,12 +11,23 @@ use crate::retention::rules::{self, Rules};
 use crate::rows::{Pass, Rule, Scope, State};
 use crate::{PrivacyError, Result};
 
+/// What the loop remembers between ticks. A pass reads the rows again before every batch.
+struct Polled {
+    watch: Watch,
+    state: State,
+    /// `None` if they must be read again.
+    rules: Option<Rules>,
+    /// A configuration version under which there is no rule, so that none need be read.
+    idle_version: Option<u64>,
+}
+
 impl Job {
     /// Runs a pass daily, when a rule takes effect, and when an admin asks for one.
     pub(super) async fn run_retention(&self) {
-        let (mut retry, mut idle_version) = (Retry::default(), None);
+        let (mut retry, watch) = (Retry::default(), self.privacy.watch());
+        let mut polled = Polled { watch, state: State::default(), rules: None, idle_version: None };
         loop {
-            retry = match self.retention_tick(&mut idle_version).await {
+            retry = match self.retention_tick(&mut polled).await {
                 Ok(()) => Retry::default(),
                 Err(error) => retry.after_failure(self.clock(), "retention", &error),
             };
@@ -23,27 +35,41 @@ impl Job {
         }
     }
 
-    /// `idle_version` is a configuration version under which there is no rule, so that none need be read.
-    async fn retention_tick(&self, idle_version: &mut Option<u64>) -> Result<()> {
-        let center = self.privacy.source.center();
-        if *idle_version == Some(center.version) && !self.privacy.state().await?.is_pass_requested() {
+    async fn retention_tick(&self, polled: &mut Polled) -> Result<()> {
+        if self.privacy.source.status().get().is_held() {
             return Ok(());
         }
-        *idle_version = None;
-        let (state, rules) = self.follow_rules().await?;
+        let center = self.privacy.source.center();
+        let was_idle = polled.idle_version == Some(center.version);
+        let changed = polled.watch.refresh(self.privacy.state()).await?;
+        let is_changed = changed.is_some();
+        if let Some(state) = changed {
+            polled.state = state;
+        }
+        if was_idle && !polled.state.is_pass_requested() {
+            return Ok(());
+        }
+        if polled.idle_version.take().is_some() || is_changed {
+            polled.rules = None;
+        }
+        let stored = match polled.rules.take() {
+            Some(rules) => rules,
+            None => self.privacy.rules().await?,
+        };
+        polled.rules = Some(stored.clone());
+        let (state, rules) = self.follow_rules(polled.state.clone(), stored).await?;
         if state.is_pass_due(self.privacy.now(), self.clock(), rules.values().any(|rule| rule.keep.is_some()))
         {
             return self.pass(state.pass_requests, rules).await;
         }
         let is_idle = !rules::has_periods(&center) && !rules.values().any(Rule::is_set);
-        *idle_version = is_idle.then_some(center.version);
+        polled.idle_version = is_idle.then_some(center.version);
         Ok(())
     }
 
     /// Brings the stored rules and the trusted time up to date.
-    async fn follow_rules(&self) -> Result<(State, Rules)> {
+    async fn follow_rules(&self, mut state: State, stored: Rules) -> Result<(State, Rules)> {
         let privacy = &self.privacy;
-        let (mut state, stored) = (privacy.state().await?, privacy.rules().await?);
         let (center, now) = (privacy.source.center(), privacy.now());
         let (mut rules, is_paused) = (rules::with_configured(stored, &center), state.is_paused(now));
         for (scope, rule) in &mut rules {
@@ -81,7 +107,8 @@ impl Job {
     /// The time before which the scope's data has expired; `None` if none may be deleted now. A pass asks
     /// before every batch, so a longer period or a pause stops it at once.
     pub(super) async fn current_cutoff(&self, scope: &Scope) -> Result<Option<Time>> {
-        let (state, rules) = self.follow_rules().await?;
+        let (state, stored) = (self.privacy.state().await?, self.privacy.rules().await?);
+        let (state, rules) = self.follow_rules(state, stored).await?;
         let (center, now) = (self.privacy.source.center(), self.privacy.now());
         let rule = rules.get(scope).filter(|rule| rule.config <= center.version && !state.is_paused(now));
         // The configuration may have changed during the reads. This cannot make the rule stricter.

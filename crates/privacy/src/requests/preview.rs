@@ -3,8 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_core::center::Center;
+use holdfast_core::center::flow::answers;
 use holdfast_core::center::flow::steps::StepAction;
+use holdfast_core::center::integrations::BotProtocol;
+use holdfast_core::center::{Center, Service};
 use holdfast_core::contact::provenance::Supplied;
 use holdfast_core::contact::{Contact, limits};
 use holdfast_core::session::{Head, RecordState};
@@ -64,8 +66,8 @@ impl Privacy {
         let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
         let selection = self.select(target, &text::sessions("exclude", &new.exclude)?).await?;
         let duplicates = self.duplicates(&selection).await?;
-        let holds = self.state().await?.holds;
-        let coverage = Coverage::new(self, &holds);
+        let holds = self.active_holds().await?;
+        let coverage = Coverage::new(self, holds);
         let mut candidates: Vec<&Candidate> = selection.candidates.values().collect();
         candidates.sort_by_key(|candidate| Reverse(candidate.head.started));
         let checks = candidates.iter().map(|candidate| coverage.covers_session(candidate.head.id)).collect();
@@ -254,5 +256,24 @@ fn integrations_of(center: &Center, service: &str) -> Vec<String> {
     });
     let shared = [center.mail.as_ref().map(|_| "mail"), center.push.as_ref().map(|_| "push")];
     let webhooks = subscribed.map(|(name, _)| format!("webhook.{name}"));
-    webhooks.chain(steps).chain(shared.into_iter().flatten().map(str::to_owned)).collect()
+    let mut all: Vec<String> =
+        webhooks.chain(steps).chain(shared.into_iter().flatten().map(str::to_owned)).collect();
+    let models = center.services.get(service).map(|service| models_of(center, service, &all));
+    all.extend(models.unwrap_or_default());
+    all
+}
+
+/// The models of agent assist, of `answer_bot`, and of the `knowledge` bots among these integrations.
+fn models_of(center: &Center, service: &Service, integrations: &[String]) -> Vec<String> {
+    let of_flow = integrations.iter().filter_map(|name| name.strip_prefix("bot."));
+    let mut models = Vec::from_iter(service.assist.then_some(service.assist_model.as_ref()));
+    for name in of_flow.chain(service.answer_bot.then_some(answers::BOT)) {
+        if let Some(BotProtocol::Knowledge(bot)) = center.bot(name, service).map(|bot| &bot.protocol) {
+            models.push(bot.answer_model.as_ref().or(service.answer_model.as_ref()));
+        }
+    }
+    if !models.is_empty() {
+        models.push(center.knowledge.as_ref().and_then(|settings| settings.embeddings.as_ref()));
+    }
+    models.into_iter().flatten().map(|name| format!("model.{name}")).collect()
 }

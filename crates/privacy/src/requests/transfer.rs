@@ -46,9 +46,11 @@ enum Parsed {
 impl Privacy {
     /// One page of all holds and requests.
     pub async fn export(&self, cursor: Option<&str>) -> Result<PrivacyRecords> {
-        let holds = if cursor.is_none() { self.state().await?.holds } else { Vec::new() };
-        let mut records: Vec<_> =
-            holds.iter().map(|hold| PrivacyRecord { hold: Some(hold.into()), erasure: None }).collect();
+        let holds = if cursor.is_none() { self.active_holds().await? } else { Default::default() };
+        let mut records: Vec<_> = holds
+            .iter()
+            .map(|hold| PrivacyRecord { hold: Some(LegalHold::from(&**hold)), erasure: None })
+            .collect();
         let (requests, cursor) = self.requests(cursor, PAGE).await?;
         for request in requests {
             let erasure = ExportedErasure {
@@ -67,7 +69,7 @@ impl Privacy {
     /// Whether the store has this hold or request.
     pub async fn contains(&self, record: &PrivacyRecord) -> Result<bool> {
         Ok(match parse(record)? {
-            Parsed::Hold(hold) => self.state().await?.holds.contains(&hold),
+            Parsed::Hold(hold) => self.active_holds().await?.iter().any(|known| **known == hold),
             Parsed::Request(request, _) => {
                 let stored = self.read::<Request>(Request::key(request.id)).await?;
                 stored.is_some_and(|stored| stored.digest == request.digest)
@@ -99,8 +101,28 @@ impl Privacy {
         Ok(())
     }
 
+    /// Runs a stored request again, after a restore. Returns false if there is no such request.
+    pub async fn repeat_erasure(&self, id: EntryId) -> Result<bool> {
+        if self.read::<Request>(Request::key(id)).await?.is_none() {
+            return Ok(false);
+        }
+        let request = self.reopen(id, &[]).await?;
+        self.ensure_open(&request).await?;
+        Ok(true)
+    }
+
+    async fn reopen(&self, id: EntryId, certificates: &[String]) -> Result<Request> {
+        self.reserve(id).await?;
+        let reopen = |stored: &mut Request| {
+            (stored.status, stored.are_contacts_erased) = (Status::Running, false);
+            certificates.iter().for_each(|known| append(&mut stored.certificates, known));
+        };
+        self.update_request(id, reopen).await
+    }
+
     async fn restore_hold(&self, hold: &Hold) -> Result<Restored> {
-        match self.state().await?.holds.iter().find(|known| known.id == hold.id) {
+        let known = self.active_holds().await?.iter().find(|known| known.id == hold.id).cloned();
+        match known {
             None => self.add_hold(hold).await.map(|_| Restored::Added),
             Some(known) if known.target == hold.target => Ok(Restored::Unchanged),
             Some(_) => {
@@ -131,12 +153,7 @@ impl Privacy {
             }
             (Some(stored), Restore::Move) => (stored, Restored::Unchanged),
             (Some(_), Restore::Replay) => {
-                self.reserve(request.id).await?;
-                let reopen = |stored: &mut Request| {
-                    (stored.status, stored.are_contacts_erased) = (Status::Running, false);
-                    request.certificates.iter().for_each(|known| append(&mut stored.certificates, known));
-                };
-                (self.update_request(request.id, reopen).await?, Restored::Repeated)
+                (self.reopen(request.id, &request.certificates).await?, Restored::Repeated)
             }
         };
         self.ensure_open(&stored).await?;

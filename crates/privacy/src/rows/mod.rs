@@ -4,6 +4,7 @@
 //! | Partition | Clustering key | Value |
 //! |---|---|---|
 //! | `state` | Empty | [`State`] |
+//! | `holds` | Revision | [`HoldChange`] |
 //! | `request` and its id | Empty | [`Request`] |
 //! | `request` and its id | The SHA-256 of the list | [`SessionList`] |
 //! | `requests` | Inverted time of the request, id | Nothing |
@@ -18,19 +19,23 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_core::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
+use holdfast_core::contact::EntryId;
 use holdfast_core::limits;
+use holdfast_core::store::revisions::Watch;
 use holdfast_core::store::rows::{self, Slice, Swap, Table};
 use holdfast_core::types::SessionId;
 
 pub use request::{Place, Request, RequestTarget, SessionList, Status};
 pub use rule::{FinishedMonth, Pending, Rule, Scope};
-pub use state::{BatchEntry, Cause, Hold, HoldTarget, OpenRequest, Pass, State, Subject};
+pub use state::{BatchEntry, Cause, Hold, HoldChange, HoldTarget, OpenRequest, Pass, State, Subject};
 
 use crate::{Privacy, PrivacyError, Result};
 
 const VERSION: u8 = 1;
 
 const STATE: Bytes = Bytes::from_static(b"state");
+/// The placements and releases of holds, from level 4 on.
+pub const HOLDS: Bytes = Bytes::from_static(b"holds");
 /// The list of all requests, newest first.
 pub const REQUESTS: Bytes = Bytes::from_static(b"requests");
 /// The requests whose final check is to be repeated, by due time.
@@ -39,11 +44,23 @@ pub const RECHECKS: Bytes = Bytes::from_static(b"rechecks");
 pub const RULES: Bytes = Bytes::from_static(b"retention");
 
 /// Attempts of one change while other writers win, and the longest pause between them in milliseconds.
-const ATTEMPTS: u64 = 24;
+pub const ATTEMPTS: u64 = 24;
 const PAUSE_MAX: u64 = 200;
 
 /// A partition and a clustering key.
 pub type Key = (Bytes, Bytes);
+
+/// Whether a partition has holds or erasure requests, which a restore must not lose.
+#[must_use]
+pub fn has_decisions(partition: &[u8]) -> bool {
+    HOLDS == partition || REQUESTS == partition || request_of(partition).is_some()
+}
+
+/// The erasure request that a partition belongs to.
+#[must_use]
+pub fn request_of(partition: &[u8]) -> Option<EntryId> {
+    Some(EntryId(u128::from_be_bytes(partition.strip_prefix(b"request")?.try_into().ok()?)))
+}
 
 /// The value of a row whose key says everything.
 #[derive(Row)]
@@ -52,7 +69,8 @@ struct Listed {
     is_listed: bool,
 }
 
-fn encode(value: &impl Row<Store>) -> Bytes {
+/// Encodes a row's value.
+pub fn encode(value: &impl Row<Store>) -> Bytes {
     let mut out = Vec::new();
     Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(value));
     out.into()
@@ -78,6 +96,7 @@ pub fn fuzzed(bytes: &[u8]) {
     check::<Request>(bytes);
     check::<SessionList>(bytes);
     check::<Rule>(bytes);
+    check::<HoldChange>(bytes);
 }
 
 fn put_ids<T: Copy>(row: &mut Writer<'_, Store>, key: u64, ids: &[T], bytes: impl Fn(T) -> [u8; 16]) {
@@ -157,6 +176,11 @@ impl Privacy {
     /// Reads some rows of a partition.
     pub(crate) async fn page(&self, partition: Bytes, from: Bytes, limit: usize) -> Result<rows::Page> {
         Ok(self.source.rows().read(slice(Table::Privacy, partition, from, limit)).await?)
+    }
+
+    /// Watches the `state` row and the retention rules.
+    pub(crate) fn watch(&self) -> Watch {
+        self.source.watch(Table::Privacy, &[&STATE[..], &RULES[..]])
     }
 
     /// Reads the `state` row.

@@ -1,4 +1,4 @@
-//! The `state` row. Holds and the committed batch share it, so one compare-and-set orders them.
+//! The `state` row. Holds and the committed batch both change it, so one compare-and-set orders them.
 
 use holdfast_core::codec::Row;
 use holdfast_core::contact::EntryId;
@@ -9,7 +9,7 @@ use super::{Place, get_sessions, put_sessions};
 /// Everything that the job polls.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct State {
-    /// Oldest first.
+    /// The holds that were placed below level 4, oldest first. `hold_list` has all of them.
     #[store(1)]
     pub holds: Vec<Hold>,
     /// Counts released holds, so that the job notices a release.
@@ -33,6 +33,19 @@ pub struct State {
     /// The running pass, or else the last one.
     #[store(8)]
     pub pass: Option<Pass>,
+    /// Grows after each [`HoldChange`].
+    #[store(9, level = 4)]
+    pub hold_changes: u64,
+}
+
+/// The placement or release of a hold.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct HoldChange {
+    #[store(1)]
+    pub id: EntryId,
+    /// `None` for a release.
+    #[store(2)]
+    pub hold: Option<Hold>,
 }
 
 /// A legal hold.

@@ -120,3 +120,20 @@ async fn an_unlinked_conversation_is_kept_while_it_may_belong_to_a_held_contact(
     world.store.apply(rows::put_backfill(&Backfill { stamp: running.stamp + 1, ..finished }));
     assert_eq!((world.run_pass().await.failed, world.erased([unlinked]).await), (0, [true]));
 }
+
+#[tokio::test(start_paused = true)]
+async fn more_than_a_thousand_holds_apply_on_every_node() {
+    let world = World::new().await;
+    let ada = world.chat("support", "ada").await;
+    let other_node = holdfast_privacy::Privacy::new(world.router.journals(), &world.router.secret());
+    for number in 0..1_000 {
+        other_node.place_hold(by(&number.to_string()), &service_hold("sales")).await.unwrap();
+    }
+    assert!(!world.privacy.is_held(ada).await.unwrap());
+    let last = other_node.place_hold(by("last"), &session_hold(ada)).await.unwrap().hold;
+    assert!(world.privacy.is_held(ada).await.unwrap());
+    let holds = world.privacy.holds().await.unwrap().holds;
+    assert_eq!((holds.len(), &holds[0]), (1_001, &last));
+    world.privacy.release_hold(&last.id).await.unwrap();
+    assert!(!other_node.is_held(ada).await.unwrap());
+}

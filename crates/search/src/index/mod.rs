@@ -12,13 +12,13 @@ use std::sync::Arc;
 
 use tantivy::columnar::ColumnValues;
 use tantivy::schema::IndexRecordOption;
-use tantivy::{DocSet as _, IndexReader, SegmentReader, TERMINATED, Term};
+use tantivy::{DocSet as _, IndexReader, Searcher, SegmentReader, TERMINATED, Term};
 
 pub use self::directory::{Discarded, is_index_file};
 pub use self::schema::Document;
 use self::schema::{Column, EXACT, ID_HIGH, ID_LOW, TIME, VERSION, id_term};
 pub use self::writer::{Opened, Writer};
-use crate::{Hit, Id, PAGE_HITS, Page, Request};
+use crate::{Filter, Hit, Id, PAGE_HITS, Page, Request};
 
 /// Why an operation on the index failed.
 #[derive(Debug, thiserror::Error)]
@@ -45,12 +45,20 @@ impl Index {
     /// # Errors
     /// If the index cannot be read.
     pub fn search(&self, request: &Request) -> Result<Page, IndexError> {
+        guarded(|| page(&self.reader.searcher(), request))
+    }
+
+    /// Those of a request's hits that fail one of the further filters, as of one commit.
+    ///
+    /// # Errors
+    /// If the index cannot be read.
+    pub fn rejected_by(&self, request: &Request, filters: Vec<Filter>) -> Result<Vec<Hit>, IndexError> {
         guarded(|| {
-            let mut collector = Collector::new(request);
-            for segment in self.reader.searcher().segment_readers() {
-                collector.collect(segment)?;
-            }
-            Ok(collector.finish())
+            let (searcher, mut narrowed) = (self.reader.searcher(), request.clone());
+            narrowed.filters.extend(filters);
+            let (mut hits, passing) = (page(&searcher, request)?.hits, page(&searcher, &narrowed)?.hits);
+            hits.retain(|hit| passing.binary_search(hit).is_err());
+            Ok(hits)
         })
     }
 
@@ -69,6 +77,14 @@ impl Index {
         }
         Ok(None)
     }
+}
+
+fn page(searcher: &Searcher, request: &Request) -> Result<Page, IndexError> {
+    let mut collector = Collector::new(request);
+    for segment in searcher.segment_readers() {
+        collector.collect(segment)?;
+    }
+    Ok(collector.finish())
 }
 
 /// Tantivy trusts its files, and can panic if one has changed on disk.

@@ -195,7 +195,8 @@ impl Deriver {
         target: &Target,
         previous: Option<&StoredSummary>,
     ) -> Result<Option<(StoredSummary, EncodedRows)>, SourceError> {
-        let Some((events, state)) = self.events(&target.id).await? else { return Ok(None) };
+        let was_open = matches!(&target.reason, Reason::Changed(change) if change.state == ChangeState::Open);
+        let Some((events, state)) = self.read_events(&target.id, was_open).await? else { return Ok(None) };
         let mut until = previous.map_or(Time(0), |previous| previous.until);
         if let Reason::Changed(change) = &target.reason {
             let is_recent = self.source.runtime().now().since(change.at) < SHORT_JOURNAL_PATIENCE;
@@ -222,9 +223,18 @@ impl Deriver {
 
     /// A journal's events, and whether it is open or archived; `None` if it does not exist.
     pub async fn events(&self, id: &JournalId) -> Result<Option<(Events, ChangeState)>, SourceError> {
+        self.read_events(id, false).await
+    }
+
+    async fn read_events(
+        &self,
+        id: &JournalId,
+        was_open: bool,
+    ) -> Result<Option<(Events, ChangeState)>, SourceError> {
+        let read = |id| if was_open { self.source.scan_open(id) } else { self.source.scan(id) };
         let state = |is_archived| if is_archived { ChangeState::Archived } else { ChangeState::Open };
         Ok(match id {
-            JournalId::Session(session) => isolated(self.source.scan(*session)).await?.map(|scan| {
+            JournalId::Session(session) => isolated(read(*session)).await?.map(|scan| {
                 let (last, state) = (scan.state.seq(), state(scan.is_archived));
                 (Events::Conversation(Box::new(scan), last), state)
             }),

@@ -16,6 +16,7 @@ use super::finalize::Waiting;
 use super::names;
 use super::walk::day_of;
 use crate::progress::{self, Progress};
+use crate::rows::rollups::RecentIntervals;
 use crate::rows::{DayRollups, RollupChange, interval_mutation};
 use crate::stored::StoredSummary;
 
@@ -67,6 +68,7 @@ pub(super) struct Writer {
     erasures: Waiting,
     /// The stored rollups of the current day, which nearly every pass changes.
     today: Option<(Day, DayRollups)>,
+    recent: RecentIntervals,
 }
 
 impl Writer {
@@ -77,7 +79,7 @@ impl Writer {
         lease: Arc<dyn Lease>,
         erasures: Waiting,
     ) -> Self {
-        Self { rows, runtime, lease, erasures, today: None }
+        Self { rows, runtime, lease, erasures, today: None, recent: RecentIntervals::default() }
     }
 
     /// Stores the pass and then the progress. It retries until it succeeds, because interval rows must not be
@@ -91,6 +93,7 @@ impl Writer {
         for Update { id, rows, summary } in updates {
             for (quarter, row) in rows {
                 affected.entry(quarter.day()).or_default().insert(quarter);
+                self.recent.written(quarter, &id, &row);
                 intervals.push(interval_mutation(quarter, &id, row, stamp));
             }
             finally.extend(summary.map(|summary| StoredSummary { stamp, ..summary }.mutation(&id)));
@@ -100,7 +103,7 @@ impl Writer {
             self.sum(affected, stamp).await;
         }
         if !rollups.is_empty() {
-            self.today = None;
+            (self.today, self.recent) = (None, RecentIntervals::default());
             self.store(rollups.iter().map(|change| change.mutation(stamp)).collect()).await;
         }
         self.lease.confirm().await;
@@ -125,7 +128,12 @@ impl Writer {
         self.store(changes).await;
     }
 
-    async fn refreshed(&self, day: Day, mut cached: Option<DayRollups>, quarters: &[Quarter]) -> DayRollups {
+    async fn refreshed(
+        &mut self,
+        day: Day,
+        mut cached: Option<DayRollups>,
+        quarters: &[Quarter],
+    ) -> DayRollups {
         let mut backoff = Backoff::new();
         loop {
             let attempt = async {
@@ -133,7 +141,8 @@ impl Writer {
                     Some(rollups) => rollups,
                     None => DayRollups::read(&*self.rows, day).await?,
                 };
-                rollups.refresh(&*self.rows, quarters).await.map(|undecodable| (rollups, undecodable))
+                let undecodable = rollups.refresh_with(&*self.rows, quarters, &mut self.recent).await;
+                undecodable.map(|undecodable| (rollups, undecodable))
             };
             let (rollups, undecodable) = match attempt.await {
                 Ok(found) => found,

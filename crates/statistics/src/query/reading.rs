@@ -12,8 +12,10 @@ use super::selection::{Selection, Source};
 use super::{QueryError, ROLLUP_BYTES_MAX};
 use crate::rows::{Range, Resolution, keys, rollups};
 
-/// Reads in flight for one request.
+/// Reads of interval rows in flight for one request.
 const CONCURRENT_READS: usize = 16;
+/// The same for rollups, whose pages are small. A year has up to 366 ranges for each value.
+const CONCURRENT_ROLLUP_READS: usize = 64;
 /// With more selected values than this, whole partitions are read instead of one range per value and day.
 const VALUE_RANGES_MAX: usize = 4;
 
@@ -24,19 +26,20 @@ pub(super) struct Pages<'a, T> {
     rows: &'a dyn Rows,
     waiting: Vec<(T, Range)>,
     running: FuturesUnordered<BoxFuture<'a, Read<T>>>,
+    concurrency: usize,
 }
 
 impl<'a, T: Copy + Send + 'a> Pages<'a, T> {
     /// Nothing is read before the first call of [`Self::next`].
     pub fn new(rows: &'a dyn Rows, waiting: Vec<(T, Range)>) -> Self {
-        Self { rows, waiting, running: FuturesUnordered::new() }
+        Self { rows, waiting, running: FuturesUnordered::new(), concurrency: CONCURRENT_READS }
     }
 
     /// The next page that arrives; `None` after the last one.
     pub async fn next(&mut self) -> Result<Option<(T, Vec<Row>)>, ReadError> {
         // Pages may be ready without a wait, and summing them must not hold up the thread's other tasks.
         tokio::task::yield_now().await;
-        while self.running.len() < CONCURRENT_READS {
+        while self.running.len() < self.concurrency {
             let (Some((label, range)), rows) = (self.waiting.pop(), self.rows) else { break };
             self.running.push(Box::pin(async move {
                 range.page(rows).await.map(|(page, rest)| (label, page, rest))
@@ -101,7 +104,8 @@ impl<'a> RollupReader<'a> {
         days: &[(Day, Resolution)],
         visit: &mut (dyn FnMut(Rollup<'_>) -> Result<(), QueryError> + Send),
     ) -> Result<(), QueryError> {
-        let mut pages = Pages::new(self.rows, self.ranges(days));
+        let mut pages =
+            Pages { concurrency: CONCURRENT_ROLLUP_READS, ..Pages::new(self.rows, self.ranges(days)) };
         while let Some((resolution, page)) = pages.next().await? {
             self.bytes_read += page.iter().map(|row| row.clustering.len() + row.value.len()).sum::<usize>();
             if self.bytes_read > ROLLUP_BYTES_MAX {

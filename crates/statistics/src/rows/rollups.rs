@@ -141,6 +141,45 @@ impl Series {
     }
 }
 
+/// The encoded interval rows of one quarter hour.
+type Intervals = BTreeMap<JournalId, Bytes>;
+
+/// The only writer's copy of the interval rows of the newest quarter hours. Nearly every pass sums them, and
+/// reading them each time would cost the store the square of the traffic.
+#[derive(Default)]
+pub(crate) struct RecentIntervals {
+    quarters: BTreeMap<Quarter, Intervals>,
+}
+
+impl RecentIntervals {
+    const QUARTERS: usize = 4;
+
+    /// Must be called for every interval row that is written.
+    pub(crate) fn written(&mut self, quarter: Quarter, journal: &JournalId, row: &Bytes) {
+        if let Some(rows) = self.quarters.get_mut(&quarter) {
+            rows.insert(journal.clone(), row.clone());
+        }
+    }
+
+    fn keep(&mut self, quarter: Quarter, rows: Intervals) {
+        self.quarters.insert(quarter, rows);
+        if self.quarters.len() > Self::QUARTERS {
+            self.quarters.pop_first();
+        }
+    }
+}
+
+async fn known_or_read(
+    rows: &dyn Rows,
+    quarter: Quarter,
+    known: Option<Intervals>,
+) -> Result<(Quarter, Intervals), ReadError> {
+    match known {
+        Some(known) => Ok((quarter, known)),
+        None => Ok((quarter, read_intervals(rows, quarter).await?.into_iter().collect())),
+    }
+}
+
 /// All rollups of one UTC day. A pass reads them once, refreshes the affected quarter hours, and then writes
 /// each changed row once. The only writer may keep the value for its next pass if all changes were stored.
 #[derive(Clone, Debug)]
@@ -197,22 +236,33 @@ impl DayRollups {
         rows: &dyn Rows,
         quarters: &[Quarter],
     ) -> Result<Vec<(Quarter, JournalId)>, ReadError> {
+        self.refresh_with(rows, quarters, &mut RecentIntervals::default()).await
+    }
+
+    /// Like [`Self::refresh`], but reads only the quarter hours that `recent` lacks.
+    pub(crate) async fn refresh_with(
+        &mut self,
+        rows: &dyn Rows,
+        quarters: &[Quarter],
+        recent: &mut RecentIntervals,
+    ) -> Result<Vec<(Quarter, JournalId)>, ReadError> {
         let mut reads = Vec::new();
         for quarter in self.day.quarters().filter(|quarter| self.is_damaged || quarters.contains(quarter)) {
-            reads.push(async move { read_intervals(rows, quarter).await.map(|found| (quarter, found)) });
+            reads.push(known_or_read(rows, quarter, recent.quarters.remove(&quarter)));
         }
         let mut reads = pin!(stream::iter(reads).buffered(CONCURRENT_READS));
         let mut undecodable = Vec::new();
         while let Some((quarter, found)) = reads.try_next().await? {
             let mut sums = QuarterSums::default();
-            for (journal, body) in found {
-                match IntervalRow::decode(&body) {
+            for (journal, body) in &found {
+                match IntervalRow::decode(body) {
                     Ok(row) => sums.add(&row),
-                    Err(_) => undecodable.push((quarter, journal)),
+                    Err(_) => undecodable.push((quarter, journal.clone())),
                 }
                 tokio::task::consume_budget().await;
             }
             self.replace(quarter, sums);
+            recent.keep(quarter, found);
         }
         self.is_damaged = false;
         Ok(undecodable)

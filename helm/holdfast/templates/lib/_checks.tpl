@@ -102,6 +102,12 @@
 {{- else if and $exportUrl $severalNodes (not (hasPrefix "s3://" $exportUrl)) -}}
 {{- $found = append $found "settings.export.url must be an s3:// URL, because any node may write the export. For a shared directory, use export.existingClaim." -}}
 {{- end -}}
+{{- $logUrl := ((.Values.settings).decision_log).url | default "" | trim -}}
+{{- if and $logUrl (.Values.decisionLog).existingClaim -}}
+{{- $found = append $found "decisionLog: set either decisionLog.existingClaim or settings.decision_log.url." -}}
+{{- else if and $logUrl (not (hasPrefix "s3://" $logUrl)) -}}
+{{- $found = append $found "settings.decision_log.url must be an s3:// URL, because the log must outlive the nodes' volumes. For a shared directory, use decisionLog.existingClaim." -}}
+{{- end -}}
 {{- if contains "@" ((.Values.proxy).url | default "") -}}
 {{- $found = append $found "proxy.url has a password, which would be visible in the pod spec. Set HTTP_PROXY and HTTPS_PROXY from a Secret in extraEnv instead." -}}
 {{- end -}}

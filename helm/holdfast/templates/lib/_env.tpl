@@ -87,3 +87,13 @@ them founds the cluster, once. */}}
 {{- include "holdfast.env" (list "cluster.pods" true) -}}
 {{- end -}}
 {{- end }}
+
+{{/* The key or the directory of the decision log. */}}
+{{- define "holdfast.env.decisionLog" -}}
+{{- if (.Values.decisionLog).secretName -}}
+{{- include "holdfast.env" (list "decision_log.key_file" "/etc/holdfast/decision-log/key") -}}
+{{- end -}}
+{{- if (.Values.decisionLog).existingClaim -}}
+{{- include "holdfast.env" (list "decision_log.url" "/var/lib/holdfast-decisions") -}}
+{{- end -}}
+{{- end }}

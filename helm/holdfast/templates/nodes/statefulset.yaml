@@ -2,7 +2,9 @@
 {{- include "holdfast.checks" . }}
 {{- $doors := dict "public" 7080 "staff" 7081 "ops" 7082 }}
 {{- $isCluster := eq .Values.store "cassandra" }}
-{{- range $pool := .Values.learners.enabled | ternary (list "nodes" "learners") (list "nodes") }}
+{{- $pools := .Values.learners.enabled | ternary (list "nodes" "learners") (list "nodes") }}
+{{- if (.Values.restore).enabled }}{{ $pools = list }}{{ end }}
+{{- range $pool := $pools }}
 {{- with $ }}
 {{- $name := include "holdfast.name" . }}
 {{- $values := index .Values $pool }}
@@ -14,6 +16,7 @@
 {{- with .Values.center.secretName }}{{ $_ := set $folders "center" . }}{{ end }}
 {{- with .Values.files.secretName }}{{ $_ := set $folders "files" . }}{{ end }}
 {{- with (.Values.export).secretName }}{{ $_ := set $folders "export" . }}{{ end }}
+{{- with (.Values.decisionLog).secretName }}{{ $_ := set $folders "decision-log" . }}{{ end }}
 {{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
 {{- $indexes := and (eq $pool "nodes") (ne (toString (.Values.search).enabled) "false") }}
 {{- $hasIndexVolume := and (eq $pool "nodes") ((.Values.search).persistence).enabled }}
@@ -86,6 +89,7 @@ spec:
             {{- if (.Values.export).existingClaim }}
             {{- include "holdfast.env" (list "export.url" "/var/lib/holdfast-export") | trim | nindent 12 }}
             {{- end }}
+            {{- with include "holdfast.env.decisionLog" . | trim }}{{ . | nindent 12 }}{{ end }}
             {{- if not $indexes }}
             {{- include "holdfast.env" (list "search.index" false) | trim | nindent 12 }}
             {{- else if $hasIndexVolume }}
@@ -130,8 +134,11 @@ spec:
             {{- if (.Values.export).existingClaim }}
             - {name: nightly-export, mountPath: /var/lib/holdfast-export}
             {{- end }}
+            {{- if (.Values.decisionLog).existingClaim }}
+            - {name: decisions, mountPath: /var/lib/holdfast-decisions}
+            {{- end }}
             {{- with include "holdfast.outbound.mounts" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
-      {{- if or $folders $extraVolumes .Values.files.existingClaim (.Values.export).existingClaim (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
+      {{- if or $folders $extraVolumes .Values.files.existingClaim (.Values.export).existingClaim (.Values.decisionLog).existingClaim (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
       volumes:
         {{- if include "holdfast.dropsPods" . }}
         # The token that Kubernetes would automount, for this pod only.
@@ -154,6 +161,10 @@ spec:
         {{- end }}
         {{- with (.Values.export).existingClaim }}
         - name: nightly-export
+          persistentVolumeClaim: {claimName: {{ . }}}
+        {{- end }}
+        {{- with (.Values.decisionLog).existingClaim }}
+        - name: decisions
           persistentVolumeClaim: {claimName: {{ . }}}
         {{- end }}
         {{- with $extraVolumes }}{{ . | nindent 8 }}{{ end }}

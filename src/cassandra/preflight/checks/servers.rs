@@ -177,27 +177,24 @@ fn thresholds(facts: &Facts) -> Finding {
     Finding::warn("thresholds", format!("too low: {}", list(&low)))
 }
 
-/// Rows are written with client timestamps that are small numbers, which guardrails may reject.
+/// Rows are written with client timestamps that guardrails may reject: small numbers, and for erasures the largest.
 fn timestamps(facts: &Facts) -> Finding {
     let rejecting_guardrail = |info: &ServerInfo| {
         let get = |name: &str| info.settings.get(name).map(String::as_str);
-        let minimum = get("minimum_timestamp_fail_threshold").filter(|value| !matches!(*value, "null" | ""));
+        let thresholds =
+            [("minimum_timestamp_fail_threshold", "write"), ("maximum_timestamp_fail_threshold", "erasure")];
         let disabled = get("user_timestamps_enabled") == Some("false");
-        minimum
-            .map(|_| "minimum_timestamp_fail_threshold")
-            .or_else(|| disabled.then_some("user_timestamps_enabled"))
+        thresholds
+            .into_iter()
+            .find(|(name, _)| get(name).is_some_and(|value| !matches!(value, "null" | "")))
+            .or_else(|| disabled.then_some(("user_timestamps_enabled", "write")))
     };
-    let mut found = group_servers(facts, rejecting_guardrail);
-    found.remove(&None);
-    match found.first_key_value() {
+    let found = group_servers(facts, rejecting_guardrail);
+    match found.iter().find_map(|(guardrail, servers)| Some(((*guardrail)?, servers))) {
         None => Finding::ok("timestamps", "the servers accept client timestamps"),
-        Some((guardrail, servers)) => Finding::warn(
+        Some(((guardrail, rejected), servers)) => Finding::warn(
             "timestamps",
-            format!(
-                "{} on {} rejects every write except a superuser's",
-                guardrail.unwrap_or_default(),
-                list(servers)
-            ),
+            format!("{guardrail} on {} rejects every {rejected} except a superuser's", list(servers)),
         ),
     }
 }

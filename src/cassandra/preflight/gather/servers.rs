@@ -93,6 +93,7 @@ fn is_checked(name: &str) -> bool {
         "commitlog_disk_access_mode",
         "hinted_handoff_enabled",
         "max_mutation_size",
+        "maximum_timestamp_fail_threshold",
         "minimum_timestamp_fail_threshold",
         "paxos_variant",
         "tombstone_failure_threshold",

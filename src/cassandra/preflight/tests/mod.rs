@@ -201,6 +201,9 @@ fn server_versions_clocks_and_settings_are_checked() {
     assert_problem("timestamps", Severity::Warn, "minimum_timestamp_fail_threshold on 10.0.0.1", |facts| {
         set(facts, 0, "minimum_timestamp_fail_threshold", "1d");
     });
+    assert_problem("timestamps", Severity::Warn, "on 10.0.0.1 rejects every erasure", |facts| {
+        set(facts, 0, "maximum_timestamp_fail_threshold", "1d");
+    });
     assert_problem("timestamps", Severity::Warn, "user_timestamps_enabled on 10.0.0.2", |facts| {
         set(facts, 1, "user_timestamps_enabled", "false");
     });

@@ -78,6 +78,6 @@ permissions! {
     SetAgentState    [No   No   Unit No    No   Unit No  ] "Set another agent's state"
     ReportWork       [No   No   No   No    Unit Unit Unit] "Report external work"
     SeeChannels      [Unit Unit Unit All   Unit Unit All ] "See the status of channels"
-    EditResponses    [No   No   Unit All   No   Unit All ] "Edit standard responses"
+    EditResponses    [No   No   Unit All   No   Unit All ] "Edit standard responses and articles"
     Administer       [No   No   No   All   No   No   All ] "Use the admin API and the ops listener"
 }

@@ -1,4 +1,4 @@
-//! Signing an agent out on all devices.
+//! Signing an agent out on all devices, and the other routes of an agent's account.
 
 use axum::extract::Path;
 use axum::http::StatusCode;
@@ -9,13 +9,13 @@ use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::policy::{AdminAccess, Roster};
 use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::sign_in::revoke;
-use crate::json::errors::{Code, Problem};
+use crate::edge::staff::sign_in::{admin_routes, find_agent, revoke};
+use crate::json::errors::Problem;
 use crate::shard::api::{RequestError, StaffRouter};
 use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {
-    handlers![sign_out_everywhere]
+    admin_routes().merge(handlers![sign_out_everywhere])
 }
 
 /// Sign an agent out on all devices
@@ -31,8 +31,7 @@ async fn sign_out_everywhere(
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
     let center = shared.center();
-    let unknown = || Problem::field(Code::NotFound, "agent", "There is no agent with this sign-in name.");
-    let (agent, _) = center.agent(&name).ok_or_else(unknown)?;
+    let (agent, _) = find_agent(&center, &name)?;
     let sign_out = async {
         // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
         revoke(&shared, &Roster::new(&router), agent, None).await?;

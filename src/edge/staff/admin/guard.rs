@@ -15,12 +15,13 @@ pub const REJECTED_REQUEST: &str = "admin_request";
 
 /// The routes that take [`super::DryRun`]. Any other write rejects the parameter, because ignoring it would
 /// make the change.
-const WITH_DRY_RUN: [&str; 5] = [
+const WITH_DRY_RUN: &[&str] = &[
     "/v1/admin/config/changes",
     "/v1/admin/config/password-resets",
     "/v1/admin/config/reapply",
     "/v1/admin/config/rollback",
     "/v1/admin/erasures",
+    "/v1/admin/knowledge/import",
 ];
 
 /// Middleware that rejects a request to the admin API unless an admin sent it. It must run inside

@@ -13,6 +13,7 @@ mod import;
 pub mod integrations;
 pub mod privacy;
 mod records;
+pub(crate) mod store;
 
 use utoipa_axum::router::OpenApiRouter;
 
@@ -43,8 +44,10 @@ pub fn routes() -> Routes {
 pub fn ops_routes() -> Routes {
     OpenApiRouter::new()
         .merge(config::ops_routes())
+        .merge(super::knowledge::ops_routes())
         // One line per resource.
         .merge(privacy::ops_routes())
+        .merge(store::routes())
         .merge(records::routes())
 }
 

@@ -93,6 +93,10 @@ struct ServiceChoice<'a> {
     is_async: bool,
     /// Whether it takes messages. A left message can be parked too.
     leave_message: bool,
+    /// Whether agents get suggested articles.
+    assist: bool,
+    /// Whether they also get drafts, summaries and translations.
+    assist_model: bool,
     /// The default time until a parked conversation is due, in seconds.
     park_for_s: u64,
     /// How long an agent can retract a web message, in seconds; 0 if retraction is off.
@@ -226,6 +230,8 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
                 is_async: known.asynchronous.enabled,
                 leave_message: center.features(known).leave_message,
                 park_for_s: known.asynchronous.park_for / 1_000,
+                assist: known.assist,
+                assist_model: known.assist && known.assist_model.is_some(),
                 retract_within_s: known.retract_within / 1_000,
             })
             .collect(),

@@ -3,6 +3,7 @@
 
 mod block;
 mod bodies;
+mod directory;
 pub mod errors;
 mod history;
 pub mod input;
@@ -19,6 +20,7 @@ pub use responses::{ContactIdentifier, ContactList, ContactSummary};
 
 pub(super) fn routes() -> Routes {
     profile::routes()
+        .merge(directory::routes())
         .merge(history::routes())
         .merge(item_search::routes())
         .merge(notes::routes())

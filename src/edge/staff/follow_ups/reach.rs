@@ -51,6 +51,7 @@ pub(super) enum Obstacle {
     ReplyWindowClosed,
     NoEmailAddress,
     NoMailServer,
+    NoPublicUrl,
     EmailBounced,
     EmailFailed,
 }
@@ -72,7 +73,7 @@ pub(super) async fn of<'a>(
         return impossible(Obstacle::Unconfigured);
     }
     let Some((name, state)) = head.channel.as_deref().zip(end.last.staffing.channel.as_deref()) else {
-        return plain(on_web(center, head));
+        return plain(on_web(center, caller, head));
     };
     let Some(channel) = center.configured_channel(name) else { return impossible(Obstacle::Unconfigured) };
     let flags = listed.address_flags(name, &state.address).await?;
@@ -90,12 +91,16 @@ pub(super) async fn of<'a>(
     Ok(FollowUpReach { via, obstacle: Some(Obstacle::ReplyWindowClosed), templates })
 }
 
-pub(super) fn on_web(center: &Center, head: &Head) -> (Via, Option<Obstacle>) {
+pub(super) fn on_web(center: &Center, caller: &Caller, head: &Head) -> (Via, Option<Obstacle>) {
+    let service = service::for_reply(center, caller, head).and_then(|name| center.services.get(name));
     match head.follow_up.as_deref() {
         Some(FollowUp { email_failure: Some(DeliveryReason::Unreachable), .. }) => {
             (Via::Widget, Some(Obstacle::EmailBounced))
         }
         Some(FollowUp { has_email: false, .. }) | None => (Via::Widget, Some(Obstacle::NoEmailAddress)),
+        Some(_) if service.is_some_and(|service| center.lacks_resume_links(service)) => {
+            (Via::Widget, Some(Obstacle::NoPublicUrl))
+        }
         Some(entry) if center.can_email() => (Via::Email, entry.email_failure.map(|_| Obstacle::EmailFailed)),
         Some(_) => (Via::Widget, Some(Obstacle::NoMailServer)),
     }

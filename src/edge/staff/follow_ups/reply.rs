@@ -106,7 +106,8 @@ async fn reply(
     };
     Ok(match started {
         Started::New(session, receipt) => {
-            let via = if head.channel.is_some() { Via::Channel } else { reach::on_web(center, head).0 };
+            let via =
+                if head.channel.is_some() { Via::Channel } else { reach::on_web(center, caller, head).0 };
             let replied = FollowUpReplied { session: session.to_string(), via, repeated: receipt.repeated };
             (StatusCode::CREATED, Json(replied)).into_response()
         }

@@ -20,7 +20,7 @@ use crate::store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 use crate::types::{AgentId, ContactId, SessionId};
 
 /// Links that are read at the same time.
-const CONCURRENT_READS: usize = 32;
+const CONCURRENT_READS: usize = 64;
 /// Conversations that are read at the same time.
 const CONCURRENT_SCANS: usize = 8;
 /// Pages of history that are read to fill one page of records.

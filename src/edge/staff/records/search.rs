@@ -212,7 +212,7 @@ pub async fn has_missed(
     Ok(has_missed)
 }
 
-pub(super) fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
+pub(in crate::edge) fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
     match read {
         Ok(found) => Ok(found),
         // One damaged conversation must not fail every search that it matches.

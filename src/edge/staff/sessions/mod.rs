@@ -3,7 +3,7 @@
 pub(super) mod channel;
 mod events;
 mod files;
-mod redact;
+pub(super) mod redact;
 mod routing;
 pub(super) mod start;
 

@@ -9,6 +9,7 @@ use axum::response::{IntoResponse, Response};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
+use crate::decisions::{self, Decision};
 use crate::edge::ApiState;
 use crate::edge::auth::Session;
 use crate::edge::http::{Body, Key};
@@ -22,7 +23,7 @@ use crate::session::Refusal;
 use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
 use crate::session::input::{Act, ActRequest};
 use crate::session::redaction::{CopyFinder, FIELD_LEVEL, Planned, RANGES_MAX, TEXT};
-use crate::shard::api::{Principal, Receipt, RequestError};
+use crate::shard::api::{Principal, Receipt, RequestError, StaffRouter};
 use crate::types::{MessageId, Seq, SessionId};
 
 /// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
@@ -72,7 +73,7 @@ async fn redact(
     let selection = Selection::new(find_event(&shared, permit.who(), session, seq).await?, body)?;
     let event = event.detail(selection.describe());
     let work = async {
-        if permit.is_held().await? {
+        if permit.is_held(&shared).await? {
             return Err(Code::OnHold.into());
         }
         let redactor = Redactor { shared: &shared, permit: &permit };
@@ -81,6 +82,26 @@ async fn redact(
     };
     let receipt = shared.audit_change(event, work).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
+}
+
+/// Repeats a logged redaction, if the restored store has its event. A hold that was placed later does not stop it.
+pub(crate) async fn repeat_redaction(
+    shared: &ApiState,
+    router: &Arc<dyn StaffRouter>,
+    logged: &decisions::Redaction,
+) -> Result<(), Problem> {
+    let Some(permit) = Redactable::for_replay(router, logged.session).await? else { return Ok(()) };
+    let event = match find_event(shared, permit.who(), logged.session, logged.seq).await {
+        Err(problem) if problem.code == Code::NoMessage => return Ok(()),
+        found => found?,
+    };
+    let mut fields = event.what.text_fields();
+    fields.retain(|(name, _)| logged.fields.contains(name));
+    if event.at != logged.at || fields.is_empty() {
+        return Ok(());
+    }
+    let selection = Selection { event, fields, ranges: logged.ranges.clone() };
+    Redactor { shared, permit: &permit }.apply(&selection, &shared.draw_id()).await.map(drop)
 }
 
 /// An event that the caller may read.
@@ -185,8 +206,28 @@ impl Redactor<'_> {
         Ok(())
     }
 
-    /// The selected text goes last, because a retry needs it to find the remaining copies.
+    /// Redacts, and logs it unless it was rejected.
     async fn run(&self, selection: &Selection, id: &MessageId) -> Result<Receipt, Problem> {
+        let result = self.apply(selection, id).await;
+        let may_be_stored = result
+            .as_ref()
+            .err()
+            .is_none_or(|problem| matches!(problem.code, Code::TooLarge | Code::Unknown));
+        if let (Some(log), true) = (self.shared.decisions.get(), may_be_stored) {
+            let redaction = decisions::Redaction {
+                session: self.permit.session(),
+                seq: selection.event.seq,
+                at: selection.event.at,
+                fields: selection.fields.iter().map(|(name, _)| name.clone()).collect(),
+                ranges: selection.ranges.clone(),
+            };
+            log.record(&Decision::Redacted { redaction }).await;
+        }
+        result
+    }
+
+    /// The selected text goes last, because a retry needs it to find the remaining copies.
+    async fn apply(&self, selection: &Selection, id: &MessageId) -> Result<Receipt, Problem> {
         if self.shared.center().level < FIELD_LEVEL {
             let too_low = RequestError::Refused(Refusal::LevelTooLow { required: FIELD_LEVEL });
             return self.submit(selection.of_message().ok_or(too_low)?, id.clone()).await;

@@ -2,9 +2,13 @@
 //! long as a known one.
 
 mod accounts;
+mod by_password;
 mod identities;
+mod links;
 mod password;
+mod profile;
 mod providers;
+mod second_factor;
 
 use std::sync::Arc;
 
@@ -13,12 +17,14 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use holdfast_audit::{Class, Outcome};
 
+use self::by_password::Credentials;
+pub(super) use self::profile::find_agent;
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
 use crate::center::sign_in::Revocation;
 use crate::edge::ApiState;
 use crate::edge::auth::attempts::{Attempt, Who};
-use crate::edge::auth::callers::{Origin, Renewal, password_mark};
+use crate::edge::auth::callers::{Origin, Renewal};
 use crate::edge::http::Body;
 use crate::edge::policy::{Caller, Roster};
 use crate::edge::resource::{Routes, SharedState, handlers};
@@ -28,7 +34,7 @@ use crate::json::responses::SignedIn;
 use crate::json::time::Moment;
 use crate::limits::{DEVICE_BYTES, STAFF_TOKEN};
 use crate::shard::api::RequestError;
-use crate::text::normalize::{fold, line};
+use crate::text::normalize::line;
 use crate::types::{AgentId, Time};
 
 /// Maximum length of a name or password; thousands of attempts may be waiting for verification.
@@ -36,15 +42,27 @@ const CREDENTIAL_BYTES: usize = 4_096;
 
 pub(super) fn routes() -> Routes {
     let routes = handlers![sign_in, renew, sign_out];
-    routes.merge(password::routes()).merge(providers::routes()).merge(identities::routes())
+    routes
+        .merge(password::routes())
+        .merge(providers::routes())
+        .merge(identities::routes())
+        .merge(links::routes())
+        .merge(profile::routes())
+        .merge(second_factor::routes())
+}
+
+/// The routes under `/v1/admin`.
+pub(super) fn admin_routes() -> Routes {
+    links::admin_routes().merge(profile::admin_routes()).merge(second_factor::admin_routes())
 }
 
 /// Sign in on a device
 ///
 /// With a name and a password, or with an identity provider's authorization code. `GET /v1/sign-in` lists the
-/// providers.
+/// providers. An account with a second factor uses `POST /v1/sign-in/second-factor`.
 #[utoipa::path(post, path = "/v1/sign-in", tag = "agents", security(()), request_body = bodies::SignIn,
     responses((status = 200, body = SignedIn), (status = 401, description = "sign_in_failed"),
+        (status = 403, description = "second_factor_required, second_factor_setup_required, no_group"),
         (status = 429, description = "too_many_attempts")))]
 async fn sign_in(
     shared: SharedState,
@@ -55,29 +73,11 @@ async fn sign_in(
     if body.code.is_some() {
         return sign_in_with_provider(&shared, &roster, &origin, body).await;
     }
-    let typed = body.agent.ok_or_else(|| Problem::malformed("agent", "Please enter your name."))?;
+    let name = body.agent.ok_or_else(|| Problem::malformed("agent", "Please enter your name."))?;
     let password =
         body.password.ok_or_else(|| Problem::malformed("password", "Please enter your password."))?;
-    if typed.len().max(password.len()) > CREDENTIAL_BYTES || typed.trim().is_empty() || password.is_empty() {
-        return Err(Code::SignInFailed.into());
-    }
-    // Use the configured spelling, so that all variants of a name share one rate limit.
-    let center = shared.center();
-    let account = center.agent(&typed).map(|(agent, _)| agent);
-    let name = account.map_or_else(|| fold(&typed), |agent| agent.0.clone());
-    let attempt = Who { agent: &name, device: body.device.as_deref(), address: origin.address };
-    let device = device(&shared, attempt.device)?;
-    let allowed = verify_password(&shared, attempt, password).await.map(|(verified, hash)| {
-        verified.good(attempt, shared.runtime.monotonic());
-        password_mark(&hash)
-    });
-    record_sign_in(&shared, &origin, account, ("password", &device), allowed.is_ok());
-
-    let (mark, agent) = (allowed?, AgentId(name));
-    let until = sign_in_end(&shared, &roster, &agent, &device).await?;
-    roster.sign_in(&shared, &agent, &device).await?;
-    let renewal = Renewal { mark, until, is_short: false };
-    Ok(Json(issue_token(&shared, &agent, &device, renewal)?).into_response())
+    let credentials = Credentials { name, password, device: body.device };
+    Ok(Json(by_password::sign_in(&shared, &roster, &origin, credentials, None).await?).into_response())
 }
 
 /// Signs in with an identity provider's authorization code.

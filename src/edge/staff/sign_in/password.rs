@@ -5,6 +5,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{CREDENTIAL_BYTES, issue_token, verify_password};
+use crate::edge::ApiState;
 use crate::edge::auth::attempts::Who;
 use crate::edge::auth::callers::{Renewal, password_mark};
 use crate::edge::auth::password::MIN_CHARS;
@@ -15,6 +16,7 @@ use crate::edge::staff::admin::require_level;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::SignedIn;
 use crate::text::normalize::composed;
+use crate::types::AgentId;
 
 const ACTION: &str = "password_change";
 
@@ -33,20 +35,26 @@ struct PasswordChange {
 
 impl PasswordChange {
     fn validate(&self) -> Result<(), Problem> {
-        let fields = [("current", &self.current), ("new", &self.new)];
-        if let Some((field, _)) = fields.iter().find(|(_, text)| text.len() > CREDENTIAL_BYTES) {
-            return Err(Problem::too_large(field, CREDENTIAL_BYTES as u64));
+        if self.current.len() > CREDENTIAL_BYTES {
+            return Err(Problem::too_large("current", CREDENTIAL_BYTES as u64));
         }
-        let new = composed(&self.new);
-        if new.chars().count() < MIN_CHARS {
-            let detail = format!("The new password must have at least {MIN_CHARS} characters.");
-            return Err(Problem::field(Code::Malformed, "new", detail));
-        }
-        if new == composed(&self.current) {
+        validate_new(&self.new)?;
+        if composed(&self.new) == composed(&self.current) {
             return Err(Problem::malformed("new", "The new password must differ from the current one."));
         }
         Ok(())
     }
+}
+
+pub(super) fn validate_new(new: &str) -> Result<(), Problem> {
+    if new.len() > CREDENTIAL_BYTES {
+        return Err(Problem::too_large("new", CREDENTIAL_BYTES as u64));
+    }
+    if composed(new).chars().count() < MIN_CHARS {
+        let detail = format!("The new password must have at least {MIN_CHARS} characters.");
+        return Err(Problem::field(Code::Malformed, "new", detail));
+    }
+    Ok(())
 }
 
 /// Change the caller's password
@@ -86,9 +94,18 @@ async fn change_password(
         if is_changed { Ok(()) } else { Err(Code::TokenExpired.into()) }
     };
     shared.audit_change(event, change).await?;
-    // Their tokens have ended, so a failure only leaves them listed as signed in until they time out.
-    if let Err(error) = roster.sign_out_others(&shared, agent, device).await {
+    sign_out_after_change(&shared, &roster, agent, Some(device)).await;
+    issue_token(&shared, agent, device, Renewal { mark, ..renewal }).map(Json)
+}
+
+/// The devices' tokens have ended, so a failure only leaves them listed as signed in until they time out.
+pub(super) async fn sign_out_after_change(
+    shared: &ApiState,
+    roster: &Roster,
+    agent: &AgentId,
+    except: Option<&str>,
+) {
+    if let Err(error) = roster.sign_out_others(shared, agent, except).await {
         tracing::warn!(agent = agent.0, %error, "cannot sign out the other devices after a password change");
     }
-    issue_token(&shared, agent, device, Renewal { mark, ..renewal }).map(Json)
 }

@@ -7,7 +7,7 @@ use futures_util::future::join_all;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{accounts, sign_in_end};
+use super::{accounts, links, sign_in_end};
 use crate::center::{Center, Passwords, SignIn};
 use crate::edge::ApiState;
 use crate::edge::auth::callers::Renewal;
@@ -32,6 +32,10 @@ pub(super) fn routes() -> Routes {
 struct SignInMethods<'a> {
     passwords: PasswordUsers,
     providers: Vec<Provider<'a>>,
+    /// Present and true if staff can request a password reset by email.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    password_reset: Option<bool>,
 }
 
 /// Who may use a password.
@@ -80,7 +84,8 @@ async fn methods(shared: SharedState) -> Response {
     let providers = join_all(pending).await;
     let only_admins = center.sign_in.values().any(|provider| provider.passwords == Passwords::Admins);
     let passwords = if only_admins { PasswordUsers::Admins } else { PasswordUsers::All };
-    Json(SignInMethods { passwords, providers }).into_response()
+    let password_reset = links::can_email_resets(&center).then_some(true);
+    Json(SignInMethods { passwords, providers, password_reset }).into_response()
 }
 
 /// Completes a single sign-on: the account, and the sign-in that its tokens belong to.

@@ -11,6 +11,7 @@ use utoipa::ToSchema;
 use super::params::{self, malformed};
 use super::require_level;
 use crate::edge::http::Params;
+use crate::edge::http::params::FLAG;
 use crate::edge::policy::{Caller, Contributor};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
@@ -56,6 +57,10 @@ struct Contribution<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     denominator: Option<u64>,
+    /// With `comments=true`: the customer's survey comment, which is the userdata `customer.comment`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    comment: Option<String>,
 }
 
 /// List the conversations behind a figure, latest quarter hour first
@@ -74,7 +79,7 @@ struct Contribution<'a> {
         ("bot" = Option<String>, Query), ("tag" = Option<String>, Query),
         ("missed_deadline" = Option<String>, Query), ("time" = Option<String>, Query),
         ("service_level" = Option<u32>, Query), ("limit" = Option<usize>, Query),
-        ("cursor" = Option<String>, Query)),
+        ("comments" = Option<bool>, Query), ("cursor" = Option<String>, Query)),
     responses((status = 200, body = ContributionList)))]
 async fn list_conversations(
     shared: SharedState,
@@ -94,6 +99,7 @@ async fn list_conversations(
     };
     let invalid = || malformed("cursor", "`cursor` must be the cursor of the previous page".into());
     let cursor = params.text("cursor").map(|text| Cursor::parse(text).ok_or_else(invalid)).transpose()?;
+    let has_comments = params.choice("comments", &FLAG)?.unwrap_or(false);
 
     let _permit = shared.reporting.reports.admit(&*shared.runtime).await?;
     let page = reports.drill_down(query, cursor).await?;
@@ -102,14 +108,25 @@ async fn list_conversations(
         let reads: Vec<_> = chunk.iter().map(|found| reports.contributor(found.session)).collect();
         heads.extend(try_join_all(reads).await?);
     }
-    Ok(Json(list(&page, &heads)).into_response())
+    let mut comments = Vec::new();
+    if has_comments {
+        for chunk in heads.chunks(CONCURRENT_READS) {
+            let reads: Vec<_> = chunk.iter().map(|head| reports.comment(head)).collect();
+            comments.extend(try_join_all(reads).await?);
+        }
+    }
+    Ok(Json(list(&page, &heads, &comments)).into_response())
 }
 
-/// `heads` has one entry for each contribution.
-fn list<'a>(page: &ContributionPage, heads: &'a [Contributor]) -> ContributionList<'a> {
+/// `heads` has one entry for each contribution, and so has `comments` unless it is empty.
+fn list<'a>(
+    page: &ContributionPage,
+    heads: &'a [Contributor],
+    comments: &[Option<String>],
+) -> ContributionList<'a> {
     let cursor = page.cursor.map(|cursor| cursor.to_string());
     let mut list = ContributionList { conversations: Vec::new(), erased: 0, hidden: 0, cursor };
-    for (found, head) in page.contributions.iter().zip(heads) {
+    for (at, (found, head)) in page.contributions.iter().zip(heads).enumerate() {
         match head {
             Contributor::Erased => list.erased += 1,
             Contributor::Hidden => list.hidden += 1,
@@ -119,6 +136,7 @@ fn list<'a>(page: &ContributionPage, heads: &'a [Contributor]) -> ContributionLi
                 value: found.figure.value(),
                 numerator: found.figure.numerator,
                 denominator: found.figure.denominator,
+                comment: comments.get(at).cloned().flatten(),
             }),
         }
     }

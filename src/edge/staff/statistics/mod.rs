@@ -8,6 +8,7 @@ mod params;
 pub(in crate::edge) mod record;
 mod report;
 pub mod today;
+mod unanswered;
 
 use holdfast_statistics::query::QueryError;
 
@@ -28,6 +29,7 @@ pub(super) fn routes() -> Routes {
         .merge(conversations::routes())
         .merge(record::routes())
         .merge(export::routes())
+        .merge(unanswered::routes())
 }
 
 /// What the report routes of one node share.

@@ -64,7 +64,7 @@ async fn start(
 
     let router = start_edge(runtime.clone(), shards, (&heard, Arc::new(LinkedPeers::new(links.clone()))));
     let key = heard.key().borrow().context("the cluster has not sent the customer token key")?;
-    let signer = Signer::of_customers(&key);
+    let signer = Signer::of_customers(&key).rotating(heard.status(), runtime.clone());
     let (audit, strangers) = (Arc::new(audit), strangers(settings));
     let shared = ApiState::new((router, signer), runtime.clone(), audit, strangers, None);
     shared.file_relay.get_or_init(|| Box::new(files::Tunnels::new(links.clone(), runtime.clone())));

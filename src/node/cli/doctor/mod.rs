@@ -2,6 +2,7 @@
 //! nothing, and prints no secret.
 
 mod backfill;
+mod backups;
 mod machine;
 #[cfg(test)]
 mod tests;
@@ -13,7 +14,7 @@ use clap::Args;
 use serde_json::json;
 
 use super::super::backend::cassandra::{cluster_config, options};
-use super::super::config::{Settings, Sources, StoreKind, load};
+use super::super::config::{Role, Settings, Sources, StoreKind, load};
 use super::super::exit::Exit;
 use super::Wrong;
 use super::remote::block_on;
@@ -33,7 +34,7 @@ Exit codes:
   1  a node would not start
   2  invalid configuration
 
-Each check is explained in docs/runbook/node.md or docs/runbook/cassandra.md.")]
+Each check is explained in node.md, cassandra.md or backup.md in docs/runbook.")]
 pub struct Doctor {
     /// Print JSON: a list of objects with code, severity (ok, warn, refuse), sentence and runbook
     #[arg(long)]
@@ -64,6 +65,9 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     } else {
         findings.extend(block_on(async { Ok(backfill::of_running_node(&settings).await) })?);
     }
+    if settings.node.role == Role::Node {
+        findings.push(block_on(async { Ok(backups::decision_log(&settings).await) })?);
+    }
     print!("{}", if asked.json { json(&findings) } else { text(&findings) });
     Ok(if worst(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Stopped })
 }
@@ -81,6 +85,7 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
         Err(error) => findings.push(Finding::refuse("connection", error.to_string())),
     }
     findings.extend(backfill::of_cassandra(&session, &options(settings).keyspace).await);
+    findings.extend(backups::of_cassandra(&session, &options(settings).keyspace).await);
     Ok(findings)
 }
 

@@ -53,7 +53,7 @@ impl Binds {
         let stops: Vec<_> = outdated.values().map(|(_, bind)| bind.stop()).collect();
         join_all(stops).await;
         self.open.lock().retain(|name, _| !outdated.contains_key(name));
-        outdated.keys().for_each(|name| receive::report_disconnected(name, false));
+        outdated.keys().for_each(|name| super::activity::report_disconnected(name, false));
     }
 }
 
@@ -186,7 +186,7 @@ fn settings(keys: &Smpp) -> Settings {
 }
 
 /// Trusts the system's root certificates, or no certificate if there are none.
-fn tls_config() -> ClientConfig {
+pub(super) fn tls_config() -> ClientConfig {
     let untrusting =
         |_| ClientConfig::builder().with_root_certificates(RootCertStore::empty()).with_no_client_auth();
     ClientConfig::with_platform_verifier().unwrap_or_else(untrusting)

@@ -11,6 +11,7 @@ use super::{adapter, configured, keys};
 use crate::center::Center;
 use crate::metrics;
 use crate::outbound::channels::Channels;
+use crate::outbound::channels::activity::report_disconnected;
 
 /// How long a delivery is retried, for example during a failover, before it gets a temporary error. An SMS
 /// center waits about 30 seconds, and may then postpone the message for minutes.
@@ -100,11 +101,6 @@ impl Listener for Receiver {
             Err(reason) => tracing::warn!(outside = self.name, error = %reason, "no bind to the SMS center"),
         }
     }
-}
-
-pub(super) fn report_disconnected(name: &str, is_disconnected: bool) {
-    let gauge = metrics::messaging().failing.with_label_values(&["channel", name, "disconnected"]);
-    gauge.set(i64::from(is_disconnected));
 }
 
 impl Channels {

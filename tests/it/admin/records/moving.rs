@@ -6,6 +6,7 @@ use holdfast_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::{expect, expect_hits, expect_totals, export_with, get, post, target_of};
+use crate::admin::accounts::enable_second_factor;
 use crate::admin::support::{admin, audit_entries, start};
 use crate::messaging::support::Harness;
 use crate::support::agent::PASSWORD;
@@ -219,6 +220,20 @@ async fn a_center_moves_in_two_runs_while_the_old_node_serves() {
     let imports = audit_entries(&target, "action=records_import").await;
     assert_eq!(imports.iter().filter(|entry| text(&entry["detail"]).starts_with("finished")).count(), 4);
     assert!(!audit_entries(&target, "action=password_change").await.is_empty());
+}
+
+#[tokio::test]
+async fn a_second_factor_moves_with_its_account() {
+    let source = start("").await;
+    let code = enable_second_factor(&source, "ann").await["recovery_codes"][0].clone();
+    let (target, archive) = (start("").await, source.scratch().join("archive"));
+    export_with(&source, &archive, &[]).await;
+    expect(&target, &archive, "import", 0, &["accounts: 1 added"]).await;
+    let url = format!("{}/v1/sign-in", target.staff());
+    let mut body = json!({"agent": "ann", "password": PASSWORD});
+    assert_eq!(ask("POST", &url).json(&body).send().await.code(), "second_factor_required");
+    body["code"] = code;
+    ask("POST", &format!("{url}/second-factor")).json(&body).send().await.good();
 }
 
 #[tokio::test]

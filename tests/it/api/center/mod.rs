@@ -8,6 +8,7 @@ mod contacts;
 mod edge_rights;
 mod embedding;
 mod fairness;
+mod inbox;
 mod replay;
 mod routing;
 mod scenes;

@@ -5,15 +5,16 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { AuditPage as Page } from "../../api/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { useAction, useResource } from "../../staff/requests.ts";
+import { saveFile } from "../../staff/saveFile.ts";
 import { Button, Field } from "../../ui/index.tsx";
 import { tAdmin } from "../i18n.ts";
 import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
-import { saveFile } from "../parts/saveFile.ts";
 import { Entries } from "./Entries.tsx";
 import { tAudit as t } from "./i18n.ts";
 import { explain, FILTERS, type Filters, fetchCsv, queryOf, search } from "./requests.ts";
+import { ACTIONS, actionText, withoutAnnouncements } from "./words.ts";
 
 import "./audit.css";
 
@@ -58,7 +59,14 @@ function FilterForm({ isFiltered, onSearch }: { isFiltered: boolean; onSearch: (
   });
   // A link or the back button changes the filters, and what was typed must follow.
   const form = useRef<HTMLFormElement>(null);
-  useLayoutEffect(() => form.current?.reset(), [asked.value]);
+  const { action = "" } = asked.value;
+  useLayoutEffect(() => {
+    form.current?.reset();
+    const select = form.current?.querySelector("select");
+    if (select) select.value = action;
+  }, [asked.value]);
+  const actions = [...new Set([...ACTIONS, action])].filter(Boolean).map((value) => ({ value, label: actionText(value) }));
+  actions.sort((one, other) => one.label.localeCompare(other.label));
   return (
     <>
       <form
@@ -73,7 +81,7 @@ function FilterForm({ isFiltered, onSearch }: { isFiltered: boolean; onSearch: (
         <Field label={t("filter.from")} type="date" min="1970-01-02" {...field("from")} />
         <Field label={t("filter.to")} type="date" min="1970-01-02" {...field("to")} />
         <Field label={t("actor")} {...field("actor")} />
-        <Field label={t("action")} {...field("action")} />
+        <Field label={t("action")} name="action" emptyLabel={t("action.all")} choices={actions} />
         <Field label={t("object")} hint={t("object.hint")} {...field("object")} />
         <Button type="submit" primary>
           {t("filter.go")}
@@ -94,7 +102,7 @@ function Results({ query }: { query: Filters }) {
   const older = useSignal<Page[]>([]);
   const more = useAction(explain);
   const pages = first.data.value ? [first.data.value, ...older.value] : [];
-  const entries = pages.flatMap((page) => page.entries);
+  const entries = withoutAnnouncements(pages.flatMap((page) => page.entries));
   const cursor = pages.at(-1)?.cursor;
   const loadMore = (from: string) => more.run(async () => (older.value = [...older.value, await search(query, from)]));
   if (first.problem.value) return <Notice kind="error">{explain(first.problem.value.details)}</Notice>;

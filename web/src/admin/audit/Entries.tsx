@@ -5,6 +5,7 @@ import { language } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { Link } from "../parts/Link.tsx";
 import { tAudit as t } from "./i18n.ts";
+import { actionText, nameText } from "./words.ts";
 
 const COLUMNS = ["time", "actor", "action", "object", "outcome", "origin"] as const;
 
@@ -39,7 +40,7 @@ export function Entries({ entries }: { entries: AuditEntry[] }) {
                 <Filter entry={entry} by="object" />
                 {entry.detail && (
                   <p class="soft small-text">
-                    <bdi>{entry.detail}</bdi>
+                    <bdi>{nameText(entry.detail)}</bdi>
                   </p>
                 )}
               </td>
@@ -61,7 +62,7 @@ function Filter({ entry, by }: { entry: AuditEntry; by: "actor" | "action" | "ob
   const value = entry[by];
   return value ? (
     <Link to={{ ...asked.value, [by]: value }}>
-      <bdi>{value}</bdi>
+      <bdi>{by === "action" ? actionText(value) : nameText(value)}</bdi>
     </Link>
   ) : null;
 }

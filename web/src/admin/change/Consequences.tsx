@@ -4,11 +4,14 @@ import type { ComponentChildren } from "preact";
 import { fullTime } from "../../i18n/index.ts";
 import { tAdmin as t } from "../i18n.ts";
 import type { Finding, Outcome } from "../model/api.ts";
+import { entrySchema, isSingle } from "../model/center.ts";
 import type { EntryId } from "../model/edits.ts";
-import { entryTitle, pathLabel, valueText } from "../model/words.ts";
+import type { Path } from "../model/values.ts";
+import { isTechnical } from "../model/view.ts";
+import { entryName, entryTitle, pathLabel, valueText } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
-import { Prose } from "../parts/Prose.tsx";
+import { addressOf, Prose } from "../parts/Prose.tsx";
 
 const SHOWN = 20;
 
@@ -22,7 +25,7 @@ export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entr
       {retention.map(({ kind, service = "", keep, count, capped, effective_at }) => (
         <Notice key={`${kind} ${service}`} kind="warning">
           {t(`retention.deletes.${kind}`, {
-            service,
+            service: entryName({ section: "service", name: service }),
             keep: valueText({ "x-kind": "duration" }, keep),
             time: fullTime(effective_at),
           })}{" "}
@@ -51,24 +54,37 @@ function Bounded<T>({ items, children }: { items: T[]; children: (item: T) => Co
   );
 }
 
-function Findings({ kind, findings, entries }: { kind: "error" | "warning"; findings: Finding[]; entries: EntryId[] }) {
+/** The entry and the field of a finding. It may be in an entry that was not edited, such as one that needs a deleted queue. */
+function locate({ edit = -1, key, path }: Finding, entries: EntryId[]): { entry: EntryId; path: Path } {
+  const edited = entries[edit];
+  if (edited) return { entry: edited, path: key?.split(".") ?? [] };
+  const [section = "", ...rest] = path.replaceAll('"', "").split(".");
+  // An agent's name may contain dots.
+  const firstKey = rest.findIndex((part, index) => index > 0 && entrySchema(section).properties?.[part]);
+  const end = isSingle(section) ? 0 : section !== "agent" ? 1 : firstKey < 0 ? rest.length : firstKey;
+  return { entry: { section, name: rest.slice(0, end).join(".") }, path: rest.slice(end) };
+}
+
+function FindingText({ finding, entries }: { finding: Finding; entries: EntryId[] }) {
+  const { entry, path } = locate(finding, entries);
+  const { section, name } = entry;
+  const setting = { section, path: section === "flow" ? [] : path };
+  const { line, message } = finding;
+  const within = line && isTechnical.value ? t("change.line", { line }) : pathLabel(section, setting.path);
+  return (
+    <>
+      {section && <Link to={addressOf(setting, name)}>{[entryTitle(entry), within].filter(Boolean).join(" · ")}</Link>}
+      {section && ": "}
+      <Prose text={message} name={name} {...setting} />
+    </>
+  );
+}
+
+export function Findings({ kind, findings, entries }: { kind: "error" | "warning"; findings: Finding[]; entries: EntryId[] }) {
   if (findings.length === 0) return null;
-  const place = ({ edit = -1, key, line, path }: Finding) => {
-    const entry = entries[edit];
-    if (!entry) return <code>{path}</code>;
-    const { section, name } = entry;
-    const within = section === "flow" ? line && t("flow.line", { line }) : key && pathLabel(section, key.split("."));
-    return <Link to={name ? { section, name } : { section }}>{[entryTitle(entry), within].filter(Boolean).join(" · ")}</Link>;
-  };
   return (
     <div class={`admin-notice ${kind}`}>
-      <Bounded items={findings}>
-        {(finding) => (
-          <>
-            {place(finding)}: <Prose text={finding.message} />
-          </>
-        )}
-      </Bounded>
+      <Bounded items={findings}>{(finding) => <FindingText finding={finding} entries={entries} />}</Bounded>
     </div>
   );
 }

@@ -1,5 +1,7 @@
 import { tAdmin as t } from "../i18n.ts";
 import type { TextDiff } from "../model/api.ts";
+import { isTechnical } from "../model/view.ts";
+import { Fold } from "../parts/Fold.tsx";
 
 /** The lines that are rendered; the rest is only counted. */
 const SHOWN = 400;
@@ -28,16 +30,18 @@ export function Diff({ diff }: { diff: TextDiff }) {
   });
   if (rows.length === 0) return null;
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
-    <figure class="admin-diff" tabIndex={0} dir="ltr" aria-label={t("change.diff")}>
-      {rows.slice(0, SHOWN).map(({ kind, text, number, isFirst }, index) => (
-        <div key={index} class={`${kind} ${isFirst ? "first" : ""}`}>
-          <span aria-hidden="true">{number}</span>
-          <span>{SIGNS[kind]}</span>
-          <code>{text}</code>
-        </div>
-      ))}
-      {(diff.truncated || rows.length > SHOWN) && <figcaption>{t("change.truncated")}</figcaption>}
-    </figure>
+    <Fold title={t("change.showText")} reveal={isTechnical.value}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it. */}
+      <figure class="admin-diff" tabIndex={0} dir="ltr" aria-label={t("change.diff")}>
+        {rows.slice(0, SHOWN).map(({ kind, text, number, isFirst }, index) => (
+          <div key={index} class={`${kind} ${isFirst ? "first" : ""}`}>
+            <span aria-hidden="true">{number}</span>
+            <span>{SIGNS[kind]}</span>
+            <code>{text}</code>
+          </div>
+        ))}
+        {(diff.truncated || rows.length > SHOWN) && <figcaption>{t("change.truncated")}</figcaption>}
+      </figure>
+    </Fold>
   );
 }

@@ -1,16 +1,18 @@
 /** The pending change: what it does, whether it is valid, and the button that applies it. */
 
 import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { asked } from "../../staff/address.ts";
 import { ErrorLine, FormDialog } from "../../staff/parts/FormDialog.tsx";
-import { Button, CheckIcon, ClockIcon, CloseIcon, WarningIcon } from "../../ui/index.tsx";
+import { Button, CheckIcon, ClockIcon, CloseIcon, DownIcon, EditIcon, ListIcon, WarningIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { activeVersion, entrySchema, isReadOnly, level } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
 import { type EntryDraft, pathsOf } from "../model/edits.ts";
 import { schemaAt } from "../model/schema.ts";
 import { type Path, tomlKey, valueAt } from "../model/values.ts";
-import { entryTitle, errorText, pathLabel, valueText } from "../model/words.ts";
+import { entryTitle, errorText, isImplied, pathLabel, valueText } from "../model/words.ts";
 import { Copyable, CopyButton } from "../parts/Copy.tsx";
 import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
@@ -25,52 +27,70 @@ const NOTE_MAX = 400;
 
 export function Panel() {
   const draft = useDraft();
-  const entries = draft.entries.value;
-  const { outcome, entries: checked } = draft.check.value ?? {};
-  const intervening = draft.intervening.value;
+  const isApplied = (draft.applied.value?.outcome.version ?? -1) >= activeVersion.value && !asked.value["page"];
+  const isPending = draft.entries.value.length > 0;
+  if (!isPending && !isApplied && !draft.lostSecrets.value) return null;
   return (
-    <aside class="admin-change" id="change" tabIndex={-1} aria-labelledby="change-title">
-      <h2 id="change-title">{t("change.title")}</h2>
+    <aside class="admin-change" id="change" aria-label={t("change.title")}>
       {draft.lostSecrets.value && <Notice kind="warning">{t("change.lostSecrets")}</Notice>}
-      {entries.length === 0 ? (
-        <Idle draft={draft} />
-      ) : (
-        <>
-          {entries.map((entry) => (
-            <EntryChange key={`${entry.section} ${entry.name}`} entry={entry} />
-          ))}
-          {intervening && (
-            <Notice>
-              <p role="status">{t("change.intervening", { version: intervening.version })}</p>
-              <ChangeList changes={intervening.changes} />
-            </Notice>
-          )}
-          {outcome && <Consequences outcome={outcome} entries={checked} />}
-          {outcome && <Diff diff={outcome.diff} />}
-          <Apply draft={draft} />
-        </>
-      )}
+      {isPending ? <Pending draft={draft} /> : <Applied draft={draft} />}
     </aside>
   );
 }
 
-function Idle({ draft }: { draft: Draft }) {
+/** Errors, warnings and conflicts are always shown; the list of changes on request. */
+function Pending({ draft }: { draft: Draft }) {
+  const entries = draft.entries.value;
+  const { outcome, entries: checked } = draft.check.value ?? {};
+  const intervening = draft.intervening.value;
+  const isOpen = useSignal(false);
+  const showsDetails = isOpen.value || draft.hasConflicts.value;
+  return (
+    <>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it. */}
+      <div class={`details ${showsDetails ? "open" : ""}`} tabIndex={0} role="group" aria-label={t("change.title")}>
+        {showsDetails && <h2>{t("change.title")}</h2>}
+        {outcome && <Consequences outcome={{ ...outcome, errors: draft.errors.value }} entries={checked} />}
+        {showsDetails && entries.map((entry) => <EntryChange key={`${entry.section} ${entry.name}`} entry={entry} />)}
+        {intervening && (
+          <Notice>
+            <p role="status">{t("change.intervening", { version: intervening.version })}</p>
+            {showsDetails && <ChangeList changes={intervening.changes} />}
+          </Notice>
+        )}
+        {showsDetails && outcome && <Diff diff={outcome.diff} />}
+        {isReadOnly.value ? <Notice>{t("readOnly")}</Notice> : showsDetails && <NoteField note={draft.note} />}
+      </div>
+      <Apply draft={draft}>
+        <Button
+          bare
+          icon={showsDetails ? DownIcon : ListIcon}
+          aria-expanded={showsDetails}
+          onClick={() => (isOpen.value = !isOpen.value)}
+        >
+          <b>{t("change.pending", { count: entries.length })}</b>
+        </Button>
+      </Apply>
+    </>
+  );
+}
+
+function Applied({ draft }: { draft: Draft }) {
   const applied = draft.applied.value;
   const result = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (document.activeElement === document.body) result.current?.focus();
   }, [applied]);
-  if (!applied || applied.outcome.version < activeVersion.value)
-    return <p class="soft">{t(isReadOnly.value ? "readOnly" : "change.none")}</p>;
+  if (!applied) return null;
   const { version, applied: isNew } = applied.outcome;
   return (
-    <>
+    <div class="row wrap">
       <p class="row" role="status" tabIndex={-1} ref={result}>
         <CheckIcon />
         {t(isNew ? "change.applied" : "change.same", { version })}
       </p>
       <Link to={{ page: "versions", version: String(version) }}>{t("change.review")}</Link>
-    </>
+    </div>
   );
 }
 
@@ -117,9 +137,12 @@ function EntryChange({ entry }: { entry: EntryDraft }) {
         />
       </div>
       <ul class="admin-words">
-        {pathsOf(entry).map((path) => (
-          <li key={tomlKey(path)}>{text(path)}</li>
-        ))}
+        {pathsOf(entry)
+          .slice(0, section === "flow" ? 1 : undefined)
+          .filter((path) => !isImplied(section, path))
+          .map((path) => (
+            <li key={tomlKey(path)}>{text(path)}</li>
+          ))}
       </ul>
       {conflicts.map((path) => (
         <ConflictChoice key={tomlKey(path)} entry={entry} path={path} />
@@ -160,14 +183,15 @@ function verdict(draft: Draft) {
   if (!draft.isChecked.value) return { Icon: ClockIcon, text: t("change.checking") };
   if (problem) return { Icon: WarningIcon, text: errorText(problem.details) };
   if (draft.hasConflicts.value) return { Icon: WarningIcon, text: t("change.conflicts") };
-  const errors = outcome?.errors.length ?? 0;
+  const errors = draft.errors.value.length;
   const warnings = outcome ? outcome.warnings.length + outcome.retention.length + Number(outcome.removes_own_access) : 0;
   if (errors > 0) return { Icon: WarningIcon, text: t("change.errors", { count: errors }) };
+  if (outcome?.errors.length) return { Icon: EditIcon, text: t("change.incomplete"), isIncomplete: true };
   return { Icon: CheckIcon, text: warnings > 0 ? t("change.warnings", { count: warnings }) : t("change.valid"), isValid: true };
 }
 
-function Apply({ draft }: { draft: Draft }) {
-  const { Icon, text, isValid } = verdict(draft);
+function Apply({ draft, children }: { draft: Draft; children: ComponentChildren }) {
+  const { Icon, text, isValid, isIncomplete } = verdict(draft);
   const isDiscarding = useSignal(false);
   const diff = draft.check.value?.outcome?.diff;
   const problem = draft.applyProblem.value;
@@ -179,20 +203,21 @@ function Apply({ draft }: { draft: Draft }) {
     <form
       onSubmit={(submit) => {
         submit.preventDefault();
+        if (isIncomplete) draft.showsMissing.value = true;
         if (isValid && !isReadOnly.value) void draft.apply();
       }}
     >
+      {children}
       <p class="verdict soft" role="status">
         <Icon size="small" />
         {text}
       </p>
-      {isReadOnly.value ? <Notice>{t("readOnly")}</Notice> : <NoteField note={draft.note} />}
       <ErrorLine text={problem ? errorText(problem.details) : ""} />
       <div class="row wrap">
         {isReadOnly.value ? (
           diff && isValid && <CopyButton text={diffText(diff)} label={t("change.diff")} />
         ) : (
-          <Button type="submit" primary disabled={!isValid}>
+          <Button type="submit" primary disabled={!isValid && !isIncomplete}>
             {t("change.apply", { version: activeVersion.value + 1 })}
           </Button>
         )}

@@ -33,7 +33,7 @@ export function keyChangeText({ section, path, from, to, only }: KeyChangeProps)
 function sentence({ section, name, key, kind, from, to, secret }: Change): string {
   const entry = entryTitle({ section, name });
   if (!key) return t(`words.entry.${kind}`, { entry });
-  const only = secret ? "fact" : undefined;
+  const only = secret || section === "flow" ? "fact" : undefined;
   return `${entry} · ${keyChangeText({ section, path: key.split("."), from: from as Value, to: to as Value, only })}`;
 }
 

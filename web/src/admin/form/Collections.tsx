@@ -198,7 +198,7 @@ interface ItemProps {
   children: ComponentChildren;
 }
 
-function Item({ title, onRemove, onMoveUp, children }: ItemProps) {
+export function Item({ title, onRemove, onMoveUp, children }: ItemProps) {
   return (
     <div class="admin-item" role="group" aria-label={title}>
       <div class="row">
@@ -214,7 +214,7 @@ function Item({ title, onRemove, onMoveUp, children }: ItemProps) {
 }
 
 /** A text for all languages, and its translations. */
-export function Localized({ schema, value, label, input, onChange }: ControlProps) {
+export function Localized({ schema, path, value, label, input, onChange }: ControlProps) {
   const texts = isTable(value) ? value : withKey({}, "", value);
   const added = useSignal<string[]>([]);
   const languages = [...new Set([...added.value, ...Object.keys(texts)])].filter(Boolean).sort();
@@ -226,7 +226,7 @@ export function Localized({ schema, value, label, input, onChange }: ControlProp
     <textarea
       {...attributes}
       class="field"
-      rows={2}
+      rows={path.at(-1) === "label" || path.at(-1) === "headline" ? 1 : 2}
       dir="auto"
       value={String(child(texts, code) ?? "")}
       onInput={({ currentTarget }) => {

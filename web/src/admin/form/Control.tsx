@@ -17,8 +17,10 @@ export function hasOneInput(schema: Schema, path: Path): boolean {
 }
 
 export function Control(props: ControlProps) {
-  const { section } = useContext(FormContext);
+  const { section, controls } = useContext(FormContext);
   const { schema, path } = props;
+  const Custom = controls?.[path.join(".")];
+  if (Custom) return <Custom {...props} />;
   const key = `${section}.${path.join(".")}`;
   if (key === "hours.open") return <WeekHours {...props} />;
   if (key === "hours.closed") return <Holidays {...props} />;

@@ -1,38 +1,48 @@
 /** The fields of a table, generated from its schema. */
 
-import { useSignal } from "@preact/signals";
-import type { ComponentChildren } from "preact";
-import { useContext, useEffect, useId } from "preact/hooks";
-import { RightIcon, WarningIcon } from "../../ui/index.tsx";
+import { useContext, useEffect, useId, useRef } from "preact/hooks";
+import { asked } from "../../staff/address.ts";
+import { WarningIcon } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
 import { level } from "../model/center.ts";
 import { isSecret, type Key, keysOf, type Schema, variantOf } from "../model/schema.ts";
-import { child, isEmpty, same, type Value, type Values, withKey } from "../model/values.ts";
-import { keyLabel, valueText } from "../model/words.ts";
+import { child, isEmpty, type Path, same, type Value, type Values, withKey } from "../model/values.ts";
+import { isTechnical } from "../model/view.ts";
+import { groupTitle, isImplied, keyLabel, valueText } from "../model/words.ts";
+import { Fold } from "../parts/Fold.tsx";
 import { Help, Prose } from "../parts/Prose.tsx";
 import { Control, hasOneInput } from "./Control.tsx";
 import { FormContext, findingsAt, type ValueProps } from "./context.ts";
-import { arrange } from "./layout.ts";
+import { arrange, BASICS, type Group } from "./layout.ts";
 
 import "./form.css";
 
-export function Fields({
-  schema,
-  path,
-  value,
-  base,
-  onChange,
-}: Omit<ValueProps, "onChange"> & { onChange: (value: Values) => void }) {
-  const { section, errors } = useContext(FormContext);
+/** The address, if it names the field at this path or one within it. Each navigation yields a new object. */
+function linkTo(section: string, path: Path): object | false {
+  const { section: open, field = "" } = asked.value;
+  return open === section && `${field}.`.startsWith(`${path.join(".")}.`) && asked.value;
+}
+
+interface FieldsProps extends Omit<ValueProps, "onChange"> {
+  /** Restricts the form to these keys. */
+  only?: string[];
+  onChange: (value: Values) => void;
+}
+
+export function Fields({ schema, path, value, base, only, onChange }: FieldsProps) {
+  const { section, isNew, errors } = useContext(FormContext);
   const keys = keysOf(schema, value);
-  const [shown, folded] = path.length === 0 ? arrange(section, keys, base) : [keys, []];
+  const hasError = ({ name }: Key) => findingsAt(errors, [...path, name], true).length > 0;
+  const isUnused = ({ name }: Key) => name === "url" && variantOf(schema, value)?.title === "knowledge";
+  const isShown = (key: Key) =>
+    only ? only.includes(key.name) : !(isImplied(section, [...path, key.name]) || isUnused(key)) || hasError(key);
   const set = (name: string, next: Value | undefined) => {
     const changed = withKey(value, name, next);
     const isOtherVariant = variantOf(schema, changed) !== variantOf(schema, value);
     const obsolete = isOtherVariant ? keys.filter((key) => key.ofVariant && key.name !== name) : [];
     onChange(obsolete.reduce((table, key) => withKey(table, key.name, undefined), changed));
   };
-  const field = ({ name, schema: own, required }: Key) => (
+  const field = ({ name, schema: own, required }: Key, _: number, group: Key[]) => (
     <Field
       key={name}
       schema={name === schema["x-tag"] ? withVariantHelp(own, variantOf(schema, value)) : own}
@@ -40,20 +50,24 @@ export function Fields({
       value={child(value, name)}
       base={child(base, name)}
       required={required}
+      isAlone={group.length === 1}
       onChange={(next) => set(name, next)}
     />
   );
-  const needsAttention = ({ name }: Key) =>
-    findingsAt(errors, [name], true).length > 0 || !same(child(value, name), child(base, name));
+  const isChanged = ({ name }: Key) => !isNew && !same(child(value, name), child(base, name));
+  const fold = ({ name, keys: own }: Group) => {
+    const link = own.map((key) => linkTo(section, [...path, key.name])).find(Boolean);
+    const labels = own.map((key) => keyLabel(section, [...path, key.name])).filter((label) => label !== groupTitle(name));
+    const reveal = link || own.find(hasError)?.name || own.some(isChanged) || name === "appearance";
+    return (
+      <Fold key={`#${name}`} title={groupTitle(name)} summary={labels.join(" · ")} reveal={reveal}>
+        <div class="admin-fields">{own.map(field)}</div>
+      </Fold>
+    );
+  };
+  const groups = arrange(schema, keys.filter(isShown));
   return (
-    <div class="admin-fields">
-      {shown.map(field)}
-      {folded.length > 0 && (
-        <Fold title={t("form.more", { count: folded.length })} reveal={folded.some(needsAttention)}>
-          <div class="admin-fields">{folded.map(field)}</div>
-        </Fold>
-      )}
-    </div>
+    <div class="admin-fields">{groups.flatMap((group) => (group.name === BASICS ? group.keys.map(field) : fold(group)))}</div>
   );
 }
 
@@ -62,50 +76,63 @@ const withVariantHelp = (tag: Schema, variant: Schema | undefined): Schema => ({
   "x-description": variant?.["x-description"],
 });
 
-/** Renders its content only while it is open. It opens by itself when `reveal` becomes true. */
-function Fold({ title, reveal, children }: { title: string; reveal: boolean; children: ComponentChildren }) {
-  const isOpen = useSignal(reveal);
-  useEffect(() => {
-    if (reveal) isOpen.value = true;
-  }, [reveal]);
+/** The findings and the help below a control. */
+function Notes({ id, schema, path, hasFields }: { id: string; schema: Schema; path: Path; hasFields: boolean }) {
+  const { section, name, errors, warnings } = useContext(FormContext);
   return (
-    <div class="admin-fold">
-      <button type="button" aria-expanded={isOpen.value} onClick={() => (isOpen.value = !isOpen.value)}>
-        <RightIcon size="small" />
-        {title}
-      </button>
-      {isOpen.value && <div>{children}</div>}
-    </div>
-  );
-}
-
-function Field(props: ValueProps & { required: boolean }) {
-  const { schema, path, value, base, required, onChange } = props;
-  const { section, isNew, errors, warnings } = useContext(FormContext);
-  const id = useId();
-  const label = keyLabel(section, path);
-  const kind = schema["x-kind"];
-  const isChanged = !same(value, base);
-  const hasFields = kind === "table" || kind === "tables" || kind === "named";
-  const [ownErrors, ownWarnings] = [findingsAt(errors, path, !hasFields), findingsAt(warnings, path, !hasFields)];
-  const notes = (
-    <div id={`${id}-notes`} class="admin-notes">
-      {[...ownErrors, ...ownWarnings].map((finding) => (
-        <p key={finding.message} class={ownErrors.includes(finding) ? "error" : "warning"}>
+    <div id={id} class="admin-notes">
+      {findingsAt([...errors, ...warnings], path, !hasFields).map((finding) => (
+        <p key={finding.message} class={errors.includes(finding) ? "error" : "warning"}>
           <WarningIcon size="small" />
-          <Prose text={finding.message} />
+          <Prose text={finding.message} section={section} name={name} path={path} />
         </p>
       ))}
       <Help section={section} path={path} schema={schema} />
       {(schema["x-level"] ?? 0) > level.value && <p>{t("form.level", { level: schema["x-level"] ?? 0 })}</p>}
     </div>
   );
+}
+
+/** Scrolls to the field that a link leads to, and focuses it. */
+function useLinkTarget(link: object | false) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const field = box.current;
+    // The effects of inner fields run first, and the innermost one wins.
+    if (!link || !field || field.querySelector(".linked")) return;
+    field.scrollIntoView({ block: field.offsetHeight > innerHeight / 2 ? "start" : "center" });
+    (field.querySelector<HTMLElement>("input, select, textarea, button") ?? field).focus({ preventScroll: true });
+  }, [link]);
+  return box;
+}
+
+function Field({ isAlone, ...given }: ValueProps & { required: boolean; isAlone: boolean }) {
+  const { section, isNew, errors, inherited } = useContext(FormContext);
+  const fallback = child(inherited, given.path.join("."));
+  const props = fallback === undefined ? given : { ...given, schema: { ...given.schema, default: fallback } };
+  const { schema, path, value, base, required, onChange } = props;
+  const id = useId();
+  const link = linkTo(section, path);
+  const box = useLinkTarget(link);
+  const label = keyLabel(section, path);
+  const kind = schema["x-kind"];
+  const isChanged = !same(value, base);
+  const hasFields = kind === "table" || kind === "tables" || kind === "named";
+  const hasError = findingsAt(errors, path, true).length > 0;
+  const notes = <Notes id={`${id}-notes`} schema={schema} path={path} hasFields={hasFields} />;
   if (kind === "table") {
+    const fields = <Fields {...props} onChange={(table) => onChange(isEmpty(table) && !same(base, {}) ? undefined : table)} />;
     return (
-      <Fold title={label} reveal={isChanged || findingsAt(errors, path, true).length > 0}>
-        {notes}
-        <Fields {...props} onChange={(table) => onChange(isEmpty(table) && !same(base, {}) ? undefined : table)} />
-      </Fold>
+      <div ref={box}>
+        {isAlone ? (
+          fields
+        ) : (
+          <Fold title={label} reveal={link || isChanged || hasError}>
+            {notes}
+            {fields}
+          </Fold>
+        )}
+      </div>
     );
   }
   const isSingle = hasOneInput(schema, path);
@@ -113,20 +140,19 @@ function Field(props: ValueProps & { required: boolean }) {
   const described = { "aria-describedby": `${id}-notes` };
   const group = isSingle ? {} : { role: "group" as const, "aria-labelledby": `${id}-label`, ...described };
   const showsChange = isChanged && !isNew && !hasFields;
+  const classes = ["admin-field", hasFields && "wide", showsChange && "changed", link && "linked"].filter(Boolean).join(" ");
   return (
-    <div class={`admin-field ${hasFields ? "wide" : ""} ${showsChange ? "changed" : ""}`} data-key={path.join(".")} {...group}>
-      <div class="name">
+    <div ref={box} class={classes} tabIndex={link ? -1 : undefined} data-key={path.join(".")} {...group}>
+      <div class={isAlone && label === groupTitle(schema["x-group"] ?? "") && !isTechnical.value ? "unseen" : "name"}>
         <Label id={`${id}-label`} {...(isSingle && { for: id })}>
           {label}
         </Label>
-        <span class="soft small-text">
-          <code>{path.at(-1)}</code>
-          {required && ` · ${t("form.required")}`}
-        </span>
+        {isTechnical.value && <code class="soft">{path.at(-1)}</code>}
+        {required && <span class="soft small-text">{t("form.required")}</span>}
       </div>
       <div>
         <div class="control">
-          <Control {...props} label={label} input={{ id, ...described, "aria-invalid": ownErrors.length > 0 || undefined }} />
+          <Control {...props} label={label} input={{ id, ...described, "aria-invalid": hasError || undefined }} />
         </div>
         {showsChange && (
           <p class="was">

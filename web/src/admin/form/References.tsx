@@ -1,9 +1,7 @@
 /** Controls that name entries of another section. Long sections are searched on the server. */
 
 import { useSignal } from "@preact/signals";
-import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import { fold } from "../../i18n/fold.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useResource } from "../../staff/requests.ts";
 import { tAdmin as t } from "../i18n.ts";
@@ -11,7 +9,7 @@ import { activeVersion, listEntries } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import { defaultOf, entryOf } from "../model/schema.ts";
 import { asList, asTable, child, isEmpty, same, type Values, withKey } from "../model/values.ts";
-import { errorText, sectionTitle } from "../model/words.ts";
+import { entryName, errorText, sectionTitle } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
 import { Checkbox, listChange, toggled } from "./Collections.tsx";
@@ -26,13 +24,8 @@ interface Option {
   label: string;
 }
 
-function option(name: string, values?: Values): Option {
-  const title = values?.["title"] ?? values?.["nick"];
-  return { name, label: title === undefined ? name : fold(String(title)) === name ? String(title) : `${title} (${name})` };
-}
-
 /** The selected names, the draft's new entries and the stored entries that match the search. */
-function useOptions(section: string, selected: string[], label: string): { options: Option[]; search: ComponentChildren } {
+function useOptions(section: string, selected: string[], label: string) {
   const draft = useDraft();
   const query = useSignal("");
   const page = useResource(() => listEntries(section, { q: query.peek(), limit: SHOWN }), section, `${activeVersion} ${query}`);
@@ -40,13 +33,17 @@ function useOptions(section: string, selected: string[], label: string): { optio
   const initial = useMemo(() => selected, []);
   const { entries = [], built_in = [], total = 0 } = page.data.value ?? {};
   const drafts = draft.entries.value.filter((entry) => entry.section === section);
+  const option = (name: string, values?: Values): Option => ({ name, label: entryName({ section, name, values }) });
   const offered = [
     ...built_in.map((name) => option(name)),
     ...entries.map(({ name, values }) => option(name, values as Values)),
     ...drafts.map(({ name, values }) => option(name, values)),
   ].filter(({ name }) => !drafts.some((entry) => entry.name === name && !entry.values));
   const known = new Map(offered.map((one) => [one.name, one]));
-  const options = [...new Set([...initial, ...known.keys(), ...selected])].map((name) => known.get(name) ?? option(name));
+  const all = [...new Set([...initial, ...known.keys(), ...selected])].map((name) => known.get(name) ?? option(name));
+  const isAmbiguous = (one: Option) => all.some((other) => other !== one && other.label === one.label);
+  const options = all.map((one) => (isAmbiguous(one) ? { ...one, label: `${one.label} (${one.name})` } : one));
+  const isNone = page.data.value !== null && options.length === 0 && !query.value;
   const search = (
     <>
       {(total > SHOWN || query.value) && (
@@ -57,7 +54,7 @@ function useOptions(section: string, selected: string[], label: string): { optio
           </span>
         </>
       )}
-      {page.data.value && options.length === 0 && !query.value && (
+      {isNone && (
         <p class="soft">
           {t("reference.none")} <Link to={{ section }}>{sectionTitle(section)}</Link>
         </p>
@@ -65,11 +62,11 @@ function useOptions(section: string, selected: string[], label: string): { optio
       <ErrorLine text={page.problem.value ? errorText(page.problem.value.details) : ""} />
     </>
   );
-  return { options, search };
+  return { options, search, isNone };
 }
 
-export function Reference({ schema, value, label, required, input, onChange }: ControlProps) {
-  const { options, search } = useOptions(schema["x-section"] ?? "", asList(value).map(String), label);
+export function Reference({ schema, value, label, required, input, onChange, noneLabel }: ControlProps & { noneLabel?: string }) {
+  const { options, search, isNone } = useOptions(schema["x-section"] ?? "", asList(value).map(String), label);
   return (
     <div class="admin-rows">
       <select
@@ -78,14 +75,14 @@ export function Reference({ schema, value, label, required, input, onChange }: C
         value={String(value ?? "")}
         onChange={({ currentTarget }) => onChange(currentTarget.value || undefined)}
       >
-        <option value="">{t(required ? "form.choose" : "form.none")}</option>
+        <option value="">{noneLabel ?? t(required ? "form.choose" : "form.none")}</option>
         {options.map(({ name, label: text }) => (
           <option key={name} value={name}>
             {text}
           </option>
         ))}
       </select>
-      {search}
+      {!(noneLabel && isNone) && search}
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { tAdmin as t } from "../i18n.ts";
 import { readAmount, type Unit, unitsOf, writeAmount } from "../model/amounts.ts";
 import { choicesOf } from "../model/schema.ts";
 import { asFlag, type Path, type Value } from "../model/values.ts";
+import { isTechnical } from "../model/view.ts";
 import { choiceLabel, formatUnit } from "../model/words.ts";
 import type { ControlProps } from "./context.ts";
 
@@ -64,6 +65,7 @@ export function FlagInput({ schema, value, base, input, onChange }: ControlProps
     <input
       {...input}
       type="checkbox"
+      class="toggle"
       checked={asFlag(value ?? schema.default)}
       onChange={({ currentTarget: { checked } }) => onChange(checked === asFlag(base ?? schema.default) ? base : checked)}
     />
@@ -104,6 +106,8 @@ export function AmountInput({ schema, path, value, label, input, onChange }: Con
     typed.value && typed.value.value === value
       ? typed.value
       : { text: String(stored?.count ?? value ?? ""), unit: (stored ?? fallback)?.unit ?? (units[isPeriod ? 0 : 2] as Unit) };
+  // Retention is a matter of days or hours, and nobody sets a timer in milliseconds.
+  const offered = units.filter((one, index) => one === unit || isTechnical.value || index < (isPeriod ? 2 : 4));
   const set = (nextText: string, nextUnit: Unit) => {
     typed.value = { text: nextText, unit: nextUnit, value: writeAmount(nextText, nextUnit, units) };
     onChange(typed.value.value);
@@ -123,9 +127,9 @@ export function AmountInput({ schema, path, value, label, input, onChange }: Con
         class="field fit"
         aria-label={t("form.unit", { label })}
         value={unit.symbol}
-        onChange={({ currentTarget }) => set(text, units[currentTarget.selectedIndex] ?? unit)}
+        onChange={({ currentTarget }) => set(text, offered[currentTarget.selectedIndex] ?? unit)}
       >
-        {units.map(({ symbol, name }) => (
+        {offered.map(({ symbol, name }) => (
           <option key={symbol} value={symbol}>
             {formatUnit(name, 5).find(({ type }) => type === "unit")?.value}
           </option>

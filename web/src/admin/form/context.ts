@@ -1,12 +1,17 @@
 /** What all controls of a form share. */
 
-import { createContext } from "preact";
+import { type ComponentType, createContext } from "preact";
 import type { Finding } from "../model/api.ts";
 import type { Schema } from "../model/schema.ts";
-import type { Path, Value } from "../model/values.ts";
+import type { Path, Value, Values } from "../model/values.ts";
 
 export interface FormState {
   section: string;
+  name?: string;
+  /** Defaults that come from another table, by dotted key. */
+  inherited?: Values;
+  /** Replacements for the generated controls, by dotted key. */
+  controls?: Record<string, ComponentType<ControlProps>>;
   /** Whether the entry is not stored yet, so that no field has a previous value. */
   isNew: boolean;
   errors: Finding[];

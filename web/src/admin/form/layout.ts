@@ -1,37 +1,37 @@
-/** Which keys a form shows first. Pure. */
+/** Groups and orders the keys of a form as their declarations say. Pure. */
 
-import type { Key } from "../model/schema.ts";
-import { child, type Value } from "../model/values.ts";
+import type { Key, Schema } from "../model/schema.ts";
 
-/** The keys that most entries of a section need, in the order of the form. */
-const COMMON: Record<string, string[]> = {
-  agent: ["nick", "password_hash", "roles", "units", "queues", "capacity", "skills"],
-  bot: ["kind", "url", "nick", "key"],
-  channel: ["kind", "title", "service"],
-  key: ["roles", "units", "key_sha256"],
-  mail: ["smtp", "from", "username", "password"],
-  queue: ["title", "unit", "service_level", "offer_timeout", "priority", "limit", "skills"],
-  service: ["title", "unit", "queue", "greeting", "hours", "leave_message", "ask_rating", "flow", "with_flow", "keep"],
-  sign_in: ["title", "issuer", "client", "secret", "group"],
-  webhook: ["url", "secret", "events", "services"],
-};
-/** A form with at most this many keys hides none. */
+export const BASICS = "basics";
+const ADVANCED = "advanced";
+/** A form with at most this many keys folds none away. */
 const SHORT_FORM = 8;
+const UNNUMBERED = 256;
 
-/** The keys to show, and those to fold away. A key that is required or stored is never folded away. */
-export function arrange(section: string, keys: Key[], stored: Value | undefined): [Key[], Key[]] {
-  const order = COMMON[section];
-  if (!order && keys.length <= SHORT_FORM) return [keys, []];
-  const listed = (order ?? []).flatMap((name) => keys.filter((key) => key.name === name));
-  const rest = keys.filter((key) => !listed.includes(key));
-  const isShown = ({ name, required }: Key) => required || child(stored, name) !== undefined;
-  return [[...listed, ...rest.filter(isShown)], rest.filter((key) => !isShown(key))];
+export interface Group {
+  name: string;
+  keys: Key[];
 }
 
-/** The keys that a section's list shows beside the name. */
-export function columns(section: string, keys: Key[]): Key[] {
-  const [shown] = arrange(section, keys, undefined);
+/** The groups that have keys. A required key and the choice of a variant are always among the basics. */
+export function arrange(table: Schema, keys: Key[]): Group[] {
+  const declared = table["x-groups"];
+  const isFlat = !declared || keys.length <= SHORT_FORM;
+  const isTag = ({ name }: Key) => name === table["x-tag"];
+  const groupOf = (key: Key) => (isFlat || key.required || isTag(key) ? BASICS : (key.schema["x-group"] ?? ADVANCED));
+  const position = (key: Key) => (isTag(key) ? -1 : (key.schema["x-position"] ?? UNNUMBERED));
+  const sorted = keys.toSorted((one, other) => position(one) - position(other));
+  return [...new Set([BASICS, ...(declared ?? []), ADVANCED])]
+    .map((name) => ({ name, keys: sorted.filter((key) => groupOf(key) === name) }))
+    .filter((group) => group.keys.length > 0);
+}
+
+/** The keys that a section's list shows beside the title. */
+export function columns(table: Schema, keys: Key[]): Key[] {
   const isBrief = ({ schema }: Key) =>
     !schema["x-secret"] && !["secret", "localized", "named", "table", "tables"].includes(schema["x-kind"] ?? "");
-  return shown.filter((key) => !key.ofVariant && isBrief(key)).slice(0, 4);
+  return arrange(table, keys)
+    .flatMap((group) => group.keys.filter(({ schema }) => group.name === BASICS || schema["x-kind"] === "reference"))
+    .filter((key) => !key.ofVariant && isBrief(key) && !["title", "nick", "email"].includes(key.name))
+    .slice(0, 4);
 }

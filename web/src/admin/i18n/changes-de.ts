@@ -2,7 +2,10 @@
 
 export default {
   "change.title": "Was sich ändert",
-  "change.none": "Noch nichts. Ihre Änderungen werden hier gesammelt und gelten gemeinsam, sobald Sie sie anwenden.",
+  "change.pending": { one: "{count} Änderung ansehen", other: "{count} Änderungen ansehen" },
+  "change.incomplete": "Einige Pflichtfelder sind noch leer",
+  "change.showText": "Als Text anzeigen",
+  "change.line": "Zeile {line}",
   "change.diff": "Die Änderung als Text",
   "change.truncated": "Weitere Zeilen werden nicht angezeigt.",
   "change.undo": "Zurücknehmen: {entry}",
@@ -25,7 +28,7 @@ export default {
   "change.review": "Ansehen oder zurücksetzen",
   "change.stale":
     "Jemand anderes hat zuerst eine Version angewendet, daher wurde nichts geändert. Prüfen Sie die Änderung und versuchen Sie es erneut.",
-  "change.intervening": "Während Ihrer Bearbeitung wurde Version {version} angewendet. Ihre Änderung baut jetzt darauf auf:",
+  "change.intervening": "Während Ihrer Bearbeitung wurde Version {version} angewendet. Ihre Änderung baut jetzt darauf auf.",
   "change.lostSecrets":
     "Passwörter, Schlüssel und andere Geheimnisse in Ihren Änderungen wurden beim Neuladen nicht behalten. Geben Sie sie erneut ein.",
   "change.ownAccess": "Damit verlieren Sie Ihren eigenen Admin-Zugang und können die Änderung nicht selbst zurücknehmen.",
@@ -43,7 +46,7 @@ export default {
   "words.set": "{label}: {to}",
   "words.removed": "{label}: nicht mehr festgelegt",
   "words.replaced": "{label}: geändert",
-  "words.steps": "Schritte: siehe Text unten",
+  "words.steps": "Schritte: geändert",
   "words.more": "und {count} weitere",
 
   "versions.number": "Version {version}",
@@ -79,6 +82,7 @@ export default {
   "retention.contacts": "Ab {time} werden Kontakte ohne Gespräche gelöscht. Frist: {keep}.",
   "retention.agent_days": "Ab {time} werden die Journale der Agenten gelöscht. Frist: {keep}.",
   "retention.audit": "Ab {time} werden Audit-Einträge gelöscht. Frist: {keep}.",
+  "retention.other": "Weitere Daten",
   "retention.review": "Frist ändern",
   "retention.paused": "Die Löschung nach Frist ist angehalten, weil die Serveruhr gesprungen ist. Bestätigen Sie das Datum unter",
 
@@ -100,28 +104,6 @@ export default {
   "agent.signOutNow": "Jetzt abmelden",
   "agent.signOutDone": "{name} ist abgemeldet.",
 
-  "widget.title": "Chat-Widget",
-  "widget.explain": "Fügen Sie diese Zeile in jede Seite Ihrer Website ein, die den Chat anbieten soll.",
-  "widget.noPublicUrl": "Legen Sie die öffentliche URL fest, um den Widget-Code für Ihre Website zu erhalten",
-  "widget.snippet": "Widget-Code",
-  "widget.preview": "Live-Vorschau",
-  "widget.open": "In neuem Tab öffnen",
-  "widget.real": "Die Vorschau verwendet die aktive Version. Ein hier gestarteter Chat erreicht Ihre Agenten.",
-  "widget.blocked":
-    "Der Browser hat die Vorschau blockiert. Laden Sie diese Seite neu, falls sich die öffentliche URL geändert hat.",
-
-  "flow.text": "Schritte als TOML",
-  "flow.diagram": "Diagramm der Schritte",
-  "flow.add": "Schritt hinzufügen",
-  "flow.line": "Zeile {line}",
-  "flow.if": "wenn {condition}",
-  "flow.then": "danach",
-  "flow.skipped": "sonst",
-  "flow.closed": "Chat endet",
-  "flow.end": "Ende",
-  "flow.afterChat": "Läuft nach dem Chat",
-  "flow.stale": "Das Diagramm wird neu gezeichnet, sobald alle Fehler behoben sind.",
-
   "health.title": "Status",
   "health.none": "Es sind keine Bots, Webhooks, Kanäle oder anderen Integrationen eingerichtet.",
   "health.count": "{count} gestört",
@@ -140,10 +122,8 @@ export default {
   "health.stage.authentication": "Die Zugangsdaten wurden abgelehnt:",
   "health.stage.request": "Die Anfrage ist fehlgeschlagen:",
   "health.stage.response": "Die Antwort ist ungültig:",
-  "channel.url": "Webhook-URL zum Eintragen beim Anbieter",
   "channel.received": "Letzte Nachricht empfangen: {time}",
   "channel.badSignature": "Letzte Anfrage mit falscher Signatur: {time}",
-  "channel.noPublicUrl": "Legen Sie die öffentliche URL fest, um die vollständige Adresse zu erhalten",
   "channel.failing": "Das Senden schlägt fehl",
   "channel.credentials_rejected": "Der Anbieter lehnt die Zugangsdaten ab",
   "channel.credentials_expiring": "Die Zugangsdaten laufen bald ab",
@@ -151,9 +131,6 @@ export default {
   "channel.disconnected": "Nicht mit dem Anbieter verbunden",
   "failed.title": "Fehlgeschlagene Zustellungen",
   "failed.newest": "Dies sind die neuesten {count}.",
-  "failed.none": "Kein Gespräch Ihrer Einheiten hat eine fehlgeschlagene Zustellung.",
+  "failed.none": "In keinem Gespräch, das Sie sehen können, ist eine Zustellung fehlgeschlagen.",
   "failed.forbidden": "Zum Auflisten von Gesprächen ist die Rolle Supervisor nötig.",
-  "help.password": "Gespeichert wird nur ein Hash. Es ist erforderlich, sofern der Agent kein Single Sign-on nutzt.",
-  "help.key": "Programme senden ihn als Bearer-Token.",
-  "help.open": "Ein Tag kann mehrere Zeiträume haben. Ein Zeitraum darf über Mitternacht reichen.",
 } as const;

@@ -6,6 +6,7 @@ import { Field } from "../../ui/index.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { fieldLabel, t } from "./i18n.ts";
 import type { Job } from "./job.ts";
+import { isRelevant } from "./templates.ts";
 
 const ENCODINGS = [
   ["utf-8", "UTF-8"],
@@ -94,7 +95,7 @@ function fieldsFor({ header, field }: ImportColumn, { fields, columns }: ImportP
     const word = name.toLowerCase();
     return (family === "text." ? /^[a-z]{2,3}(-[a-z0-9]+)*$/ : /^[a-z0-9-]+$/).test(word) ? word : "";
   };
-  const offered = fields.map((one) => (one.endsWith(".") ? suffix(one) && one + suffix(one) : one));
+  const offered = fields.filter(isRelevant).map((one) => (one.endsWith(".") ? suffix(one) && one + suffix(one) : one));
   return [...new Set([...offered, field ?? ""])].filter(Boolean);
 }
 

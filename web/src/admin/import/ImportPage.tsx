@@ -3,17 +3,17 @@
 import { effect, signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { ImportPreview, ImportResult } from "../../api/index.ts";
+import { saveCsv, savePasswords } from "../../staff/csv.ts";
 import { me } from "../../staff/index.ts";
 import { Button, DownloadIcon, Field } from "../../ui/index.tsx";
 import { tAdmin } from "../i18n.ts";
-import { saveCsv, savePasswords } from "../parts/csv.ts";
 import { Notice } from "../parts/Notice.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
 import { Columns, Format } from "./Format.tsx";
 import { fieldLabel, t } from "./i18n.ts";
 import { Job, KINDS, type Kind } from "./job.ts";
 import { Rows } from "./Rows.tsx";
-import { TEMPLATES } from "./templates.ts";
+import { isRelevant, TEMPLATES } from "./templates.ts";
 
 import "./import.css";
 
@@ -54,7 +54,7 @@ export default function ImportPage() {
 }
 
 function Choose({ job }: { job: Job }) {
-  const template = TEMPLATES[job.kind];
+  const template = Object.fromEntries(Object.entries(TEMPLATES[job.kind]).filter(([field]) => isRelevant(field)));
   const counts = job.preview.value?.counts;
   return (
     <section>

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { ImportProblem, ImportRow } from "../../api/index.ts";
 import { Button } from "../../ui/index.tsx";
 import { fieldLabel, t } from "./i18n.ts";
+import { isRelevant } from "./templates.ts";
 
 const PAGE_ROWS = 50;
 
@@ -18,7 +19,7 @@ export function Rows({ rows, order, label }: { rows: ImportRow[]; order: string[
   const page = useSignal(0);
   const from = Math.min(page.value, Math.max(0, Math.ceil(rows.length / PAGE_ROWS) - 1)) * PAGE_ROWS;
   const shown = rows.slice(from, from + PAGE_ROWS);
-  const fields = [...new Set([...order, ...shown.flatMap(({ values }) => Object.keys(values))])];
+  const fields = [...new Set([...order, ...shown.flatMap(({ values }) => Object.keys(values)).filter(isRelevant)])];
   const turn = (by: number) => (page.value = Math.max(0, from / PAGE_ROWS + by));
   if (rows.length === 0) return <p class="soft">{t("preview.empty")}</p>;
   return (

@@ -9,7 +9,6 @@ export type {
   ConfigFinding as Finding,
   ConfigOutcome as Outcome,
   ConfigVersionDetail as VersionDetail,
-  FlowGraph as Graph,
 } from "../../api/index.ts";
 
 /** What `412 version_conflict` adds to its problem. The OpenAPI document has no bodies of particular errors. */

@@ -5,10 +5,11 @@ import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
 import { Problem } from "../../transport/index.ts";
 import { poll } from "../parts/poll.ts";
-import type { Conflict, Graph } from "./api.ts";
+import type { Conflict } from "./api.ts";
 import type { EntryId, StoredEntry } from "./edits.ts";
 import { entryOf, type Schema } from "./schema.ts";
 import type { Values } from "./values.ts";
+import { isTechnical } from "./view.ts";
 
 /** How often the console asks whether someone else has applied a version. */
 const POLL_MS = 5000;
@@ -50,7 +51,7 @@ export const entrySchema = (section: string): Schema => entryOf(sectionSchema(se
 export const listEntries = (section: string, query: { q?: string; cursor?: string; limit?: number } = {}) =>
   callStaff("GET /v1/admin/config/{section}", { path: { section }, query, timeoutMs: TIMEOUT_MS });
 
-export async function readEntry({ section, name }: EntryId): Promise<StoredEntry & { graph?: Graph }> {
+export async function readEntry({ section, name }: EntryId): Promise<StoredEntry> {
   if (!name) {
     const { version, entries } = await listEntries(section);
     return { section, name, version, base: entries[0]?.values as Values | undefined };
@@ -59,12 +60,30 @@ export async function readEntry({ section, name }: EntryId): Promise<StoredEntry
   try {
     const entry = await callStaff("GET /v1/admin/config/{section}/{name}", { path: { section, name }, timeoutMs: TIMEOUT_MS });
     const base = section === "flow" ? { toml: entry.toml } : (entry.values as Values);
-    return { section, name, version: entry.version, base, graph: entry.graph };
+    return { section, name, version: entry.version, base };
   } catch (problem) {
     if (problem instanceof Problem && problem.status === 404) return { section, name, version };
     throw problem;
   }
 }
 
+/** Like `readEntry` for a name that may not exist. It searches first, because browsers log every 404 as an error. */
+export async function findEntry(id: EntryId): Promise<StoredEntry> {
+  const { version, entries, cursor } = await listEntries(id.section, { q: id.name });
+  return cursor || entries.some(({ name }) => name === id.name) ? readEntry(id) : { section: id.section, name: id.name, version };
+}
+
+/** Whether the pending change adds a unit. */
+export const addsUnit = signal(false);
+/** While this holds, forms fill in the unit by themselves and do not mention it. */
+export const hasOneUnit = computed(() => countOf("unit") === 1 && !addsUnit.value && !isTechnical.value);
+
 export const countOf = (section: string): number =>
   overview.data.value?.sections.find(({ name }) => name === section)?.count ?? 0;
+
+/** The titles of the first page of services and queues by `SECTION NAME`, for texts that have only the name. */
+export const titles = new Resource(async () => {
+  const read = async (section: string) =>
+    (await listEntries(section)).entries.map(({ name, values }) => [`${section} ${name}`, (values as Values)["title"]] as const);
+  return new Map((await Promise.all(["service", "queue"].map(read))).flat());
+});

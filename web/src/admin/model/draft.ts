@@ -6,11 +6,12 @@ import { useContext } from "preact/hooks";
 import { callStaff } from "../../staff/index.ts";
 import { backoff, Problem, Store, uid, wait, withRetry } from "../../transport/index.ts";
 import type { Change, Conflict, Outcome } from "./api.ts";
-import { activeVersion, entrySchema, noteVersion, readEntry, TIMEOUT_MS } from "./center.ts";
+import { activeVersion, addsUnit, entrySchema, findEntry, isReadOnly, noteVersion, TIMEOUT_MS } from "./center.ts";
 import {
   type EntryDraft,
   type EntryId,
   isSameEntry,
+  isUnfilled,
   rebased,
   reverted,
   type StoredEntry,
@@ -49,13 +50,24 @@ export class Draft {
   /** Counts the drafts that were applied, so that forms can start afresh. */
   readonly generation = signal(0);
   /** The last dry run, and the entries that its edits refer to. It may be older than the draft. */
-  readonly check = signal<{ input: string; entries: EntryId[]; outcome?: Outcome; problem?: Problem } | null>(null);
+  readonly check = signal<{ input: string; entries: EntryDraft[]; outcome?: Outcome; problem?: Problem } | null>(null);
 
   readonly base = computed(() => Math.min(...this.entries.value.map(({ version }) => version)));
   private readonly edits = computed(() => this.entries.value.map(toEdit));
   private readonly input = computed(() => JSON.stringify([this.base.value, activeVersion.value, this.edits.value]));
   readonly isChecked = computed(() => this.check.value?.input === this.input.value);
   readonly hasConflicts = computed(() => this.entries.value.some(({ conflicts }) => conflicts.length > 0));
+
+  /** Whether fields that were never filled in show their errors. An attempt to apply sets it. */
+  readonly showsMissing = signal(false);
+  /** The errors of the last dry run that the page shows. */
+  readonly errors = computed(() => {
+    const { outcome, entries = [] } = this.check.value ?? {};
+    return (outcome?.errors ?? []).filter((error) => {
+      const entry = entries[error.edit ?? -1];
+      return this.showsMissing.value || isReadOnly.value || !entry || !isUnfilled(error, entry);
+    });
+  });
 
   /** Generated API keys by their hash. They exist only here. */
   private readonly newKeys = new Map<string, string>();
@@ -75,6 +87,7 @@ export class Draft {
   start(): () => void {
     const stopSaving = effect(() => {
       const entries = this.entries.value.map((entry) => withoutSecrets(entry, entrySchema(entry.section)));
+      addsUnit.value = entries.some(({ section, base }) => section === "unit" && !base);
       const isStillMissing = this.lostSecrets.value && entries.length > 0;
       const hadSecrets = isStillMissing || entries.some((entry, index) => entry !== this.entries.value[index]);
       const changed = entries.filter(({ base, values }) => !same(base, values));
@@ -164,6 +177,7 @@ export class Draft {
     const isKnown = entries.some((entry) => isSameEntry(entry, next));
     batch(() => {
       this.setEntries(isKnown ? entries.map((entry) => (isSameEntry(entry, next) ? next : entry)) : [...entries, next]);
+      if (!isKnown && !next.base) this.showsMissing.value = false;
       this.applied.value = null;
       this.applyProblem.value = null;
     });
@@ -176,6 +190,7 @@ export class Draft {
       .filter((entry) => differs(entry, []))
       .map((entry) => ({ ...entry, conflicts: entry.conflicts.filter((path) => differs(entry, path)) }));
     if (this.entries.peek().length > 0) return;
+    this.showsMissing.value = false;
     this.intervening.value = null;
     this.applyProblem.value = null;
     this.check.value = null;
@@ -220,7 +235,7 @@ export class Draft {
 
   private async rebase({ version, changes, conflicts }: Conflict, base: number): Promise<void> {
     noteVersion(version);
-    const newer = await Promise.all(this.entries.peek().map(readEntry));
+    const newer = await Promise.all(this.entries.peek().map(findEntry));
     const moved = this.entries.peek().map((entry) => {
       const stored = newer.find((one) => isSameEntry(one, entry));
       const secrets = [...conflicts, ...changes].filter((one) => one.secret && isSameEntry(one, entry));

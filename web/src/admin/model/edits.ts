@@ -1,6 +1,6 @@
 /** Unapplied changes to entries: how they become the server's edits, and how they move to a newer version. Pure. */
 
-import type { Edit } from "./api.ts";
+import type { Edit, Finding } from "./api.ts";
 import { hasSecret, type Schema, schemaAt } from "./schema.ts";
 import {
   asTable,
@@ -24,7 +24,7 @@ export interface EntryId {
   name: string;
 }
 
-/** An entry as a version has it. A flow has one value, `toml`. */
+/** An entry as a version has it. A flow has one value, `toml`; its draft may add `steps`. */
 export interface StoredEntry extends EntryId {
   version: number;
   /** Absent if the version has no such entry. */
@@ -45,12 +45,23 @@ export const isSameEntry = (one: EntryId, other: EntryId): boolean => one.sectio
 
 export const pathsOf = ({ base, values }: EntryDraft): Path[] => (values ? changedPaths(base ?? {}, values) : []);
 
+/** Whether an error is only about a field that the admin has not reached yet. */
+export function isUnfilled({ key, message }: Finding, { section, base, values }: EntryDraft): boolean {
+  if (!key || section === "flow") return false;
+  const path = (section === "agent" && key === "password" ? PASSWORD : key).split(".");
+  if (valueAt(base, path) !== undefined) return false;
+  return message.startsWith("is missing") || (!base && valueAt(values, path.slice(0, 1)) === undefined);
+}
+
 export function toEdit(draft: EntryDraft): Edit {
   const { section, name, base, values } = draft;
   const target = name ? { section, name } : { section };
   if (!values) return { ...target, delete: true };
   const edit: Edit = name && !base ? { ...target, create: true } : target;
-  if (section === "flow") return { ...edit, toml: String(values["toml"]) };
+  if (section === "flow") {
+    const { toml, ...set } = values;
+    return { ...edit, toml: String(toml), ...("steps" in set && { set: set as Edit["set"] }) };
+  }
   for (const path of pathsOf(draft)) {
     const [key, value] = [tomlKey(path), valueAt(values, path)];
     if (value === undefined) edit.unset = [...(edit.unset ?? []), key];
@@ -80,7 +91,8 @@ function replacedPart(values: Values | undefined, path: Path): Path {
 export function rebased(draft: EntryDraft, newer: StoredEntry, changedSecrets: readonly string[]): EntryDraft {
   const moved = { ...draft, version: newer.version, base: newer.base };
   const isDeletedByOne = !draft.values || (draft.base && !newer.base);
-  if (isDeletedByOne) {
+  // The steps of a flow refer to each other, so two versions cannot be merged.
+  if (isDeletedByOne || draft.section === "flow") {
     const isChanged = !same(draft.base, newer.base) || changedSecrets.length > 0;
     return { ...moved, conflicts: isChanged ? [[]] : draft.conflicts };
   }

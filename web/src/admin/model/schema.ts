@@ -6,6 +6,9 @@ export interface Schema {
   /** A later release may add kinds, which the form shows as text. */
   "x-kind"?: string;
   "x-order"?: string[];
+  "x-groups"?: string[];
+  "x-group"?: string;
+  "x-position"?: number;
   "x-tag"?: string;
   "x-section"?: string;
   "x-secret"?: boolean;

@@ -8,14 +8,16 @@ import { tStaff } from "../../i18n/staff.ts";
 import labels from "../i18n/labels-en.ts";
 import { tAdmin as t, tLabel } from "../i18n.ts";
 import { readAmount, unitsOf } from "./amounts.ts";
-import { entrySchema } from "./center.ts";
+import { entrySchema, hasOneUnit, titles } from "./center.ts";
 import type { EntryId } from "./edits.ts";
 import { entryOf, isSecret, type Schema, schemaAt } from "./schema.ts";
-import { asFlag, isFileReference, isTable, type Path, type Value } from "./values.ts";
+import { asFlag, child, isFileReference, isTable, type Path, type Value, type Values } from "./values.ts";
+import { isTechnical } from "./view.ts";
 
 /** The first of these labels that exists. A key of a later release is spelled out instead. */
 function label(name: string, ...candidates: string[]): string {
-  const found = candidates.find((key): key is keyof typeof labels => Object.hasOwn(labels, key));
+  const all = hasOneUnit.value ? [...candidates.map((key) => `oneUnit:${key}`), ...candidates] : candidates;
+  const found = all.find((key): key is keyof typeof labels => Object.hasOwn(labels, key));
   return found ? tLabel(found) : displayTitle(name);
 }
 
@@ -25,8 +27,26 @@ export const sectionTitle = (section: string): string => label(section, `[${sect
 /** "Queue" */
 export const entryKind = (section: string): string => label(section, `[${section}.]`, `[${section}]`);
 
-/** "Queue returns", or "Email" for a single table. */
-export const entryTitle = ({ section, name }: EntryId): string => `${entryKind(section)} ${name}`.trim();
+/** The heading of a group of fields. */
+export const groupTitle = (group: string): string => label(group, `#${group}`);
+
+type Titled = EntryId & { values?: Values; base?: Values };
+
+/** An entry's title, or else its name as words. */
+export function entryName({ section, name, base, values = base }: Titled): string {
+  const title = values ? (values["title"] ?? values["nick"]) : titles.data.value?.get(`${section} ${name}`);
+  if (typeof title === "string" && name) return isTechnical.value && title !== name ? `${title} (${name})` : title;
+  return isTechnical.value || section === "agent" ? name : label(name.replaceAll("-", " "), `[${section}.${name}]`);
+}
+
+/** "Queue Returns", or "Mail server" for a single table. */
+export const entryTitle = (entry: Titled): string => `${entryKind(entry.section)} ${entryName(entry)}`.trim();
+
+/** Whether a key says nothing in a center with one unit. Those of API keys and sign-in groups grant access. */
+export function isImplied(section: string, path: Path): boolean {
+  if (!hasOneUnit.value || section === "key" || section === "sign_in") return false;
+  return path[0] === "separate_units" || entryOf(schemaAt(entrySchema(section), path))["x-section"] === "unit";
+}
 
 /** The label of the last key of a path. */
 export function keyLabel(section: string, path: Path): string {
@@ -55,15 +75,20 @@ export function valueText(schema: Schema, value: Value | undefined): string {
   if (value === undefined) return schema.default === undefined ? t("value.unset") : valueText(schema, schema.default);
   if (Array.isArray(value)) return value.map((item) => valueText(entryOf(schema), item)).join(", ") || t("value.none");
   if (isTable(value)) {
-    const parts = Object.entries(value).map(([key, item]) => `${key && `${key}: `}${valueText(schemaAt(schema, [key]), item)}`);
+    const question = child(value, "label");
+    if (question !== undefined && schema.properties && !isTechnical.value) return valueText({}, question);
+    const prefix = (key: string) => key && `${schema.properties ? label(key, key) : key}: `;
+    const parts = Object.entries(value).map(([key, item]) => prefix(key) + valueText(schemaAt(schema, [key]), item));
     return parts.length > 0 ? `(${parts.join(", ")})` : t("value.none");
   }
+  if (kind === "reference") return entryName({ section: schema["x-section"] ?? "", name: String(value) });
   if (isSecret(schema) && !isFileReference(value)) return t("value.secret");
   if (kind === "boolean") return t(asFlag(value) ? "value.yes" : "value.no");
   if (kind === "choice") return choiceLabel(String(value));
   const amount = ["duration", "size", "either"].includes(kind ?? "") && readAmount(value, unitsOf(kind));
   if (amount) return formatUnit(amount.unit.name, amount.count).reduce((text, part) => text + part.value, "");
   const text = String(value);
+  if (text.startsWith("data:image/")) return t("value.image");
   return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
 }
 

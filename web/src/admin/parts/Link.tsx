@@ -9,13 +9,14 @@ export function go(to: Asked): void {
   ask({ ...cleared, ...to }, { step: true });
 }
 
-export function Link({ to, children, ...rest }: { to: Asked } & Omit<JSX.IntrinsicElements["a"], "href">) {
+/** `to` is a view of the console, or the address of another page. */
+export function Link({ to, children, ...rest }: { to: Asked | string } & Omit<JSX.IntrinsicElements["a"], "href">) {
   return (
     <a
       {...(rest as object)}
-      href={`?${new URLSearchParams(to)}`}
+      href={typeof to === "string" ? to : `?${new URLSearchParams(to)}`}
       onClick={(click) => {
-        if (click.ctrlKey || click.metaKey || click.shiftKey) return;
+        if (typeof to === "string" || click.ctrlKey || click.metaKey || click.shiftKey) return;
         click.preventDefault();
         go(to);
       }}

@@ -1,42 +1,67 @@
-/** The server's descriptions and messages. */
+/** The server's descriptions and messages, with labels in place of keys. */
 
+import type { Asked } from "../../staff/address.ts";
+import help from "../i18n/forms-en.ts";
 import { tAdmin as t, translatedHelp } from "../i18n.ts";
+import { hasOneUnit, schema as root } from "../model/center.ts";
 import type { Schema } from "../model/schema.ts";
+import { mentions, type Part, type Setting } from "../model/settings.ts";
 import type { Path } from "../model/values.ts";
+import { isTechnical } from "../model/view.ts";
+import { choiceLabel, keyLabel, sectionTitle } from "../model/words.ts";
+import { Link } from "./Link.tsx";
 
-/** Text in which backticks mark code. The server writes English. */
-export function Prose({ text, lang = "en" }: { text: string; lang?: string }) {
-  const parts = text.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1").split("`");
-  return <span lang={lang}>{parts.map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part))}</span>;
+/** The address of a field. Without the name of an entry, the section's list asks for one. */
+export const addressOf = ({ section, path }: Setting, name = ""): Asked => ({
+  section,
+  ...(name && { name }),
+  ...(path.length > 0 && { field: path.join(".") }),
+});
+
+interface ProseProps extends Partial<Setting> {
+  text: string;
+  /** The server writes English. */
+  lang?: string;
+  /** The entry that the text is about. */
+  name?: string;
+  /** Names the settings that it mentions without linking to them. */
+  plain?: boolean;
 }
 
-/** Keys whose control differs from what the file has, so that the schema's description does not fit. */
-const OWN_HELP: Record<string, Parameters<typeof t>[0]> = {
-  "agent.password_hash": "help.password",
-  "key.key_sha256": "help.key",
-  "hours.open": "help.open",
-};
+/** Text in which backticks mark keys and other code. */
+export function Prose({ text, lang = "en", section = "", path = [], name, plain }: ProseProps) {
+  const written = text.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1");
+  const parts = isTechnical.value
+    ? written.split("`").map((part, index) => (index % 2 === 1 ? { code: part } : part))
+    : mentions(root.data.value ?? {}, { section, path }, written);
+  const render = (part: Part) => {
+    if (typeof part === "string") return part;
+    if ("code" in part) return <code>{part.code}</code>;
+    if ("choice" in part) return <q>{choiceLabel(part.choice)}</q>;
+    const label = part.path.length > 0 ? keyLabel(part.section, part.path) : sectionTitle(part.section);
+    return plain ? <q>{label}</q> : <Link to={addressOf(part, part.section === section ? name : "")}>{label}</Link>;
+  };
+  return <span lang={lang}>{parts.map(render)}</span>;
+}
 
-/** Drops an example of TOML syntax, and names a table as the console does. */
-const forForms = (description: string): string =>
-  description.replace(/: `\{ [^`]*\}`\.$/, ".").replaceAll("name of the table", "name of the entry");
-
-function localHelp(section: string, path: Path): string | undefined {
+/** The console's own description, where its control differs from the file, or else the translated one. */
+export function localHelp(section: string, path: Path): string | undefined {
   const [key, parent = section] = path.filter((part) => !/^\d+$/.test(part)).reverse();
-  const help = translatedHelp.value;
-  if (key === undefined) return help[section];
-  const own = OWN_HELP[`${parent}.${key}`];
-  return own ? t(own) : (help[`${parent}.${key}`] ?? help[`*.${key}`]);
+  const id = key === undefined ? section : `${parent}.${key}`;
+  const candidates = [hasOneUnit.value && `oneUnit:${key ?? section}`, id].map((one) => `help.${one}`);
+  const own = candidates.find((one): one is keyof typeof help => Object.hasOwn(help, one));
+  return own ? t(own) : (translatedHelp.value[id] ?? translatedHelp.value[`*.${key}`]);
 }
 
 /** The description of a key, or with an empty path of a section. */
-export function Help({ section, path, schema }: { section: string; path: Path; schema: Schema }) {
+export function Help({ section, path, schema }: Setting & { schema: Schema }) {
   const own = localHelp(section, path);
   const variant = schema["x-description"];
+  const lang = own ? document.documentElement.lang : "en";
   return (
     <p class="soft">
-      {own ? <Prose text={own} lang={document.documentElement.lang} /> : <Prose text={forForms(schema.description ?? "")} />}{" "}
-      {variant && <Prose text={variant} />}
+      <Prose plain section={section} path={path} text={own ?? schema.description ?? ""} lang={lang} />{" "}
+      {variant && <Prose plain section={section} text={variant} />}
     </p>
   );
 }

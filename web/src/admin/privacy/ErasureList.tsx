@@ -1,21 +1,18 @@
 /** The erasure requests with their progress and certificates. */
 
 import { useSignal } from "@preact/signals";
-import type { Erasure } from "../../api/index.ts";
+import type { Erasure, ErasureCertificate } from "../../api/index.ts";
 import { callStaff } from "../../staff/me.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button, DownloadIcon } from "../../ui/index.tsx";
+import { authorText } from "../change/Versions.tsx";
+import { Certificate } from "./Certificate.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { dateTime, Named, ReadError, Table } from "./parts.tsx";
 import { explain, saveFile, usePolling } from "./requests.ts";
 
 const saveKey = async () => saveFile((await callStaff("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
-
-async function saveCertificate(id: string): Promise<void> {
-  const certificates = await callStaff("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: id } });
-  saveFile(JSON.stringify(certificates, null, 2), `erasure-${id}.json`);
-}
 
 export function ErasureList() {
   const cursors = useSignal<string[]>([]);
@@ -25,6 +22,10 @@ export function ErasureList() {
   // A partial request resumes when its holds are released.
   usePolling(page, erasures?.some(({ status }) => status !== "complete") ?? false);
   const { error, run } = useAction(explain);
+  const shown = useSignal<ErasureCertificate | null>(null);
+  const show = async (erasure: string) => {
+    shown.value = await callStaff("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure } });
+  };
   const columns = [t("reference"), t("subject"), t("erasure.requested"), t("status"), t("erasure.certificate")];
   return (
     <>
@@ -34,6 +35,7 @@ export function ErasureList() {
           {t("erasure.key")}
         </Button>
       </div>
+      {shown.value && <Certificate signed={shown.value} onClose={() => (shown.value = null)} />}
       <ReadError problem={page.problem.value} />
       <ErrorLine text={error.value} />
       {erasures?.length === 0 && <p class="soft">{t("erasure.none")}</p>}
@@ -47,14 +49,14 @@ export function ErasureList() {
               </td>
               <td>
                 {dateTime(erasure.requested_at)}
-                <p class="soft small-text">{erasure.requested_by}</p>
+                <p class="soft small-text">{authorText(erasure.requested_by)}</p>
               </td>
               <td>
                 <Progress erasure={erasure} />
               </td>
               <td>
                 {erasure.certificates > 0 && (
-                  <Button small icon={DownloadIcon} onClick={() => void run(() => saveCertificate(erasure.id))}>
+                  <Button small onClick={() => void run(() => show(erasure.id))}>
                     {t("erasure.certificate")}
                   </Button>
                 )}

@@ -7,7 +7,8 @@ import { callStaff } from "../../staff/me.ts";
 import { ErrorLine, FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Problem } from "../../transport/index.ts";
-import { Button } from "../../ui/index.tsx";
+import { Button, Field } from "../../ui/index.tsx";
+import { authorText } from "../change/Versions.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { dateTime, Named, ReadError, ReferenceField, Table } from "./parts.tsx";
@@ -15,6 +16,8 @@ import { explain, useIdempotencyKey } from "./requests.ts";
 import { choose, PERSON, type Subject, SubjectPicker, subjectOf } from "./Subject.tsx";
 
 const KINDS = [...PERSON, "service" as const];
+/** The most rows in the table. A filter finds the others. */
+const SHOWN = 200;
 
 export function Holds() {
   const subject = subjectOf(KINDS);
@@ -27,6 +30,11 @@ export function Holds() {
     void list.load();
   };
   const holds = list.data.value?.holds;
+  const filter = useSignal("");
+  const wanted = filter.value.trim().toLowerCase();
+  const matching = (holds ?? []).filter((hold) =>
+    [hold.reference, hold.session, hold.contact_id, hold.service].some((text) => text?.toLowerCase().includes(wanted)),
+  );
   return (
     <>
       <h2>{t("holds.title")}</h2>
@@ -37,9 +45,18 @@ export function Holds() {
       <h2 class="privacy-heading">{t("holds.active")}</h2>
       <ReadError problem={list.problem.value} />
       {holds?.length === 0 && <p class="soft">{t("holds.none")}</p>}
-      {!!holds?.length && (
+      {holds && (holds.length > SHOWN || filter.value) && (
+        <Field
+          type="search"
+          label={t("holds.filter")}
+          hint={t("holds.shown", { shown: Math.min(matching.length, SHOWN), total: holds.length })}
+          value={filter.value}
+          onInput={({ currentTarget }) => (filter.value = currentTarget.value)}
+        />
+      )}
+      {matching.length > 0 && (
         <Table label={t("holds.active")} columns={[t("reference"), t("subject"), t("holds.placed"), t("holds.action")]}>
-          {holds.map((hold) => (
+          {matching.slice(0, SHOWN).map((hold) => (
             <tr key={hold.id}>
               <td dir="auto">{hold.reference}</td>
               <td>
@@ -47,7 +64,7 @@ export function Holds() {
               </td>
               <td>
                 {dateTime(hold.placed_at)}
-                <p class="soft small-text">{hold.placed_by}</p>
+                <p class="soft small-text">{authorText(hold.placed_by)}</p>
               </td>
               <td>
                 <Button small onClick={() => (releasing.value = hold)}>

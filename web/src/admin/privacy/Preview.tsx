@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { ErasureCandidate, ErasurePreview } from "../../api/index.ts";
 import { callStaff } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
+import { hasOneUnit } from "../model/center.ts";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { dateTime, ReadError, SessionLink, Table } from "./parts.tsx";
@@ -36,9 +37,9 @@ export function Preview({ preview: { resource, excluded, toggle } }: { preview: 
   const { value } = resource.data;
   if (resource.problem.value) return <ReadError problem={resource.problem.value} />;
   if (!value) return <p class="soft">{t("loading")}</p>;
-  const columns = (
-    ["preview.include", "preview.started", "preview.supplied", "kind.service", "preview.unit", "status"] as const
-  ).map((key) => t(key));
+  const columns = (["preview.include", "preview.started", "preview.supplied", "kind.service", "preview.unit", "status"] as const)
+    .filter((key) => key !== "preview.unit" || !hasOneUnit.value)
+    .map((key) => t(key));
   return (
     <>
       {value.contacts.length > 1 && <p>{t("preview.merged", { count: value.contacts.length })}</p>}
@@ -68,7 +69,7 @@ export function Preview({ preview: { resource, excluded, toggle } }: { preview: 
                 </td>
                 <td dir="auto">{conversation.supplied?.join(", ")}</td>
                 <td>{service}</td>
-                <td>{unit}</td>
+                {!hasOneUnit.value && <td>{unit}</td>}
                 <td>{marks(conversation)}</td>
               </tr>
             );

@@ -5,9 +5,12 @@ import { callStaff } from "../../staff/me.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
+import { tAdmin } from "../i18n.ts";
+import { entryName } from "../model/words.ts";
+import { Link } from "../parts/Link.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
-import { dateTime, ReadError, Table } from "./parts.tsx";
+import { dateTime, period, ReadError, Table } from "./parts.tsx";
 import { explain, usePolling } from "./requests.ts";
 
 export function Retention() {
@@ -20,7 +23,9 @@ export function Retention() {
   return (
     <>
       <h2>{t("retention.title")}</h2>
-      <p class="soft">{t("retention.intro")}</p>
+      <p class="soft">
+        {t("retention.intro")} <Link to={{ section: "privacy" }}>{tAdmin("retention.review")}</Link>
+      </p>
       <ReadError problem={status.problem.value} />
       {value?.paused && (
         <ConfirmDate
@@ -60,9 +65,9 @@ function Rules({ rules }: { rules: RetentionRule[] }) {
     <Table label={t("retention.title")} columns={[t("retention.data"), t("retention.keep"), t("retention.pending")]}>
       {rules.map(({ kind, service = "", keep, pending }) => (
         <tr key={`${kind} ${service}`}>
-          <td>{t(`retention.${kind}`, { service })}</td>
-          <td>{keep ?? t("retention.forever")}</td>
-          <td>{pending && <b>{t("retention.from", { keep: pending.keep, time: dateTime(pending.effective_at) })}</b>}</td>
+          <td>{t(`retention.${kind}`, { service: entryName({ section: "service", name: service }) })}</td>
+          <td>{keep ? period(keep) : t("retention.forever")}</td>
+          <td>{pending && <b>{t("retention.from", { keep: period(pending.keep), time: dateTime(pending.effective_at) })}</b>}</td>
         </tr>
       ))}
     </Table>

@@ -5,12 +5,16 @@ import { language } from "../../i18n/index.ts";
 import { pageAddress } from "../../staff/Frame.tsx";
 import type { Problem } from "../../transport/index.ts";
 import { Field } from "../../ui/index.tsx";
+import { isTechnical } from "../model/view.ts";
+import { valueText } from "../model/words.ts";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { explain } from "./requests.ts";
 
 export const dateTime = (at: string): string =>
   new Intl.DateTimeFormat(language.value, { dateStyle: "medium", timeStyle: "short" }).format(new Date(at));
+
+export const period = (duration: string): string => valueText({ "x-kind": "duration" }, duration);
 
 export const ReadError = ({ problem }: { problem: Problem | null }) =>
   problem && <Notice kind="error">{explain(problem.details)}</Notice>;
@@ -46,7 +50,8 @@ export function Named({
 }: {
   of: { session?: string; contact_id?: string; service?: string };
 }) {
-  const id = <code>{session ?? contact_id ?? service}</code>;
+  const full = session ?? contact_id;
+  const id = <span title={full}>{full && !isTechnical.value ? `…${full.slice(-8)}` : (full ?? service)}</span>;
   return (
     <>
       {t(session ? "kind.session" : contact_id ? "kind.contact" : "kind.service")}{" "}

@@ -32,4 +32,4 @@ export function usePolling<T>(resource: Resource<T>, isActive: boolean): void {
   }, [resource, isActive, resource.data.value]);
 }
 
-export { saveFile } from "../parts/saveFile.ts";
+export { saveFile } from "../../staff/saveFile.ts";

@@ -11,6 +11,7 @@ import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../../ui/index.tsx
 import { Fields } from "./Fields.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { type Draft, type Library, NEW } from "./library.ts";
+import { preview } from "./placeholders.ts";
 
 /** Why something was not done; of a mistake in a template only the server knows more. */
 export function reason(problem: unknown): string {
@@ -55,7 +56,7 @@ async function store({ library, name, open, saved }: EditorProps, draft: Draft, 
   if (name === NEW) return t("name.taken", { name: called });
   const from = library.entry(name)?.wording ?? null;
   library.keep(name, { ...draft, from });
-  return from ? t("changed", { text: Object.values(from.text).join(" · ") }) : t("deleted");
+  return from ? t("changed", { text: Object.values(from.text).map(preview).join(" · ") }) : t("deleted");
 }
 
 export function Editor(props: EditorProps) {

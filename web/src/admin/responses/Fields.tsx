@@ -1,11 +1,13 @@
 /** The fields of a response: its texts by language, shortcut, category and units. They keep nothing. */
 
+import { useId } from "preact/hooks";
 import type { Wording } from "../../api/index.ts";
 import { languageName } from "../../i18n/index.ts";
 import { choices } from "../../staff/choices.ts";
 import { isAdmin } from "../../staff/me.ts";
-import { Field } from "../../ui/index.tsx";
+import { Button, Field, PlusIcon } from "../../ui/index.tsx";
 import { tResponses as t } from "./i18n.ts";
+import { placeholderName, toPlaceholders, toTemplate, unknownPlaceholders, VARIABLES } from "./placeholders.ts";
 
 /** Those in which the widget speaks; a file may name any other. */
 const LANGUAGES = ["ar", "de", "en", "es", "fr", "it", "ja", "nl", "pl", "pt", "tr", "zh"];
@@ -20,13 +22,7 @@ export function Fields({ wording, onChange }: FieldsProps) {
   return (
     <>
       {Object.entries(wording.text).map(([code, text]) => (
-        <Field
-          key={code}
-          lines={4}
-          label={code ? t("text.in", { language: languageName(code) }) : t("text")}
-          value={text}
-          onInput={({ currentTarget }) => write(code, currentTarget.value)}
-        />
+        <Template key={code} code={code} template={text} onChange={(next) => write(code, next)} />
       ))}
       <div class="row wraps">
         <select
@@ -42,7 +38,7 @@ export function Fields({ wording, onChange }: FieldsProps) {
             </option>
           ))}
         </select>
-        <p class="soft small-text grow">{t("names", { nick: "{{ nick }}", agent: "{{ agent }}" })}</p>
+        <p class="soft small-text grow">{t("placeholder.help", { name: placeholderName("nick") })}</p>
       </div>
       <div class="pair">
         <Field
@@ -60,6 +56,36 @@ export function Fields({ wording, onChange }: FieldsProps) {
       </div>
       <Units wording={wording} onChange={onChange} />
     </>
+  );
+}
+
+function Template({ code, template, onChange }: { code: string; template: string; onChange: (template: string) => void }) {
+  const id = useId();
+  const [unknown] = unknownPlaceholders(template);
+  const insert = (name: string) => {
+    const field = document.getElementById(id) as HTMLTextAreaElement;
+    field.setRangeText(`{${name}}`, field.selectionStart, field.selectionEnd, "end");
+    field.focus();
+    onChange(toTemplate(field.value));
+  };
+  return (
+    <div>
+      <Field
+        id={id}
+        lines={4}
+        label={code ? t("text.in", { language: languageName(code) }) : t("text")}
+        value={toPlaceholders(template)}
+        error={unknown && t("placeholder.unknown", { text: unknown })}
+        onInput={({ currentTarget }) => onChange(toTemplate(currentTarget.value))}
+      />
+      <div class="row wraps placeholders" role="group" aria-label={t("placeholder.insert")}>
+        {VARIABLES.map(placeholderName).map((name) => (
+          <Button key={name} bare small icon={PlusIcon} onClick={() => insert(name)}>
+            {name}
+          </Button>
+        ))}
+      </div>
+    </div>
   );
 }
 

@@ -4,15 +4,22 @@ import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { ResponseEntry } from "../../api/index.ts";
 import { fold } from "../../i18n/fold.ts";
+import { ask, asked } from "../../staff/address.ts";
 import { learnChoices } from "../../staff/choices.ts";
 import { Frame, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
+import { deferred } from "../../staff/parts/deferred.tsx";
 import { Store } from "../../transport/index.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { Editor, reason } from "./Editor.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { Library, NEW } from "./library.ts";
+import { preview } from "./placeholders.ts";
 
 import "./responses.css";
+
+const Articles = deferred(async () => (await import("../articles/Articles.tsx")).Articles);
+
+const showsArticles = () => asked.value["tab"] === "articles";
 
 export function Responses() {
   const who = me.value;
@@ -41,6 +48,13 @@ function Page({ who }: { who: Me }) {
     socket.start();
     return () => socket.stop();
   }, []);
+  if (showsArticles()) {
+    return (
+      <Frame page="responses" socket={socket}>
+        <Articles tabs={<Tabs />} />
+      </Frame>
+    );
+  }
   const entries = library.entries.value;
   return (
     <Frame page="responses" socket={socket} status={entries && <span>{t("version", { version: entries.version })}</span>}>
@@ -66,6 +80,20 @@ function Page({ who }: { who: Me }) {
   );
 }
 
+function Tabs() {
+  const tab = (name: string, label: string) => (
+    <button type="button" aria-pressed={showsArticles() === (name !== "")} onClick={() => ask({ tab: name }, { step: true })}>
+      {label}
+    </button>
+  );
+  return (
+    <div class="library-tabs">
+      {tab("", t("title"))}
+      {tab("articles", t("articles"))}
+    </div>
+  );
+}
+
 const words = ({ name, wording }: ResponseEntry) =>
   fold([name, `/${wording.shortcut ?? ""}`, wording.category, ...Object.values(wording.text)].join(" "));
 const byCategory = (one: ResponseEntry, other: ResponseEntry) =>
@@ -77,6 +105,7 @@ function List({ library, open }: { library: Library; open: Signal<string | null>
   const found = (library.entries.value?.responses ?? []).filter((entry) => words(entry).includes(wanted)).sort(byCategory);
   return (
     <div class="entries">
+      <Tabs />
       <div class="row">
         <input
           type="search"
@@ -116,7 +145,7 @@ function List({ library, open }: { library: Library; open: Signal<string | null>
                 <span class="soft small-text cut">{library.drafts.value.has(name) ? t("unsaved") : wording.category}</span>
               </span>
               <span class="soft cut" dir="auto">
-                {wording.text[""] ?? wording.text["en"] ?? Object.values(wording.text)[0]}
+                {preview(wording.text[""] ?? wording.text["en"] ?? Object.values(wording.text)[0] ?? "")}
               </span>
             </button>
           </li>

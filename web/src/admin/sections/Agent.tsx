@@ -11,10 +11,15 @@ import { tAdmin as t } from "../i18n.ts";
 import { activeVersion, isReadOnly, noteVersion, onActiveVersion, TIMEOUT_MS } from "../model/center.ts";
 import { errorText } from "../model/words.ts";
 import { Copyable } from "../parts/Copy.tsx";
+import { lazy } from "../shell/Lazy.tsx";
+
+const Account = lazy(() => import("../accounts/Account.tsx"));
+export const Invite = lazy(() => import("../accounts/Invite.tsx"));
 
 export function AgentActions({ agent }: { agent: string }) {
   return (
     <>
+      <Account agent={agent} />
       {!isReadOnly.value && <ResetPasswords agents={[agent]} />}
       <SignOutEverywhere agent={agent} />
     </>

@@ -12,13 +12,12 @@ import { tAdmin as t } from "../i18n.ts";
 import { activeVersion, isSingle, TIMEOUT_MS } from "../model/center.ts";
 import type { EntryId } from "../model/edits.ts";
 import { entryTitle, errorText } from "../model/words.ts";
-import { Copyable } from "../parts/Copy.tsx";
 import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
-import { Prose } from "../parts/Prose.tsx";
 import { poll, usePolled } from "../parts/poll.ts";
 import { Sheet } from "../parts/Sheet.tsx";
+import { Advice } from "./channel/Advice.tsx";
 
 const POLL_MS = 15_000;
 const FAILED_SHOWN = 20;
@@ -99,15 +98,17 @@ function Health({ integration: { kind, name, status, nodes }, isNamed }: { integ
         </Button>
       </div>
       {nodes.map((node) => (
-        <NodeHealth key={node.node} {...node} />
+        <NodeHealth section={kind} key={node.node} {...node} />
       ))}
-      <div role="status">{busy.value ? t("health.testing") : result.value && <TestResult {...result.value} />}</div>
+      <div role="status">
+        {busy.value ? t("health.testing") : result.value && <TestResult section={kind} {...result.value} />}
+      </div>
       <ErrorLine text={error.value} />
     </>
   );
 }
 
-function NodeHealth({ node, last_success_at, last_error, circuit_open }: IntegrationOnNode) {
+function NodeHealth({ node, last_success_at, last_error, circuit_open, section }: IntegrationOnNode & { section: string }) {
   const facts = [
     node,
     circuit_open && t("health.open"),
@@ -116,19 +117,19 @@ function NodeHealth({ node, last_success_at, last_error, circuit_open }: Integra
   ];
   return (
     <p class="soft">
-      {facts.filter(Boolean).join(" · ")} {last_error && <Prose text={`(${last_error.detail})`} />}
+      {facts.filter(Boolean).join(" · ")} {last_error && <Advice section={section} text={`(${last_error.detail})`} />}
     </p>
   );
 }
 
-function TestResult({ stage, duration_ms, detail, findings }: IntegrationTest) {
+function TestResult({ stage, duration_ms, detail, findings, section }: IntegrationTest & { section: string }) {
   return (
     <Notice kind={stage ? "warning" : "info"}>
-      {stage ? t(`health.stage.${stage}`) : t("health.passed", { time: duration_ms })} <Prose text={detail} />
+      {stage ? t(`health.stage.${stage}`) : t("health.passed", { time: duration_ms })} <Advice section={section} text={detail} />
       <ul class="admin-words">
         {findings.map(({ text, fix }) => (
           <li key={text}>
-            <Prose text={fix ? `${text} ${fix}` : text} />
+            <Advice text={fix ? `${text} ${fix}` : text} />
           </li>
         ))}
       </ul>
@@ -142,23 +143,17 @@ function Channel({ name }: { name: string }) {
   return channel ? <ChannelFacts {...channel} /> : null;
 }
 
-function ChannelFacts({ status, webhook_url, last_received_at, last_bad_signature_at, last_error }: ChannelStatus) {
+function ChannelFacts({ status, last_received_at, last_bad_signature_at, last_error }: ChannelStatus) {
   return (
     <>
       {status !== "ok" && (
         <Notice kind="warning">
-          {t(`channel.${status}`)}. {last_error && <Prose text={[last_error.detail, last_error.fix].filter(Boolean).join(" ")} />}
+          {t(`channel.${status}`)}.{" "}
+          {last_error && <Advice text={[last_error.detail, last_error.fix].filter(Boolean).join(" ")} />}
         </Notice>
       )}
       {last_received_at && <p class="soft">{t("channel.received", { time: dayAndTime(last_received_at) })}</p>}
       {last_bad_signature_at && <p class="soft">{t("channel.badSignature", { time: dayAndTime(last_bad_signature_at) })}</p>}
-      {webhook_url && (
-        <>
-          <p>{t("channel.url")}</p>
-          <Copyable text={webhook_url} label={t("channel.url")} />
-          {webhook_url.startsWith("/") && <Link to={{ section: "messaging" }}>{t("channel.noPublicUrl")}</Link>}
-        </>
-      )}
     </>
   );
 }

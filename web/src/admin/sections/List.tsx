@@ -1,30 +1,42 @@
 /** The entries of a section, searched and paged on the server. */
 
 import { useSignal } from "@preact/signals";
+import type { FunctionComponent } from "preact";
+import { useEffect } from "preact/hooks";
+import { ask, asked } from "../../staff/address.ts";
 import { useResource } from "../../staff/requests.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { toggled } from "../form/Collections.tsx";
 import { columns } from "../form/layout.ts";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, entrySchema, isReadOnly, listEntries, sectionSchema } from "../model/center.ts";
+import { activeVersion, countOf, entrySchema, isReadOnly, listEntries, sectionSchema } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
 import type { EntryDraft } from "../model/edits.ts";
 import { defaultOf, keysOf } from "../model/schema.ts";
 import { child, type Values } from "../model/values.ts";
-import { keyLabel, sectionTitle, valueText } from "../model/words.ts";
+import { entryName, isImplied, keyLabel, sectionTitle, valueText } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
+import { Notice } from "../parts/Notice.tsx";
 import { Pager, usePages } from "../parts/Pager.tsx";
 import { Help } from "../parts/Prose.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
-import { ResetPasswords } from "./Agent.tsx";
+import { lazy } from "../shell/Lazy.tsx";
+import { Invite, ResetPasswords } from "./Agent.tsx";
 import { NewEntry } from "./NewEntry.tsx";
 
 import "./sections.css";
 
-export const draftState = ({ base, values }: EntryDraft): string =>
-  t(!values ? "state.deleted" : base ? "state.changed" : "state.new");
+/** The sections whose entries start from a tile. */
+const TILES: Partial<Record<string, FunctionComponent>> = {
+  flow: lazy(() => import("./flow/FlowTemplates.tsx")),
+  channel: lazy(() => import("./channel/ChannelTiles.tsx")),
+};
+/** Above tiles, a list of at most this length has no search. */
+const SHORT_LIST = 10;
+
+const draftState = ({ base, values }: EntryDraft): string => t(!values ? "state.deleted" : base ? "state.changed" : "state.new");
 
 export function List({ section }: { section: string }) {
   const draft = useDraft();
@@ -38,34 +50,53 @@ export function List({ section }: { section: string }) {
     JSON.stringify([activeVersion.value, query.value, pages.cursor]),
   );
   const created = draft.entries.value.filter((entry) => entry.section === section && !entry.base);
+  const { field } = asked.value;
+  const only = page.data.value?.total === 1 && created.length === 0 && !query.value && page.data.value.entries[0]?.name;
+  useEffect(() => {
+    if (field && only) ask({ name: only });
+  }, [field, only]);
   const canSelect = section === "agent" && !isReadOnly.value;
   const search = (text: string) => {
     pages.cursors.value = [];
     query.value = text;
   };
-  const create = (
+  const Tiles = TILES[section];
+  const hasSearch = !Tiles || query.value !== "" || countOf(section) > SHORT_LIST;
+  const create = !Tiles && (
     <Button small icon={PlusIcon} onClick={() => (isCreating.value = true)}>
       {t("list.new")}
     </Button>
   );
   return (
-    <Sheet title={sectionTitle(section)} actions={create}>
+    <Sheet
+      title={sectionTitle(section)}
+      actions={
+        <>
+          {create}
+          {section === "agent" && <Invite primary />}
+        </>
+      }
+    >
       <Help section={section} path={[]} schema={sectionSchema(section)} />
-      <div class="row wrap admin-search">
-        <SearchField label={t("list.search")} onSearch={search} />
-        <span class="soft grow" role="status">
-          {page.data.value && t("list.count", { count: page.data.value.total })}
-        </span>
-        {selected.value.length > 0 && <ResetPasswords agents={selected.value} onDone={() => (selected.value = [])} />}
-      </div>
+      {field && <Notice>{t("list.choose", { label: keyLabel(section, field.split(".")) })}</Notice>}
+      {hasSearch && (
+        <div class="row wrap admin-search">
+          <SearchField label={t("list.search")} onSearch={search} />
+          <span class="soft grow" role="status">
+            {page.data.value && t("list.count", { count: page.data.value.total })}
+          </span>
+          {selected.value.length > 0 && <ResetPasswords agents={selected.value} onDone={() => (selected.value = [])} />}
+        </div>
+      )}
       <Loaded resource={page}>
         {({ entries }) => {
           const rows = [...created.filter(({ name }) => !entries.some((one) => one.name === name)), ...entries] as Row[];
-          if (rows.length === 0) return <p>{t(query.value ? "list.noMatch" : "list.empty")}</p>;
+          if (rows.length === 0) return hasSearch && <p>{t(query.value ? "list.noMatch" : "list.empty")}</p>;
           return <Table section={section} rows={rows} selected={canSelect ? selected : undefined} />;
         }}
       </Loaded>
       <Pager pages={pages} next={page.data.value?.cursor} />
+      {Tiles && <Tiles />}
       {isCreating.value && <NewEntry section={section} onClose={() => (isCreating.value = false)} />}
     </Sheet>
   );
@@ -78,7 +109,9 @@ interface Row {
 
 function Table({ section, rows, selected }: { section: string; rows: Row[]; selected?: { value: string[] } }) {
   const draft = useDraft();
-  const keys = section === "flow" ? [] : columns(section, keysOf(entrySchema(section), undefined));
+  const table = entrySchema(section);
+  const keys = columns(table, keysOf(table, undefined)).filter(({ name }) => !isImplied(section, [name]));
+  const { field } = asked.value;
   const names = rows.map(({ name }) => name);
   const chosen = new Set(selected?.value);
   const isAllSelected = names.every((name) => chosen.has(name));
@@ -117,7 +150,11 @@ function Table({ section, rows, selected }: { section: string; rows: Row[]; sele
                 </td>
               )}
               <th scope="row">
-                <Link to={{ section, name }}>{name}</Link> {pending && <span class="chip">{draftState(pending)}</span>}
+                <Link to={{ section, name, ...(field && { field }) }}>{entryName(pending ?? { section, name, values })}</Link>{" "}
+                {pending && <span class="chip">{draftState(pending)}</span>}
+                {section === "agent" && (
+                  <p class="soft small-text">{[...new Set([name, values?.["email"] ?? name])].join(" · ")}</p>
+                )}
               </th>
               {keys.map(({ name: key, schema }) => {
                 const value = child(pending?.values ?? values, key) ?? defaultOf(schema);

@@ -6,18 +6,21 @@ import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { Field } from "../../ui/index.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { entrySchema, level, listEntries, readEntry } from "../model/center.ts";
+import { entrySchema, findEntry, level, listEntries } from "../model/center.ts";
 import { type Draft, useDraft } from "../model/draft.ts";
+import type { StoredEntry } from "../model/edits.ts";
 import { entryOf, keysOf } from "../model/schema.ts";
 import type { Values } from "../model/values.ts";
+import { isTechnical } from "../model/view.ts";
 import { entryKind, errorText } from "../model/words.ts";
 import { go } from "../parts/Link.tsx";
-import { stepText } from "./flow/steps.ts";
 
 const NAME_MAX = 64;
+/** Concurrent chats of a new agent. The key's default of one leaves agents waiting for customers to type. */
+export const NEW_CAPACITY = 3;
 
 /** "Customer support" becomes `customer-support`. An agent's name may be an email address. */
-function nameFrom(section: string, typed: string): string {
+export function nameFrom(section: string, typed: string): string {
   const invalid = section === "agent" ? /[^a-z0-9._@'+#-]+/g : /[^a-z0-9-]+/g;
   return fold(typed)
     .replace(invalid, "-")
@@ -34,8 +37,21 @@ async function onlyEntry(draft: Draft, section: string): Promise<string | undefi
   return names.size === 1 ? [...names][0] : undefined;
 }
 
-async function firstValues(draft: Draft, section: string, name: string, typed: string): Promise<Values> {
-  if (section === "flow") return { toml: stepText(name, "say", "") };
+/** An entry that does not exist yet, named `stem` or else with a number. */
+export async function unusedEntry(draft: Draft, section: string, stem: string): Promise<StoredEntry> {
+  for (let number = 1; ; number += 1) {
+    const suffix = number === 1 ? "" : `-${number}`;
+    const entry = await findEntry({ section, name: stem.slice(0, NAME_MAX - suffix.length) + suffix });
+    if (!entry.base && !draft.find(entry)) return entry;
+  }
+}
+
+export const officeHours = (): Values => ({
+  zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+  open: ["mon-fri 09:00-17:00"],
+});
+
+export async function firstValues(draft: Draft, section: string, name: string, typed: string): Promise<Values> {
   const values: Values = {};
   for (const { name: key, schema, required } of keysOf(entrySchema(section), undefined)) {
     if (["title", "nick"].includes(key) && (required || typed !== name)) values[key] = typed;
@@ -45,27 +61,39 @@ async function firstValues(draft: Draft, section: string, name: string, typed: s
     const only = target && (await onlyEntry(draft, target));
     if (only) values[key] = schema["x-kind"] === "list" ? [only] : only;
   }
-  if (section === "hours") return { zone: Intl.DateTimeFormat().resolvedOptions().timeZone, open: ["mon-fri 09:00-17:00"] };
+  if (section === "hours") return officeHours();
   if (section === "key") values["key_sha256"] = await draft.generateKey();
-  if (section === "agent") values["roles"] = ["agent"];
+  // Reports count a disposition only if its service lists it.
+  if (section === "service") values["dispositions"] = t("new.dispositions").split(", ");
+  if (section === "agent") {
+    const queue = await onlyEntry(draft, "queue");
+    return { ...values, roles: ["agent"], capacity: NEW_CAPACITY, ...(queue && { queues: [queue] }) };
+  }
   return values;
 }
 
-export function NewEntry({ section, onClose }: { section: string; onClose: () => void }) {
+interface NewEntryProps {
+  section: string;
+  /** The proposed name and the values of a template. */
+  preset?: { title: string; values: () => Promise<Values> };
+  onClose: () => void;
+}
+
+export function NewEntry({ section, preset, onClose }: NewEntryProps) {
   const draft = useDraft();
-  const typed = useSignal("");
+  const typed = useSignal(preset?.title ?? "");
   const taken = useSignal("");
   const { busy, error, run } = useAction(errorText);
   const name = nameFrom(section, typed.value);
   const create = async () => {
     const title = typed.value.trim();
     const id = { section, name: nameFrom(section, title) };
-    const stored = await readEntry(id);
+    const stored = await findEntry(id);
     if (stored.base || draft.find(id)) {
       taken.value = id.name;
       return;
     }
-    draft.put(stored, await firstValues(draft, section, id.name, title));
+    draft.put(stored, { ...(await firstValues(draft, section, id.name, title)), ...(await preset?.values()) });
     go(id);
   };
   return (
@@ -80,10 +108,12 @@ export function NewEntry({ section, onClose }: { section: string; onClose: () =>
       <Field
         label={t(section === "agent" ? "new.signInName" : "list.name")}
         autocomplete="off"
+        value={typed.value}
         error={name && taken.value === name ? t("new.taken", { name }) : undefined}
         onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
       />
-      <p class="soft">{name ? t("new.storedAs", { name }) : t("new.rule")}</p>
+      {typed.value.trim() && !name && <p class="soft">{t("new.rule")}</p>}
+      {name && (isTechnical.value || section === "agent") && <p class="soft">{t("new.storedAs", { name })}</p>}
     </FormDialog>
   );
 }

@@ -8,10 +8,19 @@ import { Store } from "../../transport/index.ts";
 import { NewKeys, Panel } from "../change/Panel.tsx";
 import { Version, Versions } from "../change/Versions.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, followCenter, isReadOnly, isSingle, level, overview, schema, sectionSchema } from "../model/center.ts";
+import {
+  activeVersion,
+  followCenter,
+  isReadOnly,
+  isSingle,
+  level,
+  overview,
+  schema,
+  sectionSchema,
+  titles,
+} from "../model/center.ts";
 import { Draft, DraftContext, useDraft } from "../model/draft.ts";
 import { PAGES } from "../pages.ts";
-import { go } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
@@ -19,12 +28,14 @@ import { Entry } from "../sections/Entry.tsx";
 import { Home } from "../sections/Home.tsx";
 import { Integrations, useHealth } from "../sections/Integrations.tsx";
 import { List } from "../sections/List.tsx";
-import { Lazy } from "./Lazy.tsx";
+import { lazy } from "./Lazy.tsx";
 import { Navigation } from "./Navigation.tsx";
 import { RetentionBanner } from "./RetentionBanner.tsx";
 
 import "./shell.css";
 import "../parts/parts.css";
+
+const LAZY_PAGES = new Map(PAGES.map(({ name, title, load }) => [name, lazy(load, title)]));
 
 export function Console() {
   const who = me.value;
@@ -62,30 +73,19 @@ function SignedIn({ who }: { who: Me }) {
 }
 
 function Status() {
-  const count = useDraft().entries.value.length;
-  const showChange = () => {
-    if (!document.getElementById("change")) go({});
-    requestAnimationFrame(() => document.getElementById("change")?.focus());
-  };
   if (!overview.data.value) return null;
   return (
-    <>
-      {count > 0 && (
-        <button type="button" class="keys admin-pending" onClick={showChange}>
-          {t("status.pending", { count })}
-        </button>
-      )}
-      <span class="cut">
-        {t("status.version", { version: activeVersion.value })}
-        {isReadOnly.value && ` · ${t("status.readOnly")}`}
-      </span>
-    </>
+    <span class="cut">
+      {t("status.version", { version: activeVersion.value })}
+      {isReadOnly.value && ` · ${t("status.readOnly")}`}
+    </span>
   );
 }
 
 function Main() {
   const draft = useDraft();
   useEffect(() => draft.start(), []);
+  useEffect(() => void titles.load(), [activeVersion.value]);
   useHealth();
   return (
     <main class="admin">
@@ -94,8 +94,8 @@ function Main() {
         {level.value >= 3 && <RetentionBanner />}
         <div class="admin-work">
           <Page />
-          {!asked.value["page"] && <Panel />}
         </div>
+        <Panel />
       </div>
       <NewKeys />
     </main>
@@ -105,8 +105,8 @@ function Main() {
 function Page() {
   const { page, version, section, name = "" } = asked.value;
   const generation = useDraft().generation.value;
-  const lazy = PAGES.find((one) => one.name === page);
-  if (lazy) return <Lazy key={page} page={lazy} />;
+  const Lazy = LAZY_PAGES.get(page ?? "");
+  if (Lazy) return <Lazy />;
   if (page === "integrations") return <Integrations />;
   if (page === "versions") return version ? <Version key={version} version={Number(version)} /> : <Versions />;
   if (!section || !sectionSchema(section)["x-kind"]) return <Home />;

@@ -1,29 +1,31 @@
-import { useSignal } from "@preact/signals";
-import type { ComponentType } from "preact";
+import { signal } from "@preact/signals";
+import type { ComponentType, FunctionComponent } from "preact";
 import { useEffect } from "preact/hooks";
 import { setLanguage } from "../../i18n/index.ts";
 import { STAFF_LANGUAGES } from "../../i18n/staff.ts";
 import { tAdmin as t } from "../i18n.ts";
-import type { LazyPage } from "../pages.ts";
 import { Notice } from "../parts/Notice.tsx";
 import { Sheet } from "../parts/Sheet.tsx";
 
-/** Loads a page and then its translations. */
-export function Lazy({ page }: { page: LazyPage }) {
-  const loaded = useSignal<{ default: ComponentType } | "failed" | null>(null);
-  useEffect(() => {
-    const load = async () => {
-      const module = await page.load();
-      await setLanguage(navigator.languages, STAFF_LANGUAGES);
-      loaded.value = module;
-    };
-    load().catch(() => (loaded.value = "failed"));
-  }, [page]);
-  const { value } = loaded;
-  if (value && value !== "failed") return <value.default />;
-  return (
-    <Sheet title={t(page.title)}>
-      {value ? <Notice kind="error">{t("page.failed")}</Notice> : <p class="soft">{t("loading")}</p>}
-    </Sheet>
-  );
+/** A component that loads, with its translations, when it is first shown. A whole page also names its title. */
+export function lazy<Props extends object>(
+  load: () => Promise<{ default: ComponentType<Props> }>,
+  title?: Parameters<typeof t>[0],
+): FunctionComponent<Props> {
+  const loaded = signal<{ default: ComponentType<Props> } | "failed" | null>(null);
+  const start = async () => {
+    const module = await load();
+    await setLanguage(navigator.languages, STAFF_LANGUAGES);
+    loaded.value = module;
+  };
+  return function Lazy(props) {
+    const { value } = loaded;
+    const isLoaded = value !== null && value !== "failed";
+    useEffect(() => {
+      if (!isLoaded) start().catch(() => (loaded.value = "failed"));
+    }, []);
+    if (isLoaded) return <value.default {...props} />;
+    const status = value ? <Notice kind="error">{t("page.failed")}</Notice> : <p class="soft">{t("loading")}</p>;
+    return title ? <Sheet title={t(title)}>{status}</Sheet> : status;
+  };
 }

@@ -1,128 +1,105 @@
-/** The console's sections and pages. Entries with unapplied changes are listed below their section. */
+/** The search for settings, and the console's areas. The open area lists its pages. */
 
 import { useSignal } from "@preact/signals";
-import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
-import { type Asked, asked } from "../../staff/address.ts";
-import { pageAddress } from "../../staff/index.ts";
-import { Button, ListIcon } from "../../ui/index.tsx";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { asked } from "../../staff/address.ts";
+import { Button, EditIcon, ListIcon } from "../../ui/index.tsx";
+import { Checkbox } from "../form/Collections.tsx";
 import { tAdmin as t } from "../i18n.ts";
-import { activeVersion, countOf, isSingle, schema } from "../model/center.ts";
+import { countOf, isSingle } from "../model/center.ts";
 import { useDraft } from "../model/draft.ts";
-import { sectionTitle } from "../model/words.ts";
-import { PAGES } from "../pages.ts";
+import { isTechnical } from "../model/view.ts";
 import { Link } from "../parts/Link.tsx";
 import { failingCount } from "../sections/Integrations.tsx";
-import { draftState } from "../sections/List.tsx";
+import { areas, isOpen, type Place } from "./areas.ts";
+import { SearchResults } from "./Search.tsx";
 
-/** Every other section, including those of later releases, is under "More settings". */
-const GROUPS = {
-  center: ["service", "queue", "hours", "agent", "skill", "flow", "workbin", "tag", "unit"],
-  connections: ["channel", "bot", "webhook", "mail", "key", "sign_in"],
-  data: ["mask", "privacy", "storage"],
-};
+const QUERY_MAX = 100;
 
 export function Navigation() {
-  const isOpen = useSignal(false);
-  const { section = "", page } = asked.value;
-  useEffect(() => {
-    isOpen.value = false;
+  const isExpanded = useSignal(false);
+  const query = useSignal("");
+  const box = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    isExpanded.value = false;
+    query.value = "";
   }, [asked.value]);
-  const listed = Object.values(GROUPS).flat();
-  const others = (schema.data.value?.["x-order"] ?? []).filter((name) => !listed.includes(name));
-  const sections = (names: string[]) => names.map((name) => <Section key={name} section={name} />);
-  const failing = failingCount.value;
+  const onKeyDown = (event: KeyboardEvent) => {
+    const stops = [...(box.current?.querySelectorAll<HTMLElement>("[type=search], .admin-results a") ?? [])];
+    const index = stops.indexOf(event.target as HTMLElement);
+    if (index < 0 || event.isComposing) return;
+    if (event.key === "ArrowDown") stops[index + 1]?.focus();
+    else if (event.key === "ArrowUp") stops[index - 1]?.focus();
+    else if (event.key === "Enter" && index === 0) stops[1]?.click();
+    else if (event.key === "Escape") {
+      query.value = "";
+      stops[0]?.focus();
+    } else return;
+    event.preventDefault();
+  };
   return (
-    <nav class="admin-nav" aria-label={t("title")}>
-      <Button
-        small
-        bare
-        class="admin-menu"
-        icon={ListIcon}
-        aria-expanded={isOpen.value}
-        onClick={() => (isOpen.value = !isOpen.value)}
-      >
-        {t("nav.menu")}
-      </Button>
-      <ul>
-        <Item to={{}} isCurrent={!section && !page} title={t("page.home")} />
-        <Item
-          to={{ page: "versions" }}
-          isCurrent={page === "versions"}
-          title={t("page.versions")}
-          note={activeVersion.value || ""}
+    <nav ref={box} class={`admin-nav ${isExpanded.value ? "expanded" : ""}`} aria-label={t("title")} onKeyDown={onKeyDown}>
+      <div class="row">
+        <Button
+          bare
+          class="admin-menu"
+          icon={ListIcon}
+          aria-expanded={isExpanded.value}
+          onClick={() => (isExpanded.value = !isExpanded.value)}
+        >
+          {t("nav.menu")}
+        </Button>
+        <input
+          type="search"
+          class="field"
+          maxLength={QUERY_MAX}
+          aria-label={t("search.label")}
+          placeholder={t("search.label")}
+          value={query.value}
+          onInput={({ currentTarget }) => (query.value = currentTarget.value)}
         />
-      </ul>
-      <h2>{t("nav.center")}</h2>
-      <ul>
-        {sections(GROUPS.center)}
-        <li>
-          <a href={pageAddress("responses")}>{t("nav.responses")}</a>
-        </li>
-      </ul>
-      <h2>{t("nav.connections")}</h2>
-      <ul>
-        <Item
-          to={{ page: "integrations" }}
-          isCurrent={page === "integrations"}
-          title={t("page.integrations")}
-          note={failing > 0 && <b class="failing">{t("health.count", { count: failing })}</b>}
-        />
-        {sections(GROUPS.connections)}
-      </ul>
-      <h2>{t("nav.data")}</h2>
-      <ul>
-        {PAGES.map(({ name, title }) => (
-          <Item key={name} to={{ page: name }} isCurrent={page === name} title={t(title)} />
-        ))}
-        {sections(GROUPS.data)}
-      </ul>
-      <h2>{t("nav.more")}</h2>
-      <ul>{sections(others)}</ul>
+      </div>
+      {query.value.trim() ? <SearchResults query={query.value} /> : <Areas />}
+      <Checkbox checked={isTechnical.value} onToggle={() => (isTechnical.value = !isTechnical.value)}>
+        {t("nav.technical")}
+      </Checkbox>
     </nav>
   );
 }
 
-interface ItemProps {
-  to: Asked;
-  isCurrent: boolean;
-  title: string;
-  note?: ComponentChildren;
-  children?: ComponentChildren;
-}
-
-function Item({ to, isCurrent, title, note, children }: ItemProps) {
+function Areas() {
+  const failing = failingCount.value;
   return (
-    <li>
-      <Link to={to} aria-current={isCurrent ? "page" : undefined}>
-        <span class="cut">{title}</span> <span class="soft">{note}</span>
-      </Link>
-      {children}
-    </li>
+    <ul class="admin-areas">
+      {areas().map(({ name, Icon, places }) => (
+        <li key={name} class={places.some(isOpen) ? "open" : ""}>
+          <Link to={places[0]?.to ?? {}} aria-current={places.length === 1 && places.some(isOpen) ? "page" : undefined}>
+            <Icon />
+            <span class="cut grow">{t(`area.${name}`)}</span>{" "}
+            {name === "integrations" && failing > 0 && <b class="failing small-text">{t("health.count", { count: failing })}</b>}
+          </Link>
+          {places.length > 1 && (
+            <ul>
+              {places.map((place) => (
+                <Item key={place.id} place={place} />
+              ))}
+            </ul>
+          )}
+        </li>
+      ))}
+    </ul>
   );
 }
 
-function Section({ section }: { section: string }) {
-  const pending = useDraft().entries.value.filter((entry) => entry.section === section);
-  const open = asked.value["section"] === section ? (asked.value["name"] ?? "") : undefined;
-  const entries = pending.filter(({ name }) => name);
-  const note = isSingle(section) ? pending[0] && draftState(pending[0]) : countOf(section) || "";
-  const isCurrent = open !== undefined && !entries.some(({ name }) => name === open);
+function Item({ place }: { place: Place }) {
+  const { id, title, to, href } = place;
+  const isChanged = useDraft().entries.value.some(({ section }) => section === id);
   return (
-    <Item to={{ section }} isCurrent={isCurrent} title={sectionTitle(section)} note={note}>
-      {entries.length > 0 && (
-        <ul>
-          {entries.map((entry) => (
-            <Item
-              key={entry.name}
-              to={{ section, name: entry.name }}
-              isCurrent={open === entry.name}
-              title={entry.name}
-              note={draftState(entry)}
-            />
-          ))}
-        </ul>
-      )}
-    </Item>
+    <li>
+      <Link to={href ?? to} aria-current={isOpen(place) ? "page" : undefined}>
+        <span class="cut grow">{title}</span> {isChanged && <span class="unseen">{t("state.changed")}</span>}
+        {isChanged ? <EditIcon size="small" /> : <span class="soft small-text">{(!isSingle(id) && countOf(id)) || ""}</span>}
+      </Link>
+    </li>
   );
 }

@@ -2,7 +2,7 @@ import { fullTime } from "../../i18n/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import { tAdmin as t } from "../i18n.ts";
 import { activeVersion } from "../model/center.ts";
-import { valueText } from "../model/words.ts";
+import { entryName, valueText } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { usePolled } from "../parts/poll.ts";
 
@@ -24,11 +24,13 @@ export function RetentionBanner() {
       {waiting.slice(0, SHOWN).map(({ kind, service, keep, effective_at }) => (
         <p key={`${kind} ${service}`}>
           {t(`retention.${kind}`, {
-            service: service ?? "",
+            service: entryName({ section: "service", name: service ?? "" }),
             keep: valueText({ "x-kind": "duration" }, keep),
             time: fullTime(effective_at),
           })}{" "}
-          <Link to={service ? { section: "service", name: service } : { section: "privacy" }}>{t("retention.review")}</Link>
+          <Link to={service ? { section: "service", name: service, field: "keep" } : { section: "privacy" }}>
+            {t("retention.review")}
+          </Link>
         </p>
       ))}
       {waiting.length > SHOWN && <Link to={{ page: "privacy" }}>{t("words.more", { count: waiting.length - SHOWN })}</Link>}

@@ -4,13 +4,13 @@ import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { ChannelChoice, OfferedTemplate, ProblemDetails } from "../../api/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { channelTitle, choices, hasLevel3 } from "../../staff/choices.ts";
+import { channelTitle, choices } from "../../staff/choices.ts";
 import { givenName } from "../../staff/customerName.ts";
 import { callStaff } from "../../staff/me.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
-import { BubbleIcon, Button, Field } from "../../ui/index.tsx";
+import { Field } from "../../ui/index.tsx";
 import { SmsCount } from "../composer/Hints.tsx";
 import { textOnChannel } from "../composer/markup.ts";
 import { isSms } from "../composer/sms.ts";
@@ -18,16 +18,6 @@ import { filledTemplate, TemplateFields } from "../composer/Templates.tsx";
 import { defaultValue, placeholderCount } from "../composer/template.ts";
 import { tChannel } from "../i18n.ts";
 import { addressOn, defaultChannel, type Recipient, startableChannels, takesPhone } from "./recipient.ts";
-
-/** Renders nothing if no channel can reach the person. */
-export function NewMessageButton({ recipient, onOpen }: { recipient: Recipient; onOpen: (recipient: Recipient) => void }) {
-  if (!hasLevel3() || startableChannels(choices.value?.channels, recipient).length === 0) return null;
-  return (
-    <Button small icon={BubbleIcon} onClick={() => onOpen(recipient)}>
-      {tChannel("new.title")}
-    </Button>
-  );
-}
 
 function explain(problem: ProblemDetails): string {
   if (problem.code === "session_open") return tChannel("new.open");

@@ -27,7 +27,7 @@ export interface Redactable extends Target {
 }
 
 /** What the user has selected in the message text within `row`. */
-export function selectedIn(row: Element | null): Selected | null {
+export function selectedIn(row: Element | null, foldedAbove = ""): Selected | null {
   const selection = getSelection();
   if (!selection?.rangeCount) return null;
   const range = selection.getRangeAt(0);
@@ -36,7 +36,7 @@ export function selectedIn(row: Element | null): Selected | null {
   const before = new Range();
   before.setStart(body, 0);
   before.setEnd(range.startContainer, range.startOffset);
-  return { before: before.toString(), text: range.toString() };
+  return { before: foldedAbove + before.toString(), text: range.toString() };
 }
 
 /** Repeating a redaction changes nothing, so the user can retry after any error. */

@@ -1,7 +1,7 @@
 /** A row of the staff timeline: the message or file, its quote above, and its reactions and status below. */
 
 import { useSignal } from "@preact/signals";
-import { createContext } from "preact";
+import { type ComponentType, createContext } from "preact";
 import { useContext, useEffect } from "preact/hooks";
 import type { Event, FileNoticeEvent } from "../../api/index.ts";
 import { SharedFile } from "../../conversation/files/SharedFile.tsx";
@@ -19,6 +19,7 @@ import { targetOf } from "../redaction/targets.ts";
 import type { Amendment } from "./amendments.ts";
 import { authorOrApp } from "./describe.ts";
 import { PendingFile, Player } from "./Files.tsx";
+import { FoldButton, foldedAbove, hasFoldedText, unfolded } from "./Fold.tsx";
 import { Quote } from "./Quote.tsx";
 import { DeliveryStatus } from "./Status.tsx";
 import { viewOf } from "./view.ts";
@@ -28,6 +29,8 @@ export interface EntryOptions {
   canWrite?: boolean | undefined;
   /** Quotes a message in the composer. Absent if the channel has no quotes. */
   onQuote?: ((seq: number) => void) | undefined;
+  /** Shown below each of the customer's entries. */
+  Below?: ComponentType<{ model: ConversationModel; event: Event }> | undefined;
   lacksReceipts?: boolean;
   /** Absent if the user may not redact. */
   onRedact?: ((message: Redactable) => void) | undefined;
@@ -38,6 +41,7 @@ export const EntryContext = createContext<EntryOptions>({});
 export function Entry(props: RowProps) {
   const { row, model } = props;
   const options = useContext(EntryContext);
+  const isUnfolded = useSignal(false);
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
   if (
     !("event" in row) ||
@@ -52,6 +56,7 @@ export function Entry(props: RowProps) {
   const isCustomer = model.party(event.by)?.role === "customer" && !("external" in event && event.external);
   const file = row.kind === "file" ? row.event : amendment.file;
   const isOnChannel = channel !== "" && event.audience === "all";
+  const isFoldable = event.type === "message" && hasFoldedText(event);
   const classes = [
     "entry",
     isCustomer ? "inbound" : "outbound",
@@ -67,7 +72,7 @@ export function Entry(props: RowProps) {
         ) : isPlaceholder ? (
           <Placeholder event={event} model={model} amendment={amendment} />
         ) : (
-          <TimelineRow {...props} />
+          <TimelineRow {...props} row={isUnfolded.value ? unfolded(row) : row} />
         )}
         {options.onQuote && isOnChannel && !isUnsent && (
           <Button
@@ -82,11 +87,16 @@ export function Entry(props: RowProps) {
         {options.canWrite && !channel && !amendment.isRetracted && event.type === "message" && model.isMine(event.by) && (
           <Retract event={event} model={model} />
         )}
-        {options.onRedact && <Redact event={event} amendment={amendment} onRedact={options.onRedact} />}
+        {options.onRedact && (
+          <Redact event={event} amendment={amendment} isUnfolded={isUnfolded.value} onRedact={options.onRedact} />
+        )}
       </div>
       {amendment.caption && <Caption text={amendment.caption} />}
+      {options.Below && isCustomer && <options.Below model={model} event={event} />}
       <div class="entry-notes">
         <Notes event={event} amendment={amendment} />
+        {!channel && event.type === "message" && event.email && <span>{tChannel("email.by")}</span>}
+        {isFoldable && <FoldButton isUnfolded={isUnfolded} />}
         {delivery && (
           <DeliveryStatus
             delivery={delivery}
@@ -178,7 +188,14 @@ function Notes({ event, amendment: { reactions, isEdited, isRetracted } }: { eve
   );
 }
 
-function Redact({ event, amendment, onRedact }: { event: Event; amendment: Amendment; onRedact: (message: Redactable) => void }) {
+interface RedactProps {
+  event: Event;
+  amendment: Amendment;
+  isUnfolded: boolean;
+  onRedact: (message: Redactable) => void;
+}
+
+function Redact({ event, amendment, isUnfolded, onRedact }: RedactProps) {
   const target = targetOf(event, canRedactFields(), amendment);
   if (!target) return null;
   return (
@@ -190,7 +207,9 @@ function Redact({ event, amendment, onRedact }: { event: Event; amendment: Amend
       iconLabel={tChannel("message.redact")}
       // Keeps the selection.
       onMouseDown={(press) => press.preventDefault()}
-      onClick={({ currentTarget }) => onRedact({ ...target, selected: selectedIn(currentTarget.closest(".entry")) })}
+      onClick={({ currentTarget }) =>
+        onRedact({ ...target, selected: selectedIn(currentTarget.closest(".entry"), isUnfolded ? "" : foldedAbove(event)) })
+      }
     />
   );
 }

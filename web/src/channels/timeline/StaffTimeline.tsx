@@ -29,7 +29,7 @@ interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts" | "onRed
   children?: ComponentChildren;
 }
 
-export function StaffTimeline({ model, describe = describeWithNames, canWrite, onQuote, ...rest }: StaffTimelineProps) {
+export function StaffTimeline({ model, describe = describeWithNames, canWrite, onQuote, Below, ...rest }: StaffTimelineProps) {
   const { session } = model;
   const { channel } = viewOf(model).value;
   const events = useMemo(() => computed(() => viewOf(model).value.events), [model]);
@@ -45,7 +45,7 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
   const redacting = useSignal<{ model: StaffConversationModel; message: Redactable } | null>(null);
   const onRedact = mayRedact(model) ? (message: Redactable) => (redacting.value = { model, message }) : undefined;
   return (
-    <EntryContext.Provider value={{ canWrite, onQuote, lacksReceipts, onRedact }}>
+    <EntryContext.Provider value={{ canWrite, onQuote, Below, lacksReceipts, onRedact }}>
       <Timeline
         {...rest}
         model={model}

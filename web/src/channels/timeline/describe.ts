@@ -5,6 +5,7 @@ import type { ConversationModel } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
+import { CC, SUBJECT } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 import { viewOf } from "./view.ts";
 
@@ -19,6 +20,11 @@ export function describeMessaging(event: Event, model: ConversationModel): strin
     case "attachment_pending":
       return event.name || tChannel("file.unnamed");
     case "data": {
+      const cc = event.set[CC];
+      if (cc) return `Cc: ${isolate(cc)}`;
+      const subject = event.set[SUBJECT];
+      if (subject && channelOf(viewOf(model).peek().channel)?.kind === "email")
+        return tChannel("email.subject", { subject: isolate(subject) });
       const entry = ENTRY_KEYS.flatMap((key) => event.set[`system.${key}`] ?? []).slice(0, 2);
       return entry.length > 0 ? tChannel("event.entry", { entry: entry.map(isolate).join(" · ") }) : undefined;
     }

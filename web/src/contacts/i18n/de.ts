@@ -17,6 +17,7 @@ const de: ContactTexts = {
   "field.email": "E-Mail",
   "field.phone": "Telefon",
   "field.name": "Name",
+  "field.subject": "Betreff",
   "field.page": "Seite",
   "field.language": "Sprache",
 

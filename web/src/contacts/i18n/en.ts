@@ -15,6 +15,7 @@ const en = {
   "field.email": "Email",
   "field.phone": "Phone",
   "field.name": "Name",
+  "field.subject": "Subject",
   "field.page": "Page",
   "field.language": "Language",
 

@@ -21,8 +21,8 @@ export function Fact({ label, children }: { label: string; children: ComponentCh
 }
 
 export function Attribute({ name, value }: { name: string; value: string }) {
-  // The timeline explains it in words.
-  if (name === DEFERRED) return null;
+  // The timeline shows what these stand for.
+  if (name === DEFERRED || name === "system.knowledge") return null;
   return (
     <div>
       <dt>{labelOf(name)}</dt>

@@ -5,6 +5,7 @@ import { fullTime, t, time } from "../../i18n/index.ts";
 import { Avatar, BotIcon, CheckIcon, ChecksIcon, EyeOffIcon } from "../../ui/index.tsx";
 import { introText } from "../content/answers.ts";
 import { type Reply, RichContent } from "../content/RichContent.tsx";
+import { newText } from "../events.ts";
 import type { ConversationModel } from "../model.ts";
 import { Text } from "../text/Text.tsx";
 import { Author } from "./Author.tsx";
@@ -37,7 +38,7 @@ function Body({
   const markdown = event.by === undefined || (role !== undefined && role !== "customer");
   return (
     <>
-      <Text text={typed ? typed.text : shown} markdown={markdown} />
+      <Text text={typed ? typed.text : shown || (event.type === "message" && event.email ? "…" : "")} markdown={markdown} />
       {typed && <p class="original">{original(typed.until)}</p>}
     </>
   );
@@ -67,7 +68,7 @@ export function Message({ row, model, customer, whisper, author, original }: Mes
         ))}
       <div class="what">
         <Author label={author} by={event.by} model={model} />
-        <Body event={event} model={model} original={original} shown={content ? introText(event.text, content) : event.text} />
+        <Body event={event} model={model} original={original} shown={content ? introText(event.text, content) : newText(event)} />
         {!customer && rich}
       </div>
       {customer && rich}

@@ -9,6 +9,7 @@ import type { Desk } from "../state/desk.ts";
 import { isOverdue } from "../state/facts.ts";
 import { isFocused } from "../state/focus.ts";
 import { chime, ring, wakeBell } from "./bell.ts";
+import { notify, notifyReplies } from "./notifications.ts";
 import { showSign } from "./sign.ts";
 import { Tabs } from "./tabs.ts";
 
@@ -44,7 +45,10 @@ export function beginAlarm(desk: Desk): () => void {
   const announce = (offer: OfferDetails): (() => void) => {
     const seconds = (Date.parse(offer.deadline) - desk.time()) / 1000;
     const quiet = tabs.isFirst ? ring(seconds, LOUDNESS[loudness.peek()]) : () => {};
-    const note = tabs.isFirst && !tabs.isLookedAt ? notify(offer) : null;
+    const note =
+      tabs.isFirst && !tabs.isLookedAt
+        ? notify(offerTitle(offer, "notify.offer"), { body: offer.service ?? offer.queue, tag: offer.reservation })
+        : null;
     return () => {
       quiet();
       note?.close();
@@ -76,6 +80,7 @@ export function beginAlarm(desk: Desk): () => void {
     }
     before = count;
   });
+  const replies = notifyReplies(desk, tabs);
   const overdue = computed(() => [...desk.conversations.value.values()].filter(({ facts }) => isOverdue(facts.value)).length);
   let overdueBefore = overdue.peek();
   const deadlines = effect(() => {
@@ -90,23 +95,8 @@ export function beginAlarm(desk: Desk): () => void {
   });
 
   return () => {
-    for (const end of [offers, messages, deadlines, sign, ...ringing.values()]) end();
+    for (const end of [offers, messages, replies, deadlines, sign, ...ringing.values()]) end();
     awake.abort();
     tabs.stop();
   };
-}
-
-/** It says who and from where, and nothing of what they wrote: it may be shown on a locked screen. */
-function notify(offer: OfferDetails): Notification | null {
-  const { queue, service, reservation } = offer;
-  if (typeof Notification === "undefined" || Notification.permission !== "granted") return null;
-  const title = offerTitle(offer, "notify.offer");
-  try {
-    const note = new Notification(title, { body: service ?? queue, tag: reservation });
-    note.onclick = () => window.focus();
-    return note;
-  } catch {
-    // Phones allow it to service workers only.
-    return null;
-  }
 }

@@ -1,11 +1,10 @@
 /** Invites a colleague or a queue to a consult or conference. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
 import type { ConsultMode } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { tStaff } from "../../i18n/staff.ts";
-import { choices, learnChoices } from "../../staff/choices.ts";
+import { choices } from "../../staff/choices.ts";
 import { me, retryStaff } from "../../staff/index.ts";
 import { find } from "../../staff/parts/Choose.tsx";
 import { FormDialog, Option } from "../../staff/parts/FormDialog.tsx";
@@ -14,13 +13,11 @@ import { uid } from "../../transport/index.ts";
 import { Field } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { colleagueErrorText, type Invitee, invitees } from "./invitees.ts";
+import { colleagueErrorText, type Invitee, invitees, useAvailability } from "./invitees.ts";
 
 const MODES = ["consult", "conference"] as const;
 /** Rows shown at once; typing finds the others. */
 const SHOWN = 50;
-/** How often the colleagues' states are reloaded. */
-const REFRESH_MS = 3000;
 
 export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () => void }) {
   const text = useSignal("");
@@ -28,11 +25,7 @@ export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () 
   const mode = useSignal<ConsultMode>("consult");
   const note = one.draft("invite");
   const { busy, error, run } = useAction(colleagueErrorText);
-  useEffect(() => {
-    void learnChoices();
-    const timer = setInterval(learnChoices, REFRESH_MS);
-    return () => clearInterval(timer);
-  }, []);
+  useAvailability();
   const facts = one.facts.value;
   const found = find(invitees(choices.value, facts, me.value?.agent ?? ""), text.value).slice(0, SHOWN);
   const enabled = found.filter(({ disabled }) => !disabled);

@@ -1,8 +1,10 @@
-/** The colleagues and queues that can be invited to a conversation. */
+/** The colleagues and queues that can be invited to a conversation or take it over, and their availability. */
 
+import { useEffect } from "preact/hooks";
 import type { AgentChoice, Choices, ProblemDetails } from "../../api/index.ts";
+import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { queueTitle, skillLevels } from "../../staff/choices.ts";
+import { learnChoices, queueTitle, skillLevels } from "../../staff/choices.ts";
 import type { Choice } from "../../staff/parts/Choose.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Facts } from "../state/facts.ts";
@@ -11,7 +13,33 @@ export interface Invitee extends Choice {
   target: { agent: string } | { queue: string };
   status: string;
   disabled: boolean;
+  /** Why a transfer to it would keep the customer waiting; empty if it would not. */
+  warning: string;
 }
+
+const REFRESH_MS = 3000;
+
+/** Keeps the colleagues' states current while a picker is open. */
+export function useAvailability(isOpen = true): void {
+  useEffect(() => {
+    if (!isOpen) return;
+    void learnChoices();
+    const timer = setInterval(learnChoices, REFRESH_MS);
+    return () => clearInterval(timer);
+  }, [isOpen]);
+}
+
+/** Queues, then signed-in colleagues, then the others. */
+export function transferTargets(choices: Choices | null, except = ""): Invitee[] {
+  const colleagues = (choices?.agents ?? []).filter(({ agent }) => agent !== except);
+  const queues = (choices?.queues ?? []).map(({ queue }) => queueRow(queue, colleagues));
+  colleagues.sort((a, b) => Number(isSignedOut(a)) - Number(isSignedOut(b)));
+  return [...queues.map((row) => ({ ...row, status: `${row.hint} · ${row.status}` })), ...colleagues.map(colleagueRow)];
+}
+
+/** A state that the server does not know gives no reason to warn. */
+const mayAccept = ({ state, load, capacity }: AgentChoice): boolean =>
+  state === "ready" ? load < capacity : state !== "not_ready" && state !== "signed_out";
 
 const isSignedOut = ({ state }: AgentChoice): boolean => state === "signed_out";
 
@@ -38,6 +66,7 @@ function colleagueRow(colleague: AgentChoice): Invitee {
     target: { agent },
     status: statusOf(colleague),
     disabled: isSignedOut(colleague),
+    warning: mayAccept(colleague) ? "" : tDesk("transfer.agentAway", { name: isolate(nick || agent) }),
   };
 }
 
@@ -57,6 +86,7 @@ function queueRow(queue: string, colleagues: readonly AgentChoice[]): Invitee {
     target: { queue },
     status: tDesk("invite.available", { count }),
     disabled: false,
+    warning: colleagues.some((one) => one.queues.includes(queue) && mayAccept(one)) ? "" : tDesk("transfer.queueAway"),
   };
 }
 

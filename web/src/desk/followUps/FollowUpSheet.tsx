@@ -29,7 +29,13 @@ function describeReach({ via, obstacle }: FollowUpReach): string {
   return obstacle ? tDesk(`followUp.${obstacle}`) : tDesk(via === "email" ? "followUp.email" : "followUp.channel");
 }
 
-export function FollowUpSheet({ desk, entry }: { desk: Desk; entry: FollowUpItem }) {
+interface FollowUpProps {
+  desk: Desk;
+  entry: FollowUpItem;
+  onClose: () => void;
+}
+
+export function FollowUpSheet({ desk, entry, onClose }: FollowUpProps) {
   const { session, head, service } = entry;
   const name = customerName(entry.nick, entry.session);
   // A change of the list may mean that a colleague has resolved this entry.
@@ -62,7 +68,7 @@ export function FollowUpSheet({ desk, entry }: { desk: Desk; entry: FollowUpItem
         </dl>
       )}
       <Transcript session={session} />
-      <Reply desk={desk} session={session} reach={reach} status={problem ? explain(problem.details) : ""} />
+      <Reply onClose={onClose} desk={desk} session={session} reach={reach} status={problem ? explain(problem.details) : ""} />
     </section>
   );
 }
@@ -73,14 +79,14 @@ interface ReplyProps {
   /** Absent while it is loading, and once the entry is resolved. */
   reach: FollowUpReach | undefined;
   status: string;
+  onClose: () => void;
 }
 
-function Reply({ desk, session, reach, status }: ReplyProps) {
+function Reply({ desk, session, reach, status, onClose }: ReplyProps) {
   const { busy, error, run } = useAction(explain);
   const text = draft(desk.store, `session.${session}.follow-up`);
   /** A request whose outcome is unknown keeps its key, so that sending it again cannot reply twice. */
   const attempt = useRef({ body: "", key: "" });
-  const close = () => desk.choose(desk.near(0) ?? null, false);
   const resolved = () => {
     text.value = "";
     desk.followUps.remove(session);
@@ -100,7 +106,7 @@ function Reply({ desk, session, reach, status }: ReplyProps) {
   const dismiss = async () => {
     await callStaff("POST /v1/follow-ups/{session}/dismiss", { path: { session } });
     resolved();
-    close();
+    onClose();
   };
   const canReply = !!reach && reach.via !== "none";
   return (
@@ -134,7 +140,7 @@ function Reply({ desk, session, reach, status }: ReplyProps) {
           </Button>
         )}
         <span class="grow" />
-        <Button onClick={close}>{tDesk("followUp.close")}</Button>
+        <Button onClick={onClose}>{tDesk("followUp.close")}</Button>
       </div>
     </form>
   );

@@ -4,6 +4,7 @@ import { computed, type ReadonlySignal } from "@preact/signals";
 import type { Board, FollowUpItem } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
+import { pollWhileActive } from "../state/polling.ts";
 
 const PAGE_ENTRIES = 10;
 /** One entry may replace another without changing the number. */
@@ -16,7 +17,7 @@ export class FollowUps {
   readonly hasMore = computed(() => !!this.resource.data.value?.cursor);
   private readonly counted: ReadonlySignal<number>;
   private pages = 1;
-  private poll: ReturnType<typeof setInterval> | undefined;
+  private stopPolling = () => {};
   private unsubscribe = () => {};
 
   constructor(board: ReadonlySignal<Board | null>) {
@@ -25,12 +26,12 @@ export class FollowUps {
 
   start(): void {
     this.unsubscribe = this.counted.subscribe(() => void this.resource.load());
-    this.poll = setInterval(() => document.hidden || void this.resource.load(), POLL_MS);
+    this.stopPolling = pollWhileActive(() => void this.resource.load(), POLL_MS);
   }
 
   stop(): void {
     this.unsubscribe();
-    clearInterval(this.poll);
+    this.stopPolling();
     this.resource.cancel();
   }
 

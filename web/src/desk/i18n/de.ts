@@ -2,9 +2,10 @@
 import type { DeskTexts } from "../i18n.ts";
 
 const de: DeskTexts = {
-  "title.calm": "Holdfast Platz",
+  "title.calm": "Holdfast Desk",
   "title.offer": "{name} wartet",
-  "title.unread": { one: "({count}) Holdfast Platz", other: "({count}) Holdfast Platz" },
+  "title.unread": { one: "({count}) Holdfast Desk", other: "({count}) Holdfast Desk" },
+  "notify.reply": "Neue Nachricht: {name}",
   "notify.offer": "{name} wartet auf Sie",
 
   "own.ready": "Bereit",
@@ -86,6 +87,8 @@ const de: DeskTexts = {
   "transfer.queue": "Warteschlange",
   "transfer.colleague": "Kollege",
   "transfer.name": "Name",
+  "transfer.agentAway": "{name} kann gerade nicht annehmen. Das Gespräch wartet oder geht an jemand anderen.",
+  "transfer.queueAway": "In dieser Warteschlange kann gerade niemand annehmen. Das Gespräch muss warten.",
   "transfer.note": "Ein Wort für den, der übernimmt",
   "transfer.unknown": "Keine Warteschlange und kein Kollege heißt {name}. Es gibt: {names}.",
 
@@ -258,6 +261,8 @@ const de: DeskTexts = {
   "followUp.template": "Das Antwortfenster ist geschlossen. Sie können nur eine genehmigte Vorlage senden.",
   "followUp.no_email_address":
     "Es gibt keine nutzbare E-Mail-Adresse. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
+  "followUp.no_public_url":
+    "Ohne öffentliche URL sendet dieser Service keine E-Mails. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
   "followUp.no_mail_server": "E-Mail ist nicht eingerichtet. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
   "followUp.email_bounced": "Die E-Mail-Adresse wurde abgelehnt. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
   "followUp.email_failed": "Die letzte E-Mail ist gescheitert. Scheitert auch Ihre Antwort, erscheint das Gespräch wieder hier.",

@@ -3,6 +3,7 @@ const en = {
   "title.calm": "Holdfast Desk",
   "title.offer": "{name} is waiting",
   "title.unread": { one: "({count}) Holdfast Desk", other: "({count}) Holdfast Desk" },
+  "notify.reply": "New message: {name}",
   "notify.offer": "{name} is waiting for you",
 
   "own.ready": "Available",
@@ -84,6 +85,8 @@ const en = {
   "transfer.queue": "Queue",
   "transfer.colleague": "Agent",
   "transfer.name": "Name",
+  "transfer.agentAway": "{name} cannot accept now. The customer will wait, or get another agent.",
+  "transfer.queueAway": "Nobody in this queue can accept now. The customer will wait.",
   "transfer.note": "Transfer note",
   "transfer.unknown": "No queue or agent is named {name}. Choose one of: {names}.",
 
@@ -256,6 +259,8 @@ const en = {
   "followUp.template": "The reply window has closed. You can only send an approved template.",
   "followUp.no_email_address":
     "There is no email address to write to. The customer sees your reply only if they return to the chat.",
+  "followUp.no_public_url":
+    "This service sends no email without a public URL. The customer sees your reply only if they return to the chat.",
   "followUp.no_mail_server": "Email is not set up. The customer sees your reply only if they return to the chat.",
   "followUp.email_bounced": "The email address was rejected. The customer sees your reply only if they return to the chat.",
   "followUp.email_failed": "The last email could not be sent. If your reply fails too, the conversation is listed again.",

@@ -2,6 +2,7 @@
 
 import { useMemo } from "preact/hooks";
 import { ChannelBadge, ChannelIcon } from "../../channels/index.ts";
+import { newText } from "../../conversation/events.ts";
 import { withoutMarkup } from "../../conversation/index.ts";
 import { day, daysBetween, duration, time } from "../../i18n/index.ts";
 import { now, secondsSince } from "../../staff/index.ts";
@@ -26,7 +27,7 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
   const { name } = one;
   const isWriting = one.model.typists.value.has(customer);
   const isCustomer = last?.by === one.facts.value.customer;
-  const preview = useMemo(() => (!last || isCustomer ? (last?.text ?? "") : withoutMarkup(last.text)), [last, isCustomer]);
+  const preview = useMemo(() => (!last ? "" : isCustomer ? newText(last) : withoutMarkup(last.text)), [last, isCustomer]);
   const draft = isHere || phase === "done" ? "" : one.unsent;
   const says = draft ? draft : isWriting ? tDesk("line.writes") : phase === "taking" ? tDesk("line.taking") : preview;
   const text = (

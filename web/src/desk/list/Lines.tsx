@@ -101,9 +101,7 @@ function List({ part, order, desk, onOpen }: { part: Part; order: Order; desk: D
         {order[part].map((session) => {
           const one = all.get(session);
           if (!one) return null;
-          return (
-            <Line key={session} one={one} brief={part !== "waiting"} isHere={session === desk.chosen.value} onOpen={onOpen} />
-          );
+          return <Line key={session} one={one} brief={part !== "waiting"} isHere={one === desk.current.value} onOpen={onOpen} />;
         })}
       </ul>
     </section>

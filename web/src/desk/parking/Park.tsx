@@ -1,17 +1,11 @@
-/** Parks the conversation: at a preset time with one press, or through a dialog with all options. */
+/** Parks the conversation at a preset time with one press. */
 
-import { useSignal } from "@preact/signals";
-import { useMemo } from "preact/hooks";
-import type { OnDue } from "../../api/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
-import { serviceOf, workbins, workbinTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { FormDialog } from "../../staff/parts/FormDialog.tsx";
-import { clock } from "../../transport/index.ts";
-import { Button, CalendarIcon, Field } from "../../ui/index.tsx";
+import { Button, CalendarIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { duePresets, localInputValue, MAX_AHEAD_MS } from "./presets.ts";
+import { duePresets } from "./presets.ts";
 
 import "./parking.css";
 
@@ -38,58 +32,5 @@ export function Park({ one }: { one: Conversation }) {
         <Button small icon={CalendarIcon} iconLabel={tDesk("park.options")} onClick={() => (one.dialog.value = "park")} />
       </div>
     </section>
-  );
-}
-
-export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () => void }) {
-  const opened = useMemo(() => clock.now(), []);
-  const parkForMs = (serviceOf(one.facts.peek().service)?.park_for_s ?? 0) * 1000;
-  const due = useSignal(localInputValue(opened + parkForMs));
-  const note = one.draft("park");
-  const available = workbins.value.map(({ workbin }) => ({ value: workbin, label: workbinTitle(workbin) }));
-  const park = (fields: FormData) => {
-    const [workbin, text] = [String(fields.get("workbin") ?? ""), note.value.trim()];
-    one.park({
-      due: new Date(due.value).toISOString(),
-      on_due: fields.get("on_due") as OnDue,
-      ...(workbin ? { workbin } : {}),
-      ...(text ? { note: text } : {}),
-    });
-    onClose();
-  };
-  return (
-    <FormDialog title={tDesk("park.long")} action={tDesk("park.go")} onSubmit={park} onClose={onClose}>
-      <Field
-        label={tDesk("park.due")}
-        type="datetime-local"
-        required
-        min={localInputValue(opened + 60_000)}
-        max={localInputValue(opened + MAX_AHEAD_MS)}
-        value={due.value}
-        onInput={({ currentTarget }) => (due.value = currentTarget.value)}
-      />
-      <div class="row presets">
-        {duePresets(opened).map((preset, at) => (
-          <Button key={at} small onClick={() => (due.value = localInputValue(preset))}>
-            {dayAndTime(preset, opened)}
-          </Button>
-        ))}
-      </div>
-      {available.length > 0 && <Field label={tDesk("park.workbin")} name="workbin" choices={available} />}
-      <Field
-        label={tDesk("park.onDue")}
-        name="on_due"
-        choices={[
-          { value: "route", label: tDesk("park.route") },
-          { value: "close", label: tDesk("park.close") },
-        ]}
-      />
-      <Field
-        label={tDesk("park.note")}
-        lines={2}
-        value={note.value}
-        onInput={({ currentTarget }) => (note.value = currentTarget.value)}
-      />
-    </FormDialog>
   );
 }

@@ -5,6 +5,7 @@ import type { WorkbinItem, WorkbinSummary } from "../../api/index.ts";
 import { choices, mayPark, workbins } from "../../staff/choices.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
+import { pollWhileActive } from "../state/polling.ts";
 
 const PAGE_ENTRIES = 10;
 const POLL_MS = 30_000;
@@ -26,14 +27,14 @@ export class Workbins {
   /** The number of pages to show, by workbin. */
   private readonly pages = new Map<string, number>();
   private timers: ReturnType<typeof setTimeout>[] = [];
-  private poll: ReturnType<typeof setInterval> | undefined;
+  private stopPolling = () => {};
 
   start(): void {
-    this.poll = setInterval(() => document.hidden || void this.resource.load(), POLL_MS);
+    this.stopPolling = pollWhileActive(() => void this.resource.load(), POLL_MS);
   }
 
   stop(): void {
-    clearInterval(this.poll);
+    this.stopPolling();
     for (const timer of this.timers) clearTimeout(timer);
     this.resource.cancel();
   }

@@ -21,10 +21,9 @@ import {
   UnverifiedIcon,
   WarningIcon,
 } from "../../ui/index.tsx";
-import { InviteDialog } from "../collaboration/InviteDialog.tsx";
 import { colleagueErrorText } from "../collaboration/invitees.ts";
+import { InviteDialog, ParkDialog, Translation } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
-import { ParkDialog } from "../parking/Park.tsx";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
@@ -132,6 +131,7 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
           describe={describeOnDesk}
           canWrite={canWrite}
           onQuote={canWrite && channel?.capabilities?.quotes ? quote : undefined}
+          Below={one.hasModel ? Translation : undefined}
           unread={one.fresh.value}
         >
           <TypingIndicator model={model} />

@@ -2,11 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import { isolate } from "../../i18n/index.ts";
-import { choices, queueTitle, serviceOf } from "../../staff/choices.ts";
+import { choices, serviceOf } from "../../staff/choices.ts";
 import { me } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, Field, TransferIcon } from "../../ui/index.tsx";
+import { transferTargets, useAvailability } from "../collaboration/invitees.ts";
+import { Summary } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
@@ -14,30 +16,12 @@ const AGENT = "agent ";
 const QUEUE = "queue ";
 const STEP = "step ";
 
-/** Queues and colleagues in one list; what they are stands before the name, for both may be called alike. */
-function targets(service: string): Choice[] {
-  const { value } = choices;
-  if (!value) return [];
-  const queues = value.queues.map(({ queue }) => ({
-    value: QUEUE + queue,
-    label: queueTitle(queue),
-    group: tDesk("transfer.queue"),
-  }));
-  const agents = value.agents
-    .filter(({ agent }) => agent !== me.value?.agent)
-    .map(({ agent, nick, queues: own }) => ({
-      value: AGENT + agent,
-      label: nick || agent,
-      hint: [nick && nick !== agent && agent, own.map(queueTitle).join(", ")].filter(Boolean).join(" · "),
-      group: tDesk("transfer.colleague"),
-    }));
-  const steps = (serviceOf(service)?.steps ?? []).map(({ step, title }) => ({
+const stepsOf = (service: string): Choice[] =>
+  (serviceOf(service)?.steps ?? []).map(({ step, title }) => ({
     value: STEP + step,
     label: title,
     group: tDesk("transfer.step"),
   }));
-  return [...queues, ...steps, ...agents];
-}
 
 function targetOf(chosen: string, returns: boolean) {
   if (chosen.startsWith(STEP)) return { step: chosen.slice(STEP.length), return: returns };
@@ -51,7 +35,11 @@ export function Transfer({ one }: { one: Conversation }) {
   const trouble = useSignal("");
   const note = one.draft("transfer");
   const returns = useSignal(true);
-  const all = targets(one.facts.value.service);
+  const isOpen = useSignal(false);
+  useAvailability(isOpen.value);
+  const staff = transferTargets(choices.value, me.value?.agent);
+  const ofKind = (kind: string) => staff.filter(({ value }) => value.startsWith(kind));
+  const all = [...ofKind(QUEUE), ...stepsOf(one.facts.value.service), ...ofKind(AGENT)];
   const hasSteps = all.some(({ value }) => value.startsWith(STEP));
   const submit = (form: HTMLFormElement) => {
     // Read from the form, so that it counts however it came there.
@@ -74,7 +62,7 @@ export function Transfer({ one }: { one: Conversation }) {
     form.closest<HTMLElement>("[popover]")?.hidePopover();
   };
   return (
-    <Menu id={TRANSFER} label={tDesk("transfer.go")} icon={TransferIcon} worded form>
+    <Menu id={TRANSFER} label={tDesk("transfer.go")} icon={TransferIcon} worded form onToggle={(open) => (isOpen.value = open)}>
       <form
         class="transfer"
         onSubmit={(sent) => {
@@ -103,6 +91,9 @@ export function Transfer({ one }: { one: Conversation }) {
           }}
           trouble={trouble.value}
         />
+        <p class="availability" role="status">
+          {meant(staff, text.value)?.warning}
+        </p>
         {meant(all, text.value)?.value.startsWith(STEP) && (
           <label class="row">
             <input
@@ -120,6 +111,7 @@ export function Transfer({ one }: { one: Conversation }) {
           value={note.value}
           onInput={({ currentTarget }: { currentTarget: { value: string } }) => (note.value = currentTarget.value)}
         />
+        {one.hasModel && isOpen.value && <Summary session={one.session} note={note} isAutomatic isTemporary />}
         <Button type="submit" primary>
           {tDesk("transfer.go")}
         </Button>

@@ -6,6 +6,7 @@ import type { SessionChannel } from "../../api/index.ts";
 import {
   ChannelNotice,
   ChannelStatus,
+  EmailHeader,
   FallbackPreview,
   Quote,
   TemplateDialog,
@@ -16,6 +17,7 @@ import { Attach, Composer, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import { Button, CloseIcon, EyeOffIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
+import { AssistBar } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Attached, attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
@@ -38,6 +40,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const isCoach = audience !== "all";
   const to: To = isCoach ? "staff" : one.to.value;
   const isWhisper = to === "staff";
+  const isEmail = channel?.kind === "email" && !isWhisper;
   const customer = isolate(name);
   const choosing = useSignal(false);
   const text = one.draft(to);
@@ -57,6 +60,19 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit();
     parks.current = false;
   };
+  const send = (said: string) => {
+    one.fresh.value = undefined;
+    const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
+    const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...(content ? { content } : {}) });
+    if (isWhisper) return;
+    if (file.value) one.model.files?.addFromResponse(...attached(file.value));
+    if (parks.current) one.parkAfter(id);
+    quote.value = "";
+    file.value = "";
+    shown.value = "";
+    lines.value = "";
+    choosing.value = false;
+  };
   // A consultant can be made visible at any moment. The rest of a half-typed note must not go to the customer.
   useLayoutEffect(() => {
     if (isCoach) one.to.value = one.draft("staff").value ? "staff" : "all";
@@ -64,6 +80,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   return (
     <div class="writes">
       {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
+      {one.hasModel && !found && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
       {found && <Responses finder={finder} customer={customer} channel={channel} onTake={() => void take()} />}
       <Composer
         id="write"
@@ -71,6 +88,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         draft={text}
         onKey={(key) => {
           if (onKey(key)) return true;
+          // Enter starts a new line.
+          if (isEmail && !key.altKey && !key.ctrlKey && !key.metaKey) return true;
           if (obstacle && isSend(key)) {
             key.preventDefault();
             return true;
@@ -83,20 +102,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : undefined}
         disabled={obstacle === "optedOut"}
         focus={desk.wantsToWrite}
-        hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : t("write.hint")}
-        onSend={(said) => {
-          one.fresh.value = undefined;
-          const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
-          const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...(content ? { content } : {}) });
-          if (isWhisper) return;
-          if (file.value) one.model.files?.addFromResponse(...attached(file.value));
-          if (parks.current) one.parkAfter(id);
-          quote.value = "";
-          file.value = "";
-          shown.value = "";
-          lines.value = "";
-          choosing.value = false;
-        }}
+        hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : isEmail ? tChannel("email.hint") : t("write.hint")}
+        onSend={send}
         onTyping={(on) => {
           if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
         }}
@@ -111,6 +118,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               <span class="grow" />
               {isWhisper && <span class="small-text soft cut">{tDesk("write.unseen", { name: customer })}</span>}
             </div>
+            {!isWhisper && <EmailHeader channel={channel} data={one.facts.value.data} />}
             {quote.value && !isWhisper && (
               <div class="row quoting">
                 <Quote model={one.model} seq={Number(quote.value)} />

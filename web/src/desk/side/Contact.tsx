@@ -1,6 +1,6 @@
 /** The customer's contact, which replaces `Person` and `Earlier` where the server has contacts. */
 
-import { BlockControl, NewMessageButton, readChannel } from "../../channels/index.ts";
+import { BlockControl, bareAddress, NewMessageButton, readChannel } from "../../channels/index.ts";
 import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.ts";
 import { shortDay } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
@@ -34,17 +34,15 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
         revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
       }}
       status={<Verification facts={one.facts.value} />}
-      actions={
-        <>
-          <NewMessageButton recipient={recipient} onOpen={(to) => (desk.newMessage.value = to)} />
-          {!invitedAs && <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />}
-        </>
+      actions={<NewMessageButton recipient={recipient} onOpen={(to) => (desk.newMessage.value = to)} />}
+      rareActions={
+        !invitedAs && <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />
       }
       readOnly={phase === "done"}
       selected={one.past.value?.session}
       onOpen={(record) => (one.past.value = record)}
     >
-      {address && <Attribute name="channel" value={address} />}
+      {address && <Attribute name="channel" value={bareAddress(address)} />}
       {Object.entries(data).map(([key, value]) => (
         <Attribute key={key} name={key} value={value} />
       ))}

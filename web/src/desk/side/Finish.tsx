@@ -6,6 +6,7 @@ import { choices, resultName } from "../../staff/choices.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Button, CheckIcon, Field } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
+import { Summary } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
@@ -18,7 +19,7 @@ function results(service: string): Choice[] {
 
 /** `hidden`: there is nothing to finish yet, or any more. */
 export function Finish({ one, hidden }: { one: Conversation; hidden: boolean }) {
-  const { service, disposition } = one.facts.value;
+  const { service, disposition, phase } = one.facts.value;
   const trouble = useSignal("");
   const all = results(service);
   const result = one.draft("result");
@@ -67,6 +68,7 @@ export function Finish({ one, hidden }: { one: Conversation; hidden: boolean }) 
           value={note.value}
           onInput={({ currentTarget }: { currentTarget: { value: string } }) => (note.value = currentTarget.value)}
         />
+        {one.hasModel && !hidden && <Summary session={one.session} note={note} isAutomatic={phase === "wrap-up"} />}
         <Button type="submit" icon={CheckIcon} disabled={isOnItsWay}>
           {isOnItsWay ? t("talk.sending") : tDesk("finish.go")} <kbd>{keyOf("finish")}</kbd>
         </Button>

@@ -1,7 +1,8 @@
 /** The right side: who the customer is, what was before, who is here, and what came of it. */
 
-import { hasLevel3 } from "../../staff/choices.ts";
+import { hasLevel3, serviceOf } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
+import { Articles } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Park } from "../parking/Park.tsx";
 import type { Conversation } from "../state/conversation.ts";
@@ -24,7 +25,7 @@ interface SideProps {
 }
 
 export function Side({ desk, one, isOpen, onClose }: SideProps) {
-  const { phase, audience, invitedAs } = one.facts.value;
+  const { phase, audience, invitedAs, service } = one.facts.value;
   return (
     <aside class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
       <Button bare small class="fold" icon={CloseIcon} iconLabel={tDesk("person.close")} onClick={onClose} />
@@ -36,6 +37,7 @@ export function Side({ desk, one, isOpen, onClose }: SideProps) {
           {!hasLevel3() && <Earlier key={one.session} one={one} />}
         </>
       )}
+      {phase === "open" && serviceOf(service)?.assist && <Articles one={one} />}
       <Notes one={one} />
       <People one={one} />
       {audience === "all" && !invitedAs && <Finish one={one} hidden={phase === "done" || phase === "taking"} />}

@@ -103,6 +103,11 @@ export class Conversation {
     return this.model.outbox.value.some(({ frame, state }) => frame.op === op && state !== "refused");
   }
 
+  /** Whether its service has drafts, summaries and translations. */
+  get hasModel(): boolean {
+    return serviceOf(this.facts.value.service)?.assist_model === true;
+  }
+
   get canPark(): boolean {
     const { value: facts } = this.facts;
     const service = serviceOf(facts.service);

@@ -17,6 +17,7 @@ import { Offers } from "./offers.ts";
 import { arrange, type Order, PARTS, steady } from "./order.ts";
 import { Rechecks } from "./recheck.ts";
 import { sweep } from "./sweep.ts";
+import { deskView, showConversations } from "./view.ts";
 
 /** Finished conversations that stay in the list, to be read once more. */
 const FINISHED = 10;
@@ -40,7 +41,7 @@ export class Desk {
   /** What is open lives as long as the tab. */
   private readonly tab: Store;
   readonly chosen = signal<string | null>(null);
-  readonly current = computed(() => this.conversations.value.get(this.chosen.value ?? "") ?? null);
+  readonly current = computed(() => (deskView.value ? null : (this.conversations.value.get(this.chosen.value ?? "") ?? null)));
   readonly order: ReadonlySignal<Order>;
   readonly offered = new Offers();
   readonly offers = this.offered.all;
@@ -122,6 +123,7 @@ export class Desk {
     this.wantsToWrite = byHand;
     const before = this.current.peek();
     batch(() => {
+      if (byHand) showConversations();
       this.preview.value = null;
       this.chosen.value = this.only ?? session;
       this.current.value?.open();
@@ -132,6 +134,7 @@ export class Desk {
 
   showPreview(entry: WorkbinItem | FollowUpItem): void {
     batch(() => {
+      showConversations();
       this.choose(null, false);
       this.preview.value = entry;
     });

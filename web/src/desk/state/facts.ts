@@ -1,6 +1,6 @@
 /** What the desk has to know of a conversation, gathered event by event: who it is, who waits for whom, what is left to do. Pure. */
 
-import type { CenterEvent, Event, EventOf, IgnoredEvent, MessagingEvent, Party } from "../../api/index.ts";
+import type { CenterEvent, Event, EventOf, IgnoredEvent, MessagingEvent, Party, TextRange } from "../../api/index.ts";
 import { redactText, resetsIdle } from "../../conversation/events.ts";
 import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
 
@@ -40,7 +40,7 @@ export interface Facts extends CenterFacts {
   /** Since when the customer waits for a word of ours. */
   since: string | null;
   /** The text is empty for an unsent message or a file without a name. */
-  last: { seq: number; text: string; at: string; by: number; edit?: number } | null;
+  last: { seq: number; text: string; at: string; by: number; edit?: number; new_text?: TextRange } | null;
   /** How far we have read, on whatever page. */
   read: number;
   notes: readonly EventOf<"note">[];
@@ -208,10 +208,10 @@ function said(facts: Facts, event: EventOf<"message">): Facts {
   return { ...next, last: { seq, text, at, by }, since: by === facts.me ? null : (facts.since ?? at) };
 }
 
-function saidToCustomer(facts: Facts, { seq, by = 0, text, at, audience, external }: EventOf<"message">): Facts {
+function saidToCustomer(facts: Facts, { seq, by = 0, text, at, audience, external, new_text }: EventOf<"message">): Facts {
   if (audience !== undefined && audience !== "all") return facts;
   const who = facts.here.get(by);
-  const next = { ...facts, closesAt: null, last: { seq, text, at, by } };
+  const next = { ...facts, closesAt: null, last: { seq, text, at, by, ...(new_text && { new_text }) } };
   if (by === facts.customer && by) return { ...next, since: facts.since ?? at };
   // What a flow or a bot says answers nobody who waits for a person.
   return external || who?.role === "agent" || who?.role === "supervisor" ? { ...next, since: null, overdue: null } : facts;

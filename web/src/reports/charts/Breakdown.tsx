@@ -3,7 +3,7 @@
 import { t } from "../i18n.ts";
 import { formatValue } from "../logic/format.ts";
 import { type Cell, isAllOther } from "../logic/table.ts";
-import { partName } from "../names.ts";
+import { lookupName, partName } from "../names.ts";
 import { Card } from "../parts/Card.tsx";
 import { Table } from "../parts/Table.tsx";
 import { type BreakdownName, WAIT_CLASSES } from "../tabs.ts";
@@ -25,7 +25,7 @@ export function Breakdown({ view, metric, half }: { view: View; metric: Breakdow
   // Numeric scores keep their order, best first. Everything else is sorted by size.
   parts.sort(([a, first], [b, second]) => (metric === "survey_scores" && Number(b) - Number(a)) || second - first);
   const rows = parts.map(([key, value]) => {
-    const name = partName(key);
+    const name = metric === "bot_lookups" ? lookupName(key) : partName(key);
     return { key, name, cells: [view.part(metric, key, name), share(value, whole)] };
   });
   const columns = [

@@ -3,7 +3,7 @@
 import { ask, asked } from "../../staff/address.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
 import { type Metric, t } from "../i18n.ts";
-import { formatShort, weekdayName } from "../logic/format.ts";
+import { formatHour, formatShort, formatShortHour, weekdayName } from "../logic/format.ts";
 import { shade } from "../logic/scales.ts";
 import { oneOf } from "../logic/selection.ts";
 import { Card } from "../parts/Card.tsx";
@@ -36,7 +36,11 @@ export function HeatMap({ view, metrics }: { view: View; metrics: Metric[] }) {
       </td>
     );
   };
-  const extreme = worst && { value: formatShort(worst.value, kind), day: weekdayName(worst.weekday), hour: worst.hour };
+  const extreme = worst && {
+    value: formatShort(worst.value, kind),
+    day: weekdayName(worst.weekday),
+    hour: formatHour(worst.hour),
+  };
   const notes = [
     extreme && t(isLevel ? "heat.low" : "heat.peak", extreme),
     target && t("target.is", { target: formatShort(target, kind) }),
@@ -59,7 +63,7 @@ export function HeatMap({ view, metrics }: { view: View; metrics: Metric[] }) {
               </th>
               {HOURS.map((hour) => (
                 <th key={hour} scope="col">
-                  {String(hour).padStart(2, "0")}
+                  {formatShortHour(hour)}
                 </th>
               ))}
             </tr>

@@ -1,10 +1,12 @@
 import { afterEach, expect, test } from "vitest";
 import type { Report } from "../../api/index.ts";
+import { time } from "../../i18n/time.ts";
 import { language } from "../../i18n/translate.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
-import { change, formatHours, formatInterval, formatShort, formatValue } from "./format.ts";
+import { change, formatHours, formatInstant, formatInterval, formatShort, formatValue } from "./format.ts";
 import { labelStride, linePath, shade, ticks } from "./scales.ts";
 import { isAllOther, nextOrder, sortRows } from "./table.ts";
+import { judge } from "./verdict.ts";
 import { withoutEmptyWaits, withWitness } from "./waits.ts";
 
 afterEach(() => {
@@ -37,8 +39,8 @@ test("only a missed target has a color", () => {
 
 test("the hour that repeats in autumn has two names", () => {
   const name = (start: string) => formatInterval(Date.parse(start), Date.parse(start) + 3_600_000, "hour", "Europe/Berlin");
-  expect(name("2026-10-25T00:00:00Z")).toMatch(/02:00 GMT\+2$/);
-  expect(name("2026-10-25T01:00:00Z")).toMatch(/02:00 GMT\+1$/);
+  expect(name("2026-10-25T00:00:00Z")).toMatch(/2:00\sAM GMT\+2$/);
+  expect(name("2026-10-25T01:00:00Z")).toMatch(/2:00\sAM GMT\+1$/);
 });
 
 test("axes start at zero and end at a round value", () => {
@@ -93,4 +95,16 @@ test("a breakdown is all other only if it has codes and none is configured", () 
     false,
     false,
   ]);
+});
+
+test("a change is judged by its metric", () => {
+  expect([judge("csat", "up"), judge("asa", "down")]).toEqual(["better", "better"]);
+  expect([judge("csat", "down"), judge("asa", "up")]).toEqual(["worse", "worse"]);
+  expect(judge("offered", "up")).toBeUndefined();
+});
+
+test.each(["en-US", "en-GB", "de"])("reports show the same time as the desk in %s", (code) => {
+  language.value = code;
+  const at = new Date(2026, 2, 2, 13, 38).getTime();
+  expect(formatInstant(at, Intl.DateTimeFormat().resolvedOptions().timeZone)).toContain(time(at));
 });

@@ -1,6 +1,6 @@
 /** Figures, changes and dates as text in the page's language. */
 
-import { duration } from "../../i18n/time.ts";
+import { duration, TIME } from "../../i18n/time.ts";
 import { language } from "../../i18n/translate.ts";
 import type { Bounds, Step } from "./ranges.ts";
 
@@ -72,7 +72,6 @@ const dates = (timeZone: string, options: Intl.DateTimeFormatOptions) =>
   cached<Intl.DateTimeFormat, Intl.DateTimeFormatOptions>(Intl.DateTimeFormat, { timeZone, ...options });
 
 const DAY = { day: "numeric", month: "short" } as const;
-const TIME = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" } as const;
 
 /** "Mar 23 – 29, 2026", with the time if the bounds are instants. */
 export function formatBounds({ from, to }: Bounds, zone: string): string {
@@ -90,11 +89,19 @@ export function formatInterval(start: number, end: number, step: Step, zone: str
   return dates(zone, { weekday: "short", ...DAY, ...time }).format(start);
 }
 
+export const formatHour = (hour: number): string => dates("UTC", TIME).format(hour * HOUR_MS);
+
+/** "1 PM" or "13", for a narrow column. */
+export function formatShortHour(hour: number): string {
+  const format = dates("UTC", { hour: "numeric" });
+  return format.resolvedOptions().hour12 ? format.format(hour * HOUR_MS) : String(hour).padStart(2, "0");
+}
+
 /** The axis label of an interval. */
 export function formatTick(start: number, step: Step, zone: string, isOneDay: boolean): string {
   if (step === "month") return dates(zone, { month: "short", year: "numeric" }).format(start);
   const time = step === "hour" || step === "15m" ? dates(zone, TIME).format(start) : "";
-  return time && (isOneDay || time !== "00:00") ? time : dates(zone, DAY).format(start);
+  return time && (isOneDay || time !== formatHour(0)) ? time : dates(zone, DAY).format(start);
 }
 
 /** Day 1 is Monday, as was 1 January 2024. */

@@ -2,6 +2,7 @@
 
 import { type Metric, t } from "../i18n.ts";
 import { change, formatShort, formatValue, type Kind } from "../logic/format.ts";
+import { judge } from "../logic/verdict.ts";
 import type { View } from "../view.ts";
 import { Defined } from "./Defined.tsx";
 import { Figure } from "./Table.tsx";
@@ -31,23 +32,32 @@ function Tile({ view, metric }: { view: View; metric: Metric }) {
         {kind === "duration" && cell.value !== null && <small> {cell.text.split(":").length > 2 ? "h" : "min"}</small>}
       </dd>
       <dd>
-        <Change current={cell.value} previous={view.data.previousTotal?.metrics[metric] ?? null} kind={kind} />
+        <Change metric={metric} current={cell.value} previous={view.data.previousTotal?.metrics[metric] ?? null} kind={kind} />
       </dd>
       {target && <dd>{t(cell.heat ? "target.below" : "target.is", { target })}</dd>}
     </div>
   );
 }
 
-function Change({ current, previous, kind }: { current: number | null; previous: number | null; kind: Kind }) {
+interface ChangeProps {
+  metric: Metric;
+  current: number | null;
+  previous: number | null;
+  kind: Kind;
+}
+
+function Change({ metric, current, previous, kind }: ChangeProps) {
   if (previous === null || (previous === 0 && kind === "count" && current !== 0)) return <>{t("change.none")}</>;
   const { direction, amount = "", isPoints } = change(current, previous, kind) ?? {};
   if (direction === "same") return <>{t("change.same")}</>;
+  const verdict = direction && judge(metric, direction);
   return (
     <>
       {direction && (
-        <b>
+        <b class={verdict} title={verdict && t(`change.${verdict}`)}>
           <span aria-hidden="true">{direction === "up" ? "↑" : "↓"}</span>
           <span class="unseen">{t(`change.${direction}`)}</span> {isPoints ? t("change.points", { amount }) : amount}
+          {verdict && <span class="unseen"> ({t(`change.${verdict}`)})</span>}
         </b>
       )}{" "}
       {t("change.from", { value: formatValue(previous, kind) })}

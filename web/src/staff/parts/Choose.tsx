@@ -16,6 +16,8 @@ export interface Choice {
   /** A second name by which it is found, and what tells it from others. */
   hint?: string;
   group?: string;
+  /** Shown in place of the hint, and not searched. */
+  status?: string;
 }
 
 /** Rows that are shown at once; typing finds the others. */
@@ -36,7 +38,7 @@ export function find<Row extends Choice>(choices: readonly Row[], text: string):
 }
 
 /** The one that was meant by a text: its name or its label, in whatever case. */
-export const meant = (choices: readonly Choice[], text: string): Choice | undefined =>
+export const meant = <Row extends Choice>(choices: readonly Row[], text: string): Row | undefined =>
   choices.find(({ value }) => value === text) ??
   choices.find(({ value, label }) => [value, label].some((name) => fold(name) === fold(text)));
 
@@ -150,7 +152,7 @@ export function Choose({ name, label, choices, text, onText, hint, trouble }: Ch
             <span class="cut" dir="auto">
               {choice.label}
             </span>
-            <span class="soft small-text cut">{choice.hint ?? choice.group}</span>
+            <span class="soft small-text cut">{choice.status || (choice.hint ?? choice.group)}</span>
           </div>
         ))}
         {found.length === 0 && (

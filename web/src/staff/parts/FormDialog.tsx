@@ -5,18 +5,20 @@ import { tStaff } from "../../i18n/staff.ts";
 import { Button } from "../../ui/index.tsx";
 import { Dialog } from "./Dialog.tsx";
 
-interface FormDialogProps {
+export interface FormDialogProps {
   title: string;
   /** The label of the submit button. Without it, the dialog can only be closed. */
   action?: string | undefined;
   disabled?: boolean;
   error?: string;
+  /** There is nothing left to cancel, so only the submit button is shown. */
+  isFinal?: boolean;
   onSubmit?: (fields: FormData) => void;
   onClose: () => void;
   children: ComponentChildren;
 }
 
-export function FormDialog({ title, action, disabled, error, onSubmit, onClose, children }: FormDialogProps) {
+export function FormDialog({ title, action, disabled, error, isFinal, onSubmit, onClose, children }: FormDialogProps) {
   return (
     <Dialog label={title} class="form-dialog" onClose={onClose}>
       <form
@@ -29,7 +31,7 @@ export function FormDialog({ title, action, disabled, error, onSubmit, onClose, 
         {children}
         <ErrorLine text={error} />
         <div class="row actions">
-          <Button onClick={onClose}>{tStaff(action ? "form.cancel" : "form.close")}</Button>
+          {!isFinal && <Button onClick={onClose}>{tStaff(action ? "form.cancel" : "form.close")}</Button>}
           {action && (
             <Button type="submit" primary disabled={disabled}>
               {action}

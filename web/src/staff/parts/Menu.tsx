@@ -20,10 +20,11 @@ interface MenuProps {
   /** The id of what is opened, so that a command can open it, too. */
   id?: string;
   class?: string;
+  onToggle?: (isOpen: boolean) => void;
   children: ComponentChildren;
 }
 
-export function Menu({ label, icon: IconComponent, worded, form, id, class: more, children }: MenuProps) {
+export function Menu({ label, icon: IconComponent, worded, form, id, class: more, onToggle, children }: MenuProps) {
   const made = useId();
   const own = id ?? `menu-${made}`;
   const opener = useRef<HTMLSpanElement>(null);
@@ -53,6 +54,7 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
         class="menu"
         onToggle={(toggled) => {
           const box = toggled.currentTarget;
+          onToggle?.(box.matches(":popover-open"));
           if (!box.matches(":popover-open")) return;
           place(box);
           enter(box);

@@ -85,12 +85,6 @@ async function prepare(name: string, state: string): Promise<{ url: URL; pending
   return { url, pending };
 }
 
-/** Whether the provider has just redirected to this page. */
-export function isReturning(): boolean {
-  const query = new URLSearchParams(location.search);
-  return query.has("state") && (query.has("code") || query.has("error"));
-}
-
 /** Completes the sign-in and loads the page that the user asked for, which shows the failure if there was one. */
 export async function finish(): Promise<void> {
   const query = new URLSearchParams(location.search);

@@ -67,6 +67,22 @@ pub const BOARD: Board = Board {
                         "{{channel}} {{outcome}}",
                     )],
                 ),
+                lines(
+                    ("Oldest waiting email", "s"),
+                    "How long the oldest email has been in each email channel's inbox.",
+                    &[(
+                        "max by (channel) (clamp_min(time() - holdfast_email_oldest_timestamp_seconds, 0) * (holdfast_email_oldest_timestamp_seconds > bool 0))",
+                        "{{channel}}",
+                    )],
+                ),
+                stack(
+                    ("Emails for review", "cpm"),
+                    "Emails per minute that are moved to the review folder, by channel and reason.",
+                    &[(
+                        "sum by (channel, reason) (rate(holdfast_email_review_total[$__rate_interval])) * 60",
+                        "{{channel}} {{reason}}",
+                    )],
+                ),
             ],
         },
         Row {

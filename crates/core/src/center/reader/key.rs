@@ -1,6 +1,7 @@
 //! The declaration of one key, and the trait that `#[derive(Section)]` implements by calling it.
 
 use super::format::{Format, SecretVisitor};
+use super::placement::{FormGroup, Placement};
 use super::shape::{KeyInfo, TableInfo};
 use super::table::Table;
 use super::written::{Keys, Written};
@@ -61,6 +62,24 @@ impl<T: Section> Section for Option<T> {
     }
 }
 
+impl<T: Section> Section for Box<T> {
+    fn read(&mut self, table: &mut Table<'_>) {
+        T::read(self, table);
+    }
+
+    fn write(&self, keys: &mut Keys) {
+        T::write(self, keys);
+    }
+
+    fn describe(info: &mut TableInfo) {
+        T::describe(info);
+    }
+
+    fn visit_secrets(&mut self, visitor: &mut SecretVisitor<'_>) -> bool {
+        T::visit_secrets(self, visitor)
+    }
+}
+
 /// The type of a field that holds a `T`: `T` or `Option<T>`.
 pub trait Slot<T>: PartialEq + From<T> {
     fn get(&self) -> Option<&T>;
@@ -109,12 +128,13 @@ pub struct Key<F, V> {
     format: F,
     default: fn() -> V,
     flags: Flags,
+    placement: Placement,
 }
 
 impl<F: Format, V: Slot<F::Value>> Key<F, V> {
     /// An optional key.
     pub fn new(name: &'static str, doc: &'static str, format: F, default: fn() -> V) -> Self {
-        Self { name, doc, format, default, flags: Flags::default() }
+        Self { name, doc, format, default, flags: Flags::default(), placement: Placement::default() }
     }
 
     /// The table must have the key.
@@ -151,6 +171,18 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
     /// A flag that is off by default, and that the console switches on in a new table.
     pub const fn on_for_new(mut self) -> Self {
         self.flags.on_for_new = true;
+        self
+    }
+
+    /// The group of the console's form that shows the key.
+    pub const fn group(mut self, group: FormGroup) -> Self {
+        self.placement.group = Some(group);
+        self
+    }
+
+    /// The key's position in that group.
+    pub const fn order(mut self, order: u8) -> Self {
+        self.placement.order = Some(order);
         self
     }
 
@@ -211,6 +243,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
             required: self.is_always_required(),
             hidden,
             on_for_new,
+            placement: self.placement,
             level: 0,
         });
     }

@@ -20,6 +20,7 @@
 //! | `fallback = …` | The same, but computed from earlier fields of `self`, or from `table` |
 //! | `when = …` | The key is allowed only if this condition on `self` or `table` holds |
 //! | `also = field` | The format yields a pair, whose second part goes to that `bool` field |
+//! | `group = Basics`, `order = 1` | The key's [`Placement`] in the console's form |
 //! | `read_last` | Reads the key after the others, which affects the order of warnings |
 //! | `required`, `always`, `hidden`, … | See the methods of [`Key`] |
 //!
@@ -36,6 +37,7 @@ mod format;
 pub mod formats;
 mod input;
 mod key;
+mod placement;
 mod problem;
 mod references;
 mod released;
@@ -49,6 +51,7 @@ pub use formats::Choice;
 pub use holdfast_derive::Section;
 pub use input::{File, Input};
 pub use key::{Key, Section};
+pub use placement::{FormGroup, Placement};
 pub use problem::{Origin, Problem, SourceLocation};
 pub use references::{Requirement, built_in};
 pub use released::key_level;

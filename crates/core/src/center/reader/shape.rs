@@ -2,6 +2,8 @@
 
 use std::ops::RangeInclusive;
 
+use super::placement::Placement;
+
 /// The keys of a table.
 #[derive(Debug, Default)]
 pub struct TableInfo {
@@ -49,6 +51,8 @@ pub struct KeyInfo {
     pub hidden: bool,
     /// Whether the console switches this flag on in a new table.
     pub on_for_new: bool,
+    /// Where the console's form shows it.
+    pub placement: Placement,
     /// The lowest storage level at which it can be used. Some values may need a higher one.
     pub level: u32,
 }

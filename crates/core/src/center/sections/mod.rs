@@ -51,6 +51,9 @@ pub struct Center {
     /// An agent, supervisor or admin. The name of the table is the sign-in name, and may be an email address.
     #[key(named().names(Some(AGENT_NAME)), name = "agent")]
     pub agents: BTreeMap<AgentId, staff::agent::Agent>,
+    /// Two-step verification and password resets for staff.
+    #[key(nested::<staff::accounts::AccountRules>())]
+    pub accounts: Option<staff::accounts::AccountRules>,
     /// An API key for an integration or a deployment pipeline.
     #[key(named(), name = "key")]
     pub keys: BTreeMap<String, staff::api_key::ApiKey>,
@@ -66,6 +69,12 @@ pub struct Center {
     /// An HTTP service that talks with customers during a flow step.
     #[key(named(), name = "bot")]
     pub bots: BTreeMap<String, integrations::Bot>,
+    /// A chat or embedding model behind an OpenAI-compatible API, for the answer bot and agent assist.
+    #[key(named(), name = "model")]
+    pub models: BTreeMap<String, integrations::Model>,
+    /// How articles are searched, and the messages of the answer bot.
+    #[key(nested::<integrations::KnowledgeSettings>())]
+    pub knowledge: Option<integrations::KnowledgeSettings>,
     /// An endpoint that flow steps can call, or that receives the events of conversations.
     #[key(named(), name = "webhook")]
     pub webhooks: BTreeMap<String, integrations::Webhook>,

@@ -39,6 +39,7 @@ fn the_reader_allows_exactly_the_described_keys() {
         let mut allowed: BTreeSet<_> = error.message.split_once("Allowed: ").unwrap().1.split(", ").collect();
         // Only the steps that wait allow it.
         allowed.extend((header == "[[flow.x]]").then_some("within"));
+        allowed.extend((tag == "kind = \"knowledge\"").then_some("url"));
         assert_eq!(allowed, described.iter().map(|key| key.name).collect(), "{text}");
         tables += 1;
     };

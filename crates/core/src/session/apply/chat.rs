@@ -51,7 +51,9 @@ impl Session {
         self.tally.messages += 1;
         self.record_question(event, rich);
         self.record_activity(event);
-        self.queue_bot_turn(event);
+        if event.what.new_text().is_some() {
+            self.queue_bot_turn(event);
+        }
     }
 
     pub(super) fn update_party(&mut self, party: PartyId, change: impl FnOnce(&mut Present)) {

@@ -275,7 +275,9 @@ impl DecisionBuilder<'_> {
                 let closes_at =
                     self.now.max(planned.unwrap_or_default()).plus(second.unwrap_or(0)).plus(close_after);
                 self.system(Audience::All, EventKind::IdleAlert { closes_at });
-                self.say_service_text(ServiceText::Idle);
+                if !self.state.is_on_email() {
+                    self.say_service_text(ServiceText::Idle);
+                }
             }
             Due::IdleClose => {
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle, verdict: None })

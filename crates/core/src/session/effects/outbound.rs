@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use crate::center::flow::steps::{Step, StepAction};
-use crate::center::integrations::{Bot, Mail, Webhook};
+use crate::center::integrations::{Bot, BotProtocol, Mail, Webhook};
 use crate::masking::Masks;
 use crate::session::content::{Answer, Rich};
 use crate::session::{DecisionContext, OutboundId, Session};
@@ -171,10 +171,13 @@ impl Session {
         let own = self.flow.as_ref()?.own.as_ref()?;
         if let OutboundId::Turn(party, seq) = outbound {
             let at = own.bot.as_ref()?;
-            let bot = rules.center.bots.get(&at.name)?.clone();
+            let bot = rules.center.bot(&at.name, rules.service)?.clone();
             let within = at.since.plus(bot.answer_within).since(now);
             let mut data = self.data.clone();
             data.retain(|key, _| !key.starts_with("staff."));
+            if matches!(bot.protocol, BotProtocol::Knowledge(_)) {
+                data.insert("customer.language".to_owned(), self.language().to_owned());
+            }
             let turn = Turn {
                 name: at.name.clone(),
                 bot,

@@ -223,7 +223,7 @@ impl Session {
         let mut names = long.map(|field| field.name.as_str()).chain(QUESTION_FIELDS);
         let is_filled =
             |name| self.data.get(&format!("customer.{name}")).is_some_and(|value| !value.trim().is_empty());
-        self.customer_seen && names.any(is_filled)
+        self.customer_seen && !self.is_on_email() && names.any(is_filled)
     }
 
     fn author(&self, by: &Actor) -> Author {
@@ -315,7 +315,9 @@ impl Session {
                 state.has_vanished |= state.customer == Some(*party);
             }
             EventKind::AttachmentFailed(_) => state.exchange.awaits_agent |= state.exchange.loses_file(event),
-            EventKind::Message { text, .. } => self.track_content(event, Some(text)),
+            EventKind::Message { .. } if event.what.new_text().is_some() => {
+                self.track_content(event, event.what.new_text())
+            }
             EventKind::AttachmentPending(_) | EventKind::Notice(Notice::Url(_) | Notice::File { .. }) => {
                 self.track_content(event, None);
             }
@@ -412,7 +414,7 @@ impl Session {
     fn track_ending(&mut self, event: &Event) {
         if let EventKind::Closed { verdict, .. } = event.what {
             (self.follow_up.verdict, self.follow_up.exchange.pending) = (verdict, None);
-        } else if let EventKind::Message { text, .. } = &event.what {
+        } else if let Some(text) = event.what.new_text() {
             if self.author(&event.by) == Author::Customer {
                 self.track_customer_content(event, Some(text));
             }

@@ -1,6 +1,7 @@
 //! The texts of events, for masking an imported conversation.
 
 use super::{Text, TextField};
+use crate::session::email;
 use crate::session::event::{EventKind, StepState};
 
 impl EventKind {
@@ -9,8 +10,12 @@ impl EventKind {
         match self {
             Self::Created(birth) => birth.texts_mut(&mut visit),
             Self::Joined(party) => visit(TextField::Party, Text::Line(&mut party.nick)),
-            Self::Message { text, rich, meta: _ } => {
+            Self::Message { text, rich, meta } => {
+                let length = text.chars().count();
                 visit(TextField::Message, Text::Lines(text));
+                if let Some(meta) = meta.as_mut().filter(|_| text.chars().count() != length) {
+                    meta.facts.remove(email::NEW_CHARS);
+                }
                 rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
             }
             Self::Notice(notice) => notice.texts_mut(|text| visit(TextField::Notice, text)),

@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use super::validate::Sizes;
 use super::{Text, TextField};
 use crate::limits;
-use crate::session::Refusal;
 use crate::session::content::Rich;
 use crate::session::event::{
     CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
     ChannelEventKind, ChannelMessage, DeliveryTarget, StartOnChannel,
 };
+use crate::session::{Refusal, email};
 
 impl ChannelEvent {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
@@ -22,7 +22,12 @@ impl ChannelEvent {
         visit(TextField::Userdata, Text::Userdata(&mut self.data));
         match &mut self.kind {
             ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, correlation: _ } => {
+                let lines = message.text.lines().count();
                 visit(TextField::Message, Text::Lines(&mut message.text));
+                // A mask that spans lines would move the fold.
+                if message.text.lines().count() != lines {
+                    self.facts.remove(email::NEW_LINES);
+                }
                 let names = message.files.iter_mut().filter_map(|file| file.name.as_mut());
                 names.for_each(|name| visit(TextField::Notice, Text::Line(name)));
             }

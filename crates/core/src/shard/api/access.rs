@@ -122,7 +122,8 @@ impl Access {
             revocations.entry(one.agent.clone()).or_default().push(one);
         }
         self.state.send_if_modified(|state| {
-            let is_newer = revision > state.revision;
+            let is_newer =
+                revision > state.revision || (revision == state.revision && revocations != state.revocations);
             if is_newer {
                 (state.revision, state.revocations) = (revision, revocations);
             }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};
-use crate::session::event::{Actor, DeliveryReason, MediaRef};
+use crate::session::event::{Actor, DeliveryReason, MediaRef, TargetId, TargetKind};
 use crate::session::input::BotAct;
 use crate::session::outbound::OutboundRequest;
 use crate::store::rows::Pending;
@@ -26,6 +26,9 @@ pub trait OutboundPort: Send + Sync + 'static {
     fn deliver(&self, _attempt: Attempt) -> Pending<Outcome> {
         Box::pin(std::future::ready(Outcome::failed(DeliveryReason::Unconfigured)))
     }
+
+    /// Notes outside the store that a customer has stopped a target's notifications. It must not block.
+    fn unsubscribed(&self, _session: SessionId, _kind: TargetKind, _target: TargetId) {}
 
     /// Shows a customer on a channel that somebody is typing, if that is possible at once.
     fn typing(&self, _indicator: TypingIndicator) -> Pending<()> {

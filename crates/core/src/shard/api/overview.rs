@@ -128,6 +128,49 @@ pub struct Overview {
     pub shards: u16,
 }
 
+/// Selects open conversations, regardless of [`LINES_OF_UNIT`]. Its fields extend `Request::Overview`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct SessionFilter {
+    #[peer(170)]
+    pub limit: usize,
+    /// These conversations. If there are none, the other fields select waiting ones.
+    #[peer(171)]
+    pub sessions: Vec<SessionId>,
+    #[peer(172)]
+    pub units: Vec<String>,
+    /// Empty matches any queue.
+    #[peer(173)]
+    pub queues: Vec<String>,
+    /// The start of the wait of the previous page's last conversation.
+    #[peer(174)]
+    pub after_time: Option<Time>,
+    /// That conversation.
+    #[peer(175)]
+    pub after_session: Option<SessionId>,
+}
+
+impl SessionFilter {
+    fn matches(&self, line: &SessionOverview) -> bool {
+        if !self.sessions.is_empty() {
+            return self.sessions.contains(&line.id);
+        }
+        line.waits.is_some()
+            && (line.waits, Some(line.id)) > (self.after_time, self.after_session)
+            && self.units.contains(&line.unit)
+            && (self.queues.is_empty()
+                || line.queue.as_ref().is_some_and(|queue| self.queues.contains(queue)))
+    }
+
+    /// The first matching conversations, longest wait first.
+    #[must_use]
+    pub fn select<'a>(&self, lines: impl Iterator<Item = &'a SessionOverview>) -> Vec<SessionOverview> {
+        let mut found: Vec<&SessionOverview> = lines.filter(|line| self.matches(line)).collect();
+        found.sort_unstable_by_key(|line| (line.waits, line.id));
+        found.dedup_by_key(|line| line.id);
+        found.into_iter().take(self.limit).cloned().collect()
+    }
+}
+
 /// The latest overview.
 #[derive(Clone, Debug, Default)]
 pub struct Seen {
@@ -186,7 +229,7 @@ impl Overviews {
         if part.epoch != Some(epoch) {
             return;
         }
-        if !matches!(session.phase(), Phase::Online | Phase::Offline) {
+        if !matches!(session.phase(), Phase::Online | Phase::Offline) || session.is_parked() {
             part.sessions.remove(&session.id());
             return;
         }
@@ -232,6 +275,16 @@ impl Overviews {
             }
         }
         all.in_order()
+    }
+
+    /// An overview of this node that has only the selected conversations.
+    #[must_use]
+    pub fn filtered(&self, filter: &SessionFilter) -> Overview {
+        let mut found = Vec::new();
+        for part in &self.shards {
+            found.extend(filter.select(part.lock().sessions.values()));
+        }
+        Overview { sessions: filter.select(found.iter()), ..Overview::default() }
     }
 
     /// Subscribes to the overview of all nodes, which is collected only while there are subscribers.

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::future::ready;
 
+use super::overview::{Overview, SessionFilter};
 use super::{RecordPage, RequestError, Wait};
 use crate::types::{SessionId, WorkbinId};
 
@@ -29,6 +30,21 @@ pub trait ParkingLists {
         units: Vec<String>,
         paging: Paging,
     ) -> Wait<Result<RecordPage, RequestError>>;
+
+    /// The same for several workbins together. A page may be short although another follows.
+    fn workbins(
+        &self,
+        _workbins: Vec<WorkbinId>,
+        _units: Vec<String>,
+        _paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        Box::pin(ready(Ok(RecordPage::default())))
+    }
+
+    /// The selected open conversations, from the memory of all nodes. A waiting one is never dormant.
+    fn live_sessions(&self, _filter: SessionFilter) -> Wait<Overview> {
+        Box::pin(ready(Overview::default()))
+    }
 
     /// The workbins that a unit had in an earlier configuration and may no longer have.
     fn former_workbins(&self) -> Wait<Result<BTreeSet<WorkbinId>, RequestError>> {

@@ -4,6 +4,7 @@ pub mod accounts;
 pub mod centers;
 #[cfg(test)]
 mod centers_tests;
+pub mod documents;
 pub mod former;
 pub mod levels;
 mod mask_history;
@@ -16,7 +17,7 @@ pub mod versions;
 use crate::runtime::{Runtime, oneshot};
 
 /// Runs blocking work on its own thread. `None` if the runtime dropped it.
-async fn off_thread<T: Send + 'static>(
+pub async fn off_thread<T: Send + 'static>(
     runtime: &dyn Runtime,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Option<T> {

@@ -16,7 +16,8 @@ use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Table};
 use crate::types::{AgentId, Time};
 
-const PARTITION: Bytes = Bytes::from_static(b"passwords");
+/// The partition of all changes.
+pub const PARTITION: Bytes = Bytes::from_static(b"passwords");
 
 /// The storage level of these rows.
 const LEVEL: u32 = 3;

@@ -13,7 +13,7 @@ use crate::store::rows::{ReadError, Rows, Table, WriteError};
 use crate::types::AgentId;
 
 /// The kind of configuration that people are.
-const KIND: &[u8] = b"people";
+pub const KIND: &[u8] = b"people";
 /// How often others may be faster in a row.
 const TRIES: usize = 20;
 

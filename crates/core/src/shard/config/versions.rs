@@ -19,7 +19,7 @@ use crate::store::reading;
 use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
 /// The kind of configuration that a contact center is.
-const KIND: &[u8] = b"center";
+pub const KIND: &[u8] = b"center";
 /// Earlier versions that stay parsed for background consumers.
 const CACHED_VERSIONS: usize = 16;
 /// The prefix of a text's partition, which its hash follows.
@@ -138,6 +138,15 @@ pub async fn history(rows: &dyn Rows, below: u64, limit: usize) -> Result<Vec<Ve
     let info =
         |row: &Row| VersionInfo { version: number(&row.clustering), row: VersionRow::read(&row.value) };
     Ok(rows.read(slice).await?.rows.iter().map(info).collect())
+}
+
+/// The storage level of the newest version; 0 if there is none.
+///
+/// # Errors
+/// When the store does not respond, or the version is damaged.
+pub async fn stored_level(rows: &dyn Rows) -> Result<u32, ReadError> {
+    let Some(row) = last(rows, 1, None).await? else { return Ok(0) };
+    Ok(stored_text(rows, &row).await??.level)
 }
 
 /// The highest stored version from `from` to below `to`.

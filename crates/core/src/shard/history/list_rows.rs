@@ -22,6 +22,9 @@ const GROUP_PARTS: u8 = 16;
 const DAY: u64 = 86_400_000;
 /// Days after which no write that began on a day is still under way.
 const SETTLED_DAYS: u64 = 2;
+/// The most partitions that the first round of a read aims for. Later rounds follow empty ones, and read more.
+const FIRST_PARTITIONS: usize = 64;
+const LATER_PARTITIONS: usize = 256;
 const PUT: i64 = 1;
 const DELETE: i64 = 2;
 
@@ -171,22 +174,28 @@ impl List {
         now: Time,
     ) -> Result<Vec<Key>, ReadError> {
         let (mut keys, mut mutations) = (Vec::new(), Vec::new());
-        for (day, pointers) in self.pointers(rows, from.day()).await? {
-            if keys.len() >= limit {
-                break;
+        let (mut days, mut width) = (self.pointers(rows, from.day()).await?, limit.min(FIRST_PARTITIONS));
+        while keys.len() < limit && !days.is_empty() {
+            let (mut pointers, mut partitions) = (Vec::<Pointer>::new(), BTreeSet::<(u64, u8)>::new());
+            while partitions.len() < width
+                && let Some((_, of_day)) = days.pop_first()
+            {
+                partitions.extend(of_day.iter().map(|it| (it.day, it.part)));
+                pointers.extend(of_day);
             }
-            let (parts, wanted) =
-                (BTreeSet::from_iter(pointers.iter().map(|it| it.part)), limit - keys.len());
-            let reads = parts.iter().map(|part| read(rows, self.partition(Some(day), *part), from, wanted));
-            let found = try_join_all(reads).await?.concat();
-            let is_whole_day = from <= Key::first_at(Time(day.saturating_mul(DAY)));
+            let mut reads = Vec::new();
+            for (day, part) in partitions {
+                reads.push(read(rows, self.partition(Some(day), part), from, limit - keys.len()));
+            }
+            let found: Vec<Key> = try_join_all(reads).await?.concat();
             let is_obsolete = |pointer: &&Pointer| {
-                is_whole_day
+                from <= Key::first_at(Time(pointer.day.saturating_mul(DAY)))
                     && pointer.written.saturating_add(SETTLED_DAYS) <= now.0 / DAY
-                    && found.iter().all(|key| self.part(*key) != pointer.part)
+                    && found.iter().all(|key| (key.day(), self.part(*key)) != (pointer.day, pointer.part))
             };
             mutations.extend(pointers.iter().filter(is_obsolete).map(|it| delete(self.index(), it.bytes())));
             keys.extend(found);
+            width = LATER_PARTITIONS;
         }
         delete_outdated(rows, mutations).await;
         Ok(first(keys, limit))

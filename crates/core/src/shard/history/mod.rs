@@ -4,11 +4,13 @@
 pub mod agent_days;
 #[deny(clippy::wildcard_enum_match_arm)]
 pub mod channel_ids;
+pub mod first_month;
 pub mod idempotency;
 pub mod journals;
 pub mod list_rows;
 pub mod reading;
 mod recent_reads;
+pub mod record_pages;
 pub mod records;
 pub mod redaction;
 pub mod scan;

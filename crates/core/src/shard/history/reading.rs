@@ -90,12 +90,22 @@ pub fn never_began(read: &Read) -> bool {
 /// # Errors
 /// When the store gives no answer.
 pub async fn journal(rows: &dyn Rows, id: JournalId, held: HeldBefore) -> Result<Opened, ReadError> {
-    let (read, proof) = reading::open(rows, &id).await?;
+    let found = reading::open(rows, &id).await?;
+    Ok(opened(id, found, held))
+}
+
+/// The same for a conversation that is probably archived.
+pub async fn record_or_journal(rows: &dyn Rows, id: JournalId) -> Result<Opened, ReadError> {
+    let found = reading::open_archived(rows, &id).await?;
+    Ok(opened(id, found, HeldBefore::default()))
+}
+
+fn opened(id: JournalId, (read, proof): (Read, Option<Proof>), held: HeldBefore) -> Opened {
     match proof {
-        None => Ok(Opened::Journal(id, read, held)),
-        Some(Proof::Erased(marker)) => Ok(Opened::Erased(id, marker)),
+        None => Opened::Journal(id, read, held),
+        Some(Proof::Erased(marker)) => Opened::Erased(id, marker),
         Some(Proof::Record(proof)) => {
-            Ok(Opened::Record(id, proof, !read.cuts.is_empty() || !read.rows.is_empty()))
+            Opened::Record(id, proof, !read.cuts.is_empty() || !read.rows.is_empty())
         }
     }
 }

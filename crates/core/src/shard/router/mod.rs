@@ -7,6 +7,7 @@
 //! | `staff` | what a node's router answers by itself |
 //! | `background` | reads whole journals for background consumers, and erases them |
 //! | `inbound` | takes a messaging provider's event to its conversation |
+//! | `overviews` | collects the open conversations of the other nodes |
 //! | `owner_search` | waits for an owner, and tries again |
 //! | [`local_calls`] | calls to the workers of this node |
 //! | `stream`, `streams` | a connection's ordered way to one session: what is unanswered is sent again, oldest first |
@@ -21,6 +22,7 @@ pub mod edge;
 mod frames;
 mod inbound;
 pub mod local_calls;
+mod overviews;
 mod owner_search;
 mod remote;
 mod replay;
@@ -32,6 +34,7 @@ mod streams;
 
 pub use cluster::{CenterSource, ClusterRouter};
 pub use frames::{StreamFrame, StreamOpen};
+pub(crate) use overviews::other_overviews;
 pub use owner_search::OwnerSearch;
 pub use remote::PeerShards;
 pub use server::PeerServer;

@@ -17,6 +17,7 @@ use crate::runtime::mpsc;
 use crate::session::refusal::Refusal;
 use crate::shard::api::messages::{ReplySink, ToSession};
 use crate::shard::api::nodes::{Lost, Method, Owner};
+use crate::shard::api::overview::SessionFilter;
 use crate::shard::api::place;
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Delivery, Mailbox, Receipt, RequestError, Wait};
@@ -63,7 +64,7 @@ impl PeerServer {
                 Method::Call => {
                     let mut request = Request::decode(&body).map_err(|_| Lost)?;
                     Ok(match serve.rights.request(&mut request, &serve.services.centers.current()) {
-                        Ok(()) => serve.answer(request).await.encode(),
+                        Ok(()) => serve.answer(request, &body).await.encode(),
                         Err(denied) => serve.log_denied(&from, denied).encode(),
                     })
                 }
@@ -99,14 +100,18 @@ impl PeerServer {
         Answer(Err(PeerError::Refused(Refusal::NotAllowed.into())))
     }
 
-    async fn answer(&self, request: Request) -> Answer {
+    async fn answer(&self, request: Request, body: &[u8]) -> Answer {
         let shard = request.shard(self.search.local_shards.count());
         match &request {
             // Any node can say that.
             Request::StoreAnswers => return self.store().await,
             Request::PurgeSearch => return self.purge_search().await,
             Request::Overview => {
-                return Answer(Ok(Response::Overview(Box::new(self.services.overviews.here()))));
+                let overview = match SessionFilter::decode(body) {
+                    Ok(filter) => self.services.overviews.filtered(&filter),
+                    Err(_) => self.services.overviews.here(),
+                };
+                return Answer(Ok(Response::Overview(Box::new(overview))));
             }
             Request::Reopen { session, party } => {
                 let search = self.search.clone();

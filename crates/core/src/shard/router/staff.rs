@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 
-use super::OwnerSearch;
 use super::background::{NodeEraser, NodeSource};
+use super::{OwnerSearch, other_overviews};
 use crate::agent::event::AgentEvent;
 use crate::center::version::{Provenance, VersionInfo};
 use crate::center::{Center, Person};
 use crate::runtime::watch;
 use crate::shard::api::background::erasure::{Eraser, ErasurePorts};
-use crate::shard::api::background::{Background, JournalSource, MaintenanceJob};
-use crate::shard::api::overview::Seen;
+use crate::shard::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
+use crate::shard::api::overview::{Overview, Seen, SessionFilter};
 use crate::shard::api::parking::{Paging, ParkingLists};
 use crate::shard::api::queues::QueueStatus;
 use crate::shard::api::request::{Request, Response};
@@ -160,6 +160,10 @@ impl<R: NodeRouter> Background for R {
         self.services().erasure_ports.get_or_init(|| ports);
     }
 
+    fn filter_records_with(&self, filter: Arc<dyn RecordFilter>) {
+        self.services().record_filter.get_or_init(|| filter);
+    }
+
     fn maintain(&self, job: Arc<dyn MaintenanceJob>) {
         self.services().maintenance_jobs.send_modify(|jobs| jobs.push(job));
     }
@@ -174,6 +178,27 @@ impl<R: NodeRouter> ParkingLists for R {
     ) -> Wait<Result<RecordPage, RequestError>> {
         let reader = self.services().lists();
         Box::pin(async move { reader.page(&[List::Workbin(workbin)], &units, &paging).await })
+    }
+
+    fn workbins(
+        &self,
+        workbins: Vec<WorkbinId>,
+        units: Vec<String>,
+        paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        let reader = self.services().lists();
+        let lists: Vec<_> = workbins.into_iter().map(List::Workbin).collect();
+        Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
+    }
+
+    fn live_sessions(&self, filter: SessionFilter) -> Wait<Overview> {
+        let (mut all, cluster) = (self.services().overviews.filtered(&filter), self.cluster());
+        Box::pin(async move {
+            if let Some(search) = &cluster {
+                all = all.with(other_overviews(search, &filter.encode()).await);
+            }
+            Overview { sessions: filter.select(all.sessions.iter()), ..all }
+        })
     }
 
     fn follow_ups(&self, units: Vec<String>, paging: Paging) -> Wait<Result<RecordPage, RequestError>> {

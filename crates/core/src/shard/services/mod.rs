@@ -12,8 +12,8 @@ use crate::center::version::Provenance;
 use crate::runtime::{Runtime, watch};
 use crate::session::Refusal;
 use crate::shard::api::access::Access;
-use crate::shard::api::background::MaintenanceJob;
 use crate::shard::api::background::erasure::ErasurePorts;
+use crate::shard::api::background::{MaintenanceJob, RecordFilter};
 use crate::shard::api::outbound::OutboundPort;
 use crate::shard::api::overview::Overviews;
 use crate::shard::api::queues::QueueStats;
@@ -23,7 +23,8 @@ use crate::shard::config::centers::Centers;
 use crate::shard::config::former::Wanted;
 use crate::shard::config::levels::Levels;
 use crate::shard::config::{people, responses, versions};
-use crate::shard::history::records;
+use crate::shard::history::first_month::FirstMonth;
+use crate::shard::history::record_pages::{RecordLists, is_cursor};
 use crate::shard::history::threads::Reopener;
 use crate::shard::history::workbins::{ListReader, SharedLists};
 use crate::shard::services::local::LocalShards;
@@ -31,7 +32,9 @@ use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::takeovers::TakeoverLog;
 use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::monthly::ListWriter;
+use crate::store::revisions::Revisions;
 use crate::store::rows::{ReadError, Rows};
+use crate::store::status::StatusCell;
 use crate::types::{AgentId, PartyId, SessionId};
 
 /// What a node has whatever it owns.
@@ -47,6 +50,10 @@ pub struct NodeServices {
     pub centers: Arc<Centers>,
     /// Revoked staff tokens.
     pub access: Arc<Access>,
+    /// Announcements of changed configuration rows; `None` on a single node.
+    pub(crate) revisions: Option<Revisions>,
+    /// The signing keys and the state of the last restore.
+    pub status: StatusCell,
     /// What all nodes understand.
     pub levels: Levels,
     /// What the matchmaker tells everybody.
@@ -65,6 +72,10 @@ pub struct NodeServices {
     pub hasher: Hasher,
     /// Places the entries of monthly lists, from level 3 on.
     pub list_writer: Arc<ListWriter>,
+    /// Where the record lists begin.
+    pub first_month: Arc<FirstMonth>,
+    /// The node's search index, if it has one.
+    pub record_filter: Arc<OnceLock<Arc<dyn RecordFilter>>>,
     pub page_reads: Arc<page_reads::PageReads>,
     /// Recent reads of workbins and follow-up lists.
     pub shared_lists: Arc<SharedLists>,
@@ -77,17 +88,22 @@ pub struct NodeServices {
 impl NodeServices {
     /// Records, from the store: any node has them.
     pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
-        let (rows, contacts, now) = (self.rows.clone(), self.contacts(), self.runtime.now());
-        if query.cursor.as_deref().is_some_and(|cursor| !records::is_cursor(cursor)) {
+        if query.cursor.as_deref().is_some_and(|cursor| !is_cursor(cursor)) {
             let refusal = Refusal::Malformed {
                 field: "cursor",
                 wants: "is invalid: use the value returned with the previous page",
             };
             return Box::pin(std::future::ready(Err(refusal.into())));
         }
-        Box::pin(async move {
-            records::list((&*rows, &contacts), &who, &query, now).await.map_err(|_| RequestError::Unknown)
-        })
+        let lists = RecordLists {
+            rows: self.rows.clone(),
+            runtime: self.runtime.clone(),
+            contacts: self.contacts(),
+            first_month: self.first_month.clone(),
+            filter: self.record_filter.get().cloned(),
+            level: self.centers.current().level,
+        };
+        Box::pin(async move { lists.page(&who, &query).await.map_err(|_| RequestError::Unknown) })
     }
 
     /// Reads contacts under the active configuration.

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast_ownership::Join;
 
-use super::{LocalSettings, StartError, services};
+use super::{LocalSettings, StartError, poll, services};
 use crate::limits;
 use crate::runtime::{Runtime, mpsc, oneshot};
 use crate::shard::api::StaffRouter;
@@ -15,9 +15,7 @@ use crate::shard::api::outbound::OutboundPort;
 use crate::shard::api::ownership::OwnershipLog;
 use crate::shard::api::place;
 use crate::shard::api::request::Request;
-use crate::shard::config::accounts::revocations;
 use crate::shard::config::levels::Levels;
-use crate::shard::config::{responses, versions};
 use crate::shard::fence::CheckPace;
 use crate::shard::membership::{Drain, Isolated, MapOwners, Membership};
 use crate::shard::router::edge::EdgeFeed;
@@ -88,6 +86,7 @@ pub async fn start_many(
     let levels = Levels::of(services.runtime.clone(), ports.ownership_log.clone());
     let services =
         NodeServices { takeover_log: ports.takeover_log, outside: ports.outside, levels, ..services };
+    let services = poll::start(services);
     let stands = (runtime.clone(), services.local_shards.clone());
     let search = OwnerSearch::new(stands, Arc::new(owners.clone()), ports.peers.clone());
     let ownership_log = ports.ownership_log.clone();
@@ -102,12 +101,12 @@ pub async fn start_many(
     runtime.spawn(Box::pin(membership.run()));
     runtime.spawn(Box::pin(keep_board(services.clone(), search.clone())));
     runtime.spawn(Box::pin(keep_overview(services.clone(), Some(search.clone()))));
-    runtime.spawn(Box::pin(keep_center(services.clone())));
     let edge_feed = EdgeFeed {
         runtime: runtime.clone(),
         ownership_log,
         centers: services.centers.clone(),
         customers: member.customers,
+        status: services.status.clone(),
         isolated: isolated.clone(),
         vapid_key: |_| None,
     };
@@ -145,23 +144,6 @@ async fn keep_board(services: NodeServices, search: OwnerSearch) {
         // What was known before is as good a hint as any.
         if let Some(queues) = queues {
             services.queue_stats.set(queues);
-        }
-    }
-}
-
-/// Looks for a version of the configuration that was applied on another node.
-async fn keep_center(services: NodeServices) {
-    loop {
-        services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
-        if let Err(error) = versions::load((&*services.rows, &*services.runtime), &services.centers).await {
-            tracing::debug!(%error, "could not read the configuration; keeping the active version");
-        }
-        services.access.note_people(services.centers.accounts_revision());
-        if let Err(error) = revocations::load(&*services.rows, &services.access).await {
-            tracing::debug!(%error, "cannot read revocations; the known ones stay active");
-        }
-        if let Err(error) = responses::load(&*services.rows, &services.centers).await {
-            tracing::debug!(%error, "could not read the standard responses; keeping the active version");
         }
     }
 }

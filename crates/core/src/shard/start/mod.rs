@@ -4,6 +4,7 @@
 pub mod cluster;
 pub mod edge;
 mod gather;
+mod poll;
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -35,6 +36,7 @@ use crate::shard::worker::workers::ShardWorkers;
 use crate::store::contacts::Hasher;
 use crate::store::journal::Epoch;
 use crate::store::rows::{FenceKey, ReadError, Rows};
+use crate::store::status::StatusCell;
 
 /// The one incarnation of a node that is a generation of its own.
 const INCARNATION: u64 = 1;
@@ -174,6 +176,8 @@ pub async fn services(
     responses::load(&*rows, &centers).await.map_err(StartError::Config)?;
     let access = Arc::new(Access::default());
     revocations::load(&*rows, &access).await.map_err(StartError::Config)?;
+    let status = StatusCell::default();
+    status.load(&*rows, centers.current().level).await.map_err(StartError::Config)?;
     secrets::watch(&centers);
     let local_shards = LocalShards::open(shards, away);
     let takeover_log = TakeoverLog::new(runtime.clone());
@@ -186,6 +190,8 @@ pub async fn services(
         local_shards,
         centers,
         access,
+        revisions: None,
+        status,
         levels,
         queue_stats: Arc::default(),
         overviews,
@@ -194,6 +200,8 @@ pub async fn services(
         outside: Arc::new(NoOutbound),
         hasher: Hasher::new(&secret),
         list_writer: Arc::default(),
+        first_month: Arc::default(),
+        record_filter: Arc::default(),
         page_reads: Arc::default(),
         shared_lists: Arc::default(),
         secret,

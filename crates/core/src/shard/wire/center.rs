@@ -3,7 +3,9 @@
 
 use super::{Fields, Writer};
 use crate::center::messaging::PublicPush;
-use crate::center::{FIELD_KINDS, FieldKind, FormField, Gms, Hours, Label, Repeats, Secret, Upstream};
+use crate::center::{
+    Appearance, FIELD_KINDS, FieldKind, FormField, Gms, Hours, Label, Repeats, Secret, Side, Upstream,
+};
 use crate::codec::{Decoded, Keys, Peer, Row, nested};
 
 /// The part of the configuration that the public API needs.
@@ -28,6 +30,7 @@ pub struct PublicService {
     /// Verifies signed identities.
     pub identity_key: Option<Secret>,
     pub title: Option<String>,
+    pub appearance: Option<Appearance>,
     pub greeting: Option<Label>,
     /// `None` if it is always open.
     pub hours: Option<Hours>,
@@ -43,11 +46,11 @@ pub struct PublicService {
     pub reply_by_email: bool,
 }
 
-nested!(Peer: Gms, Hours, PublicPush, Upstream);
+nested!(Peer: Appearance, Gms, Hours, PublicPush, Upstream);
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
-    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 110, 111, 220]);
+    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
@@ -62,6 +65,7 @@ impl Row<Peer> for PublicService {
         {
             row.put(16, &label.0);
         }
+        row.put(17, &self.appearance);
         row.put(110, &self.leave_message);
         row.put(111, &self.reply_by_email);
         row.put(220, &self.reopen_within);
@@ -74,6 +78,7 @@ impl Row<Peer> for PublicService {
             anonymous: row.get(3)?,
             identity_key: row.get::<Option<String>>(4)?.map(Into::into),
             title: row.get(5)?,
+            appearance: row.get(17)?,
             greeting: translated.or(row.get::<Option<String>>(6)?.as_deref().map(Label::from)),
             hours: row.get(7)?,
             fields: row.get(8)?,
@@ -82,6 +87,25 @@ impl Row<Peer> for PublicService {
             leave_message: row.get(110)?,
             reply_by_email: row.get(111)?,
         })
+    }
+}
+
+impl Row<Peer> for Appearance {
+    const KEYS: Keys = Keys::range(1, 4);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(1, &self.logo);
+        row.put(2, &self.accent);
+        if let Some(headline) = &self.headline {
+            row.put(3, &headline.0);
+        }
+        row.put(4, &(self.side == Side::Start));
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        let headline = Some(Label(row.get(3)?)).filter(|label| !label.0.is_empty());
+        let side = if row.get(4)? { Side::Start } else { Side::End };
+        Ok(Self { logo: row.get(1)?, accent: row.get(2)?, headline, side })
     }
 }
 

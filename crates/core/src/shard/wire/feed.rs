@@ -6,6 +6,7 @@ use bytes::Bytes;
 use super::frame::{Chunks, chunk, message};
 use super::{Fields, PublicCenter, Writer};
 use crate::codec::{DecodeError, Decoded, Field, Peer, Row};
+use crate::store::status::StoreStatus;
 
 /// Bytes of one shard in the body: the index of its owner, and the epoch.
 const SHARD_BYTES: usize = 10;
@@ -76,6 +77,26 @@ impl Feed {
         }
         Ok(feed)
     }
+}
+
+/// The kind, beside those of [`Feed`], of the message with the rotated keys of customers' tokens.
+const ROTATED_KEYS: u64 = 5;
+
+pub(crate) fn encode_rotated_keys(status: &StoreStatus) -> Bytes {
+    let mut out = message(|head| {
+        head.put(1, &ROTATED_KEYS);
+    });
+    chunk(&mut out, |out| out.extend_from_slice(&status.for_edges().to_bytes()));
+    out.into()
+}
+
+/// `None` for any other message.
+pub(crate) fn decode_rotated_keys(bytes: &[u8]) -> Option<StoreStatus> {
+    let (head, mut bodies) = Chunks::open(bytes).ok()?;
+    if head.get::<u64>(1).ok()? != ROTATED_KEYS {
+        return None;
+    }
+    StoreStatus::from_bytes(bodies.take().ok()?).ok()
 }
 
 /// Two halves of 128 bits.

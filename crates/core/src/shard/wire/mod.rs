@@ -21,12 +21,14 @@ pub use answer::Answer;
 pub use center::{PublicCenter, PublicService};
 pub use error::PeerError;
 pub use feed::{Feed, OwnerTable};
+pub(crate) use feed::{decode_rotated_keys, encode_rotated_keys};
 pub use note::PeerNote;
 pub use stream::{Down, Open, Up};
 
 use bytes::Bytes;
 
 use crate::codec::{Decoded, Peer};
+use crate::shard::api::overview::SessionFilter;
 use crate::shard::api::request::Request;
 
 type Fields<'b> = crate::codec::Fields<'b, Peer>;
@@ -54,3 +56,20 @@ macro_rules! head_only {
 }
 
 head_only!(Request, Open, Up, PeerNote);
+
+impl SessionFilter {
+    /// Encodes a [`Request::Overview`] with this filter, which a node of an earlier release ignores.
+    #[must_use]
+    pub fn encode(&self) -> Bytes {
+        let message = frame::message(|head| {
+            head.flatten(&Request::Overview);
+            head.flatten(self);
+        });
+        message.into()
+    }
+
+    /// Decodes the filter of such a request.
+    pub fn decode(bytes: &[u8]) -> Decoded<Self> {
+        frame::Chunks::open(bytes)?.0.flatten()
+    }
+}

@@ -11,7 +11,7 @@ use super::{Completion, Key, Worker, backoff};
 use crate::agent::AgentDraft;
 use crate::agent::event::AgentEvent;
 use crate::limits;
-use crate::session::event::{Event, EventKind, OfferEnd, StepState};
+use crate::session::event::{Event, EventKind, OfferEnd, StepState, TargetRemoval};
 use crate::session::{Draft, Session};
 use crate::store::codec;
 use crate::store::journal::adopt::extend;
@@ -60,6 +60,12 @@ impl Worker {
             first.get_or_insert((event.seq, event.at));
             let id_hash = event_hash(session, &event);
             record_metrics(session, &event);
+            if let EventKind::DeliveryTargetRemoved(removed) = &event.what
+                && removed.why == TargetRemoval::Requested
+                && let Some(state) = session.target(removed.target)
+            {
+                self.shared.outside.unsubscribed(session.id(), state.target.kind, state.id);
+            }
             session.apply(&event);
             let mut body = Vec::with_capacity(160);
             codec::encode_event(&event, &mut body);

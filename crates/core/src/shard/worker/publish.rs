@@ -183,6 +183,7 @@ impl Worker {
         self.project(journal);
         self.effects(journal);
         self.release_held(journal);
+        journal.shrink_if_queued_email();
         self.after_change(journal);
     }
 

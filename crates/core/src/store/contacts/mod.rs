@@ -1,6 +1,7 @@
 //! The rows of contacts: their keys and mutations, and a reader that any node can use. Only the contact
 //! directory (`shard::directory`) writes them. `docs/protocol.md` lists the rows and their rules.
 
+mod browse;
 pub mod erasure;
 mod history;
 pub mod keys;

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use futures_util::future::try_join_all;
+use futures_util::future::{try_join, try_join_all};
 
 use super::ContactReader;
 use super::keys::NAME_PARTS;
@@ -18,7 +18,9 @@ const LISTED_TOTAL: usize = 600;
 /// Until all profiles have prefix rows, a search reads every one of them if there are at most this many.
 const SCANNED_MAX: usize = 2_000;
 /// Reads in flight.
-const READS_AT_ONCE: usize = 16;
+const READS_AT_ONCE: usize = 64;
+/// Terms that are looked up at once, each with up to three reads per part of a name.
+const TERMS_AT_ONCE: usize = 4;
 
 impl ContactReader {
     /// The contacts of these units that hold one of the identifiers, then those that match `name` as a whole,
@@ -43,8 +45,9 @@ impl ContactReader {
             words.drain(..titles);
         }
         let is_indexed = self.prefix_progress().await?.is_finished();
-        listed.extend(self.listing(&whole, is_indexed).await?.ids);
-        let listings = self.listings(&words, is_indexed).await?;
+        let (of_whole, listings) =
+            try_join(self.listing(&whole, is_indexed), self.listings(&words, is_indexed)).await?;
+        listed.extend(of_whole.ids);
         let is_possible = |id: &ContactId| listings.iter().all(|it| !it.is_complete || it.ids.contains(id));
         listed.extend(ranked(&listings).into_iter().filter(is_possible));
         let has_prefix = words.iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial());
@@ -97,18 +100,21 @@ impl ContactReader {
 
     async fn listings(&self, terms: &[SearchTerm], is_indexed: bool) -> Result<Vec<Listing>, ReadError> {
         let mut listings = Vec::new();
-        for term in terms {
-            listings.push(self.listing(term, is_indexed).await?);
+        for terms in terms.chunks(TERMS_AT_ONCE) {
+            let reads: Vec<_> = terms.iter().map(|term| self.listing(term, is_indexed)).collect();
+            listings.extend(try_join_all(reads).await?);
         }
         Ok(listings)
     }
 
     /// Where the prefix rows may omit profiles, it adds those that are listed under the exact name or word.
     async fn listing(&self, term: &SearchTerm, is_indexed: bool) -> Result<Listing, ReadError> {
-        let mut ids = BTreeSet::from_iter(self.listed_under(&term.identifiers, LISTED_PER_TERM).await?);
+        let probes: Vec<_> = term.probes.iter().map(|probe| self.listed_by_prefix(probe)).collect();
+        let (holders, listings) =
+            try_join(self.listed_under(&term.identifiers, LISTED_PER_TERM), try_join_all(probes)).await?;
+        let mut ids = BTreeSet::from_iter(holders);
         let mut is_complete = is_indexed && !term.probes.is_empty();
-        for probe in &term.probes {
-            let listing = self.listed_by_prefix(probe).await?;
+        for listing in listings {
             is_complete &= listing.is_complete;
             ids.extend(listing.ids);
         }

@@ -26,6 +26,10 @@ impl Journal {
         if self.life && (owner.step == 4 || first) {
             self.record_acts(s, e, out);
         } else if owner.step < 4 {
+            // An additional early read of the record counts only if it finds one.
+            if self.life && owner.step == 0 && s.record > 0 && !self.is_reader(e) {
+                out.push(Act::Record { e, seen: true });
+            }
             self.read_acts(s, e, out);
         }
     }

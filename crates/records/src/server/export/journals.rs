@@ -114,6 +114,7 @@ impl Records {
         let addresses: Vec<_> = written
             .into_iter()
             .filter_map(|address| ChannelAddress::new(kind, address))
+            .flat_map(|address| address.other_thread().into_iter().chain([address]))
             .take(ADDRESSES)
             .collect();
         let found = self.address_book().read(channel, &addresses).await?;

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use futures_util::{StreamExt as _, stream};
 use holdfast_core::codec::Row;
 use holdfast_core::contact::Contact;
+use holdfast_core::shard::account_security::{self, AccountSecurity};
 use holdfast_core::shard::password_overrides;
 use holdfast_core::store::changes::{List, ListWalk, Listed, Subject};
 use holdfast_core::store::codec::access::{encode_binding, encode_person};
@@ -223,11 +224,18 @@ impl Records {
     async fn export_person(&self, agent: &AgentId) -> Result<Found, RecordsError> {
         let person = self.router.person(agent).map(|person| Bytes::from(encode_person(agent, &person)));
         let binding = self.router.binding(agent.clone()).await?;
-        if person.is_none() && binding.is_none() {
+        let (stored, mut moved) =
+            (account_security::read(&*self.rows, agent).await?, AccountSecurity::default());
+        let security = moved.merge(&stored).then(|| Bytes::from(moved.to_bytes()));
+        if person.is_none() && binding.is_none() && security.is_none() {
             return Ok(Found::Nothing);
         }
-        let body =
-            PersonBody { agent: agent.clone(), person, binding: encode_binding(binding.as_ref()).into() };
+        let body = PersonBody {
+            agent: agent.clone(),
+            person,
+            binding: encode_binding(binding.as_ref()).into(),
+            security,
+        };
         Ok(Entry::new(Kind::Person, &agent.0, &body).into())
     }
 

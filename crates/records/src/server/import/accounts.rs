@@ -1,12 +1,14 @@
 //! Imports what surrounds the conversations: accounts, passwords, holds, erasure requests and audit entries.
 
+use holdfast_core::shard::account_security::{self, AccountSecurity};
 use holdfast_core::shard::api::access::PasswordOverride;
 use holdfast_core::shard::{password_overrides, restore_password_overrides};
 use holdfast_core::store::codec::access::{decode_binding, decode_person};
+use holdfast_core::types::AgentId;
 use holdfast_privacy::api::PrivacyRecord;
 use holdfast_privacy::{PrivacyError, Restore, Restored};
 
-use super::{Import, Imported, rejected};
+use super::{Failure, Import, Imported, rejected};
 use crate::Invalid;
 use crate::api::{EntryResult, Outcome};
 use crate::body::PersonBody;
@@ -55,7 +57,7 @@ impl Import<'_> {
 
     /// What this store knows of an account stays, because it comes from a sign-in.
     pub(super) async fn person(&self, body: PersonBody) -> Imported {
-        let (PersonBody { agent, person, binding }, router) = (body, &self.records.router);
+        let (PersonBody { agent, person, binding, security }, router) = (body, &self.records.router);
         let bytes = binding.len() + person.as_ref().map_or(0, |person| person.len());
         if !(1..=NAME_BYTES).contains(&agent.0.len()) || bytes > PERSON_BYTES {
             return Err(rejected("its name or its data is too long"));
@@ -63,6 +65,7 @@ impl Import<'_> {
         let invalid = |error| rejected(Invalid::Data(error));
         let binding = decode_binding(&binding).map_err(invalid)?;
         let person = person.map(|person| decode_person(&person)).transpose().map_err(invalid)?;
+        let is_secured = self.security(&agent, security.as_deref()).await?;
         let person = person.filter(|_| router.person(&agent).is_none());
         let binding = match (binding, router.binding(agent.clone()).await?) {
             (Some(new), Some(stored)) if new != stored => {
@@ -70,7 +73,7 @@ impl Import<'_> {
             }
             (new, stored) => new.filter(|_| stored.is_none()),
         };
-        if person.is_none() && binding.is_none() {
+        if person.is_none() && binding.is_none() && !is_secured {
             return Ok(Outcome::Unchanged.into());
         }
         if !self.options.dry_run {
@@ -82,6 +85,23 @@ impl Import<'_> {
             }
         }
         Ok(Outcome::Added.into())
+    }
+
+    /// Imports an account's second factor and language. Returns whether that changes anything.
+    async fn security(&self, agent: &AgentId, data: Option<&[u8]>) -> Result<bool, Failure> {
+        let Some(data) = data else { return Ok(false) };
+        if data.len() > SMALL_BYTES {
+            return Err(rejected("its data is too long"));
+        }
+        if self.center.level < account_security::LEVEL {
+            return Err(rejected("its second factor or language requires storage level 4"));
+        }
+        let exported = AccountSecurity::from_bytes(data).map_err(|error| rejected(Invalid::Data(error)))?;
+        let rows = &*self.records.rows;
+        if self.options.dry_run {
+            return Ok(account_security::read(rows, agent).await?.merge(&exported));
+        }
+        Ok(account_security::restore(rows, agent, &exported).await?)
     }
 
     pub(super) async fn privacy_record(&self, data: &[u8]) -> Imported {

@@ -5,6 +5,7 @@
 
 mod engagements;
 mod ledger;
+mod lookups;
 mod messages;
 mod names;
 mod outcome;
@@ -21,6 +22,7 @@ use holdfast_reports::{IntervalRow, Measure, Quarter};
 
 use self::engagements::Engagements;
 use self::ledger::{Cell, Ledger};
+use self::lookups::Lookups;
 use self::messages::Exchange;
 pub(crate) use self::names::Names;
 use self::outcome::Outcomes;
@@ -88,6 +90,7 @@ pub(crate) fn tracker<'a>(id: SessionId, names: &'a Names, versions: Versions<'a
         parties: Parties::default(),
         waits: Waits::default(),
         engagements: Engagements::default(),
+        lookups: Lookups::default(),
         exchange: Exchange::default(),
         outcomes: Outcomes::default(),
     };
@@ -116,6 +119,7 @@ pub(crate) struct Tracker<'a> {
     parties: Parties<'a>,
     waits: Waits<'a>,
     engagements: Engagements<'a>,
+    lookups: Lookups<'a>,
     exchange: Exchange,
     outcomes: Outcomes<'a>,
 }
@@ -123,6 +127,7 @@ pub(crate) struct Tracker<'a> {
 impl<'a> Tracker<'a> {
     pub(crate) fn into_figures(mut self) -> Tracked {
         self.end_instant();
+        self.count_lookup();
         self.finish()
     }
 
@@ -135,6 +140,7 @@ impl<'a> Tracker<'a> {
         let by = self.names.author(event);
         self.count_volume(event, by);
         self.count_follow_up();
+        self.track_lookup(event);
         match self.names.event(event.seq) {
             Some(kept) => self.dispatch_kept(kept),
             None => self.dispatch(event, by),
@@ -203,6 +209,7 @@ impl<'a> Tracker<'a> {
                 self.count_bot_result(None);
                 self.step = Some((entered.flow.as_str(), step));
                 self.parties.next_bot = entered.bot.as_deref();
+                self.lookups.bot = entered.bot.as_deref();
                 if is_question {
                     self.on_question_asked();
                 }

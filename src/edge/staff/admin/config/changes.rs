@@ -71,7 +71,7 @@ impl BaseVersion {
     }
 }
 
-fn check_count(field: &'static str, count: usize) -> Result<(), Problem> {
+pub(super) fn check_count(field: &'static str, count: usize) -> Result<(), Problem> {
     if count <= EDITS_MAX {
         return Ok(());
     }

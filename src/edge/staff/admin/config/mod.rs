@@ -3,6 +3,7 @@
 
 mod changes;
 mod entries;
+mod flows;
 mod history;
 mod public_url;
 mod submit;
@@ -34,7 +35,7 @@ const JOBS_RUNNING: usize = 2;
 const JOBS_WAITING: usize = 64;
 
 pub(super) fn routes() -> Routes {
-    entries::routes().merge(history::routes()).merge(changes::routes())
+    entries::routes().merge(flows::routes()).merge(history::routes()).merge(changes::routes())
 }
 
 /// What the admin console may do.

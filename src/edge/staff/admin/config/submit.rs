@@ -188,7 +188,7 @@ fn event(caller: &Staff, source: VersionSource, base: u64, changes: &Changes) ->
 }
 
 /// Replaces each agent's password with its hash, and returns the errors of those that are not acceptable.
-async fn hash_passwords(
+pub(super) async fn hash_passwords(
     shared: &ApiState,
     edits: &mut [Edit],
     dry_run: bool,

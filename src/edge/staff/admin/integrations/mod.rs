@@ -1,5 +1,6 @@
 //! The health of bots, webhooks, the mail server, channels, push services and identity providers, and their tests.
 
+mod channels;
 mod health;
 mod test;
 
@@ -9,7 +10,7 @@ use crate::outbound::health::{Kind, MAIL};
 pub use health::publish;
 
 pub(super) fn routes() -> Routes {
-    health::routes().merge(test::routes())
+    health::routes().merge(test::routes()).merge(channels::routes())
 }
 
 /// The active integrations. Of those whose secret files this node cannot read, only channels and identity
@@ -34,6 +35,7 @@ fn configured(center: &Center) -> Vec<(Kind, &str)> {
         .chain(named(Kind::Webhook, center.webhooks.keys()))
         .chain(center.mail.as_ref().map(|_| (Kind::Mail, MAIL)))
         .chain(named(Kind::Channel, center.configured_channels().map(|(name, _)| name)))
+        .chain(named(Kind::Model, center.models.keys()))
         .chain(push)
         .chain(named(Kind::SignIn, center.sign_in.keys()))
         .collect();

@@ -21,7 +21,7 @@ use crate::outbound::health::{Kind, Stage, TestFailure};
 /// The longest test.
 const TIMEOUT: Duration = Duration::from_secs(20);
 /// The tests that a node runs at once.
-static RUNNING: Semaphore = Semaphore::const_new(8);
+pub(super) static RUNNING: Semaphore = Semaphore::const_new(8);
 
 pub(super) fn routes() -> Routes {
     handlers![test_integration]
@@ -45,11 +45,11 @@ struct IntegrationTest {
 
 /// One line of a channel's check.
 #[derive(Serialize, ToSchema)]
-struct IntegrationFinding {
-    text: String,
+pub(super) struct IntegrationFinding {
+    pub(super) text: String,
     /// What the operator must do; null if there is no problem.
     #[schema(required)]
-    fix: Option<String>,
+    pub(super) fix: Option<String>,
 }
 
 /// Test an integration
@@ -102,7 +102,7 @@ fn find(center: &Center, word: &str, name: &str) -> Result<Kind, Problem> {
         Problem::field(
             Code::NotFound,
             "kind",
-            "The kind must be bot, webhook, mail, channel, push or sign_in.",
+            "The kind must be bot, model, webhook, mail, channel, push or sign_in.",
         )
     })?;
     if !configured(center).contains(&(kind, name)) {
@@ -123,6 +123,7 @@ async fn run(
     let unreadable = || TestFailure::new(Stage::Configuration, "this node cannot read the secret files");
     match kind {
         Kind::Bot => outbound.test_bot(name, center.bots.get(name).ok_or_else(unreadable)?).await,
+        Kind::Model => outbound.test_model(center, name).await.map_err(TestFailure::from),
         Kind::Webhook => outbound.test_webhook(name, center.webhooks.get(name).ok_or_else(unreadable)?).await,
         Kind::Mail => outbound.test_mail(center.mail.as_ref().ok_or_else(unreadable)?).await,
         Kind::Push => outbound.test_push(name, center.push.as_ref().ok_or_else(unreadable)?).await,

@@ -64,7 +64,7 @@ async fn request_erasure(
     LargeBody(body): LargeBody<NewErasure, BODY_BYTES>,
 ) -> Result<Response, Problem> {
     require_level(&shared.center())?;
-    let (privacy, name) = (privacy(router.as_ref()), caller.name());
+    let (privacy, name) = (shared.privacy(router.as_ref()), caller.name());
     let object = audited_id([&body.contact_id, &body.session]).unwrap_or_default();
     if is_dry_run {
         let preview = privacy.preview(&body).await;
@@ -162,6 +162,6 @@ async fn replay_erasure(
     let (detail, object) =
         hold.or(request).map(|(detail, ids)| (detail, audited_id(ids))).unwrap_or_default();
     let event = caller.event("erasure_replay").object(object.unwrap_or_default()).detail(detail);
-    let replay = async { Ok(privacy(router.as_ref()).restore(&record, Restore::Replay).await?) };
+    let replay = async { Ok(shared.privacy(router.as_ref()).restore(&record, Restore::Replay).await?) };
     Ok(Json(Replayed { outcome: shared.audit_change(event, replay).await? }))
 }

@@ -6,7 +6,7 @@ use axum::http::StatusCode;
 use holdfast_privacy::Requester;
 use holdfast_privacy::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 
-use super::{audited_id, privacy};
+use super::audited_id;
 use crate::edge::auth::Staff;
 use crate::edge::http::Body;
 use crate::edge::policy::AdminAccess;
@@ -24,7 +24,7 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, body = LegalHolds), (status = 409, description = "level_too_low")))]
 async fn list_holds(shared: SharedState, router: AdminAccess) -> Result<Json<LegalHolds>, Problem> {
     require_level(&shared.center())?;
-    Ok(Json(privacy(router.as_ref()).holds().await?))
+    Ok(Json(shared.privacy(router.as_ref()).holds().await?))
 }
 
 /// Place a legal hold
@@ -51,7 +51,8 @@ async fn place_hold(
     let object =
         audited_id([&body.session, &body.contact_id]).or(service.map(|name| format!("service:{name}")));
     let change = shared.begin_change(caller.event("hold_place").object(object.unwrap_or_default())).await?;
-    let placed = privacy(router.as_ref()).place_hold(Requester { name: &name, key: &key }, &body).await;
+    let placed =
+        shared.privacy(router.as_ref()).place_hold(Requester { name: &name, key: &key }, &body).await;
     let placed = placed.map_err(Problem::from);
     change.finish(outcome(&placed), placed.as_ref().ok().map(|placed| describe(&placed.hold))).await;
     Ok((StatusCode::CREATED, Json(placed?)))
@@ -70,7 +71,7 @@ async fn release_hold(
     Path(id): Path<String>,
 ) -> Result<StatusCode, Problem> {
     require_level(&shared.center())?;
-    let privacy = privacy(router.as_ref());
+    let privacy = shared.privacy(router.as_ref());
     let hold = privacy.holds().await?.holds.into_iter().find(|hold| hold.id == id).ok_or(Code::NoHold)?;
     let service = hold.service.as_ref().map(|name| format!("service:{name}"));
     let object = audited_id([&hold.session, &hold.contact_id]).or(service).unwrap_or_default();

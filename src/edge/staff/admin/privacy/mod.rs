@@ -7,6 +7,7 @@ mod retention;
 use holdfast_privacy::{Privacy, PrivacyError};
 
 use super::unavailable;
+use crate::edge::ApiState;
 use crate::edge::resource::Routes;
 use crate::json::errors::{Code, Problem};
 use crate::shard::api::StaffRouter;
@@ -19,6 +20,13 @@ pub(super) fn routes() -> Routes {
 /// The holds, requests and retention rules of the router's store.
 pub fn privacy(router: &dyn StaffRouter) -> Privacy {
     Privacy::new(router.journals(), &router.secret())
+}
+
+impl ApiState {
+    /// Like [`privacy`], for frequent requests: it reads only the holds that have changed.
+    pub(crate) fn privacy(&self, router: &dyn StaffRouter) -> Privacy {
+        privacy(router).with_cache(&self.holds)
+    }
 }
 
 impl From<PrivacyError> for Problem {

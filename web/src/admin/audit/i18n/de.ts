@@ -10,6 +10,7 @@ export default {
   time: "Zeit",
   actor: "Wer",
   action: "Aktion",
+  "action.all": "Alle Aktionen",
   object: "Objekt",
   "object.hint": "ID oder Name",
   outcome: "Ergebnis",
@@ -26,5 +27,5 @@ export default {
   shown: "Angezeigte Einträge: {number}",
   more: "Ältere Einträge anzeigen",
   export: "CSV exportieren",
-  level: "Das Protokoll benötigt Speicherstufe 3. Fügen Sie der Konfiguration einen Abschnitt [privacy] hinzu.",
+  level: "Das Audit-Log benötigt Speicherstufe 3. Heben Sie sie unter Einstellungen › Speicher an.",
 } satisfies AuditTexts;

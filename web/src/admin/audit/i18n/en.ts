@@ -8,6 +8,7 @@ export default {
   time: "Time",
   actor: "Who",
   action: "Action",
+  "action.all": "All actions",
   object: "Object",
   "object.hint": "ID or name",
   outcome: "Outcome",
@@ -24,5 +25,5 @@ export default {
   shown: "Entries shown: {number}",
   more: "Show older entries",
   export: "Export CSV",
-  level: "The audit log needs storage level 3. Add a [privacy] section to the configuration.",
+  level: "The audit log needs storage level 3. Raise it under Settings › Storage.",
 } as const;

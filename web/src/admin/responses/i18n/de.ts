@@ -2,6 +2,7 @@
 import type { ResponsesTexts } from "../i18n.ts";
 
 const de: ResponsesTexts = {
+  articles: "Artikel",
   title: "Standardantworten",
   find: "Antwort finden",
   "new": "Neue Antwort",
@@ -14,14 +15,21 @@ const de: ResponsesTexts = {
   "shortcut.hint": "ein Wort",
   category: "Kategorie",
   optional: "wenn Sie mögen",
-  units: "Wer damit antwortet",
-  "units.all": "Ohne Auswahl: alle.",
+  units: "Verfügbar für",
+  "units.all": "Ohne Auswahl ist sie für alle verfügbar.",
   "units.needed": "Wählen Sie mindestens einen Ihrer Bereiche.",
   text: "Text",
   "text.in": "Text auf {language}",
   "text.needed": "Schreiben Sie einen Text.",
   "language.add": "Sprache hinzufügen",
-  names: "{nick} ist der Name der Kundschaft, {agent} der eigene. Eine Sprache ohne Text entfällt.",
+  "placeholder.nick": "Kundenname",
+  "placeholder.agent": "Agentenname",
+  "placeholder.contact.email": "Kunden-E-Mail",
+  "placeholder.contact.phone": "Kundentelefon",
+  "placeholder.insert": "Platzhalter einfügen",
+  "placeholder.unknown": "{text} ist kein Platzhalter und würde unverändert gesendet.",
+  "placeholder.help":
+    "Ist der Name unbekannt, schreibt {{name}|Gast} „Gast“, und {, {name}} lässt auch das Komma weg. Eine Sprache ohne Text entfällt.",
   content: "Mit Auswahl, Karten oder Formular",
   foreign: "Sie gehört nicht Ihren Bereichen allein: Admins können sie ändern.",
   save: "Speichern",

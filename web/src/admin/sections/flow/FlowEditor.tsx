@@ -1,98 +1,134 @@
-/** A flow as TOML, beside the diagram of its last valid state. */
+/**
+ * A flow as a diagram with forms, or as text, beside a trial chat. The draft holds the text, and after an edit in
+ * a form also the steps. The server writes them into the text, which keeps its comments.
+ */
 
-import { useRef } from "preact/hooks";
-import { Button, PlusIcon } from "../../../ui/index.tsx";
-import { tAdmin as t } from "../../i18n.ts";
-import type { Finding, Graph } from "../../model/api.ts";
+import { useSignal } from "@preact/signals";
+import { callStaff } from "../../../staff/index.ts";
+import { Menu } from "../../../staff/parts/Menu.tsx";
+import { useResource } from "../../../staff/requests.ts";
+import { Button, DownIcon, ReplyIcon } from "../../../ui/index.tsx";
+import { Checkbox } from "../../form/Collections.tsx";
+import { FormContext, type FormState } from "../../form/context.ts";
+import { tAdmin } from "../../i18n.ts";
+import { type Catalog, useCatalog } from "../../model/catalog.ts";
 import { useDraft } from "../../model/draft.ts";
-import { choiceLabel } from "../../model/words.ts";
-import { Prose } from "../../parts/Prose.tsx";
-import { Diagram } from "./Diagram.tsx";
-import { lineOfStep, STEPS, stepText } from "./steps.ts";
+import type { StoredEntry } from "../../model/edits.ts";
+import { same, type Values, withKey } from "../../model/values.ts";
+import { errorText } from "../../model/words.ts";
+import { Notice } from "../../parts/Notice.tsx";
+import { tFlow as t } from "./i18n.ts";
+import { StepEditor } from "./StepEditor.tsx";
+import type { Step } from "./steps.ts";
+import { TextEditor } from "./TextEditor.tsx";
+import { Trial } from "./Trial.tsx";
+import { SECTIONS } from "./templates.ts";
 
 import "./flow.css";
 
-interface FlowEditorProps {
-  name: string;
-  text: string;
-  /** The graph of the stored flow. */
-  stored: Graph | undefined;
-  errors: Finding[];
-  warnings: Finding[];
-  onChange: (text: string) => void;
+const UNDO_MAX = 50;
+/** Keystrokes with shorter pauses are undone together. */
+const TYPING_MS = 1000;
+
+interface FlowEditorProps extends Pick<FormState, "errors" | "warnings"> {
+  stored: StoredEntry;
+  values: Values;
 }
 
-export function FlowEditor({ name, text, stored, errors, warnings, onChange }: FlowEditorProps) {
+/** The server's conversion of a flow's values, if the view needs one. */
+function useConverted(name: string, values: Values | undefined) {
+  const read = async () =>
+    values && callStaff("POST /v1/admin/flows/{name}/convert", { path: { name }, body: values as { toml: string } });
+  return useResource(read, JSON.stringify([name, values]));
+}
+
+export default function FlowEditor({ stored, values, errors, warnings }: FlowEditorProps) {
   const draft = useDraft();
-  const editor = useRef<HTMLTextAreaElement>(null);
-  const lastValid = useRef(stored);
-  const isEdited = draft.find({ section: "flow", name }) !== undefined;
-  const graph = isEdited ? draft.check.value?.outcome?.graphs[name] : stored;
-  if (graph) lastValid.current = graph;
-  const lines = text.split("\n");
-  const select = (line: number) => {
-    const start = lines.slice(0, line - 1).reduce((length, one) => length + one.length + 1, 0);
-    editor.current?.focus({ preventScroll: true });
-    editor.current?.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
-    editor.current?.previousElementSibling?.children[line - 1]?.scrollIntoView({ block: "nearest" });
+  const catalog = useCatalog(...SECTIONS);
+  const view = useSignal<"diagram" | "text">("diagram");
+  const selected = useSignal(0);
+  const reached = useSignal<string | undefined>(undefined);
+  const history = useSignal<{ before: Values; after: Values; at: number }[]>([]);
+  const [toml, edited, isText] = [String(values["toml"]), values["steps"] as Step[] | undefined, view.value === "text"];
+  const { data, problem } = useConverted(stored.name, isText ? edited && values : toml ? { toml } : undefined);
+  const [steps, text] = [edited ?? (data.value?.steps as Step[] | undefined), edited ? data.value?.toml : toml];
+  // A change from elsewhere, such as discarding the draft, ends the history.
+  const past = same(history.value.at(-1)?.after, values) ? history.value : [];
+  const last = past.at(-1);
+  const setSteps = (next: Step[], isStructural: boolean) => {
+    const after = withKey({ toml }, "steps", same(next, data.value?.steps as Step[] | undefined) ? undefined : next);
+    const at = isStructural ? 0 : Date.now();
+    const isTyping = last && !isStructural && at - last.at < TYPING_MS;
+    history.value = isTyping ? past.with(-1, { ...last, after, at }) : [...past, { before: values, after, at }].slice(-UNDO_MAX);
+    draft.put(stored, after);
   };
-  const findings = [...errors, ...warnings];
-  const severity = (finding: Finding | undefined) => (!finding ? "" : errors.includes(finding) ? "error" : "warning");
+  const undo = () => {
+    history.value = past.slice(0, -1);
+    if (last) draft.put(stored, last.before);
+  };
+  const loading = <p class="soft flow-wide">{tAdmin("loading")}</p>;
+  if (!catalog) return loading;
+  const editor = () => {
+    if (problem.value) {
+      return (
+        <div class="flow-wide">
+          <Notice kind="error">{problem.value.status === 422 ? t("unreadable") : errorText(problem.value.details)}</Notice>
+        </div>
+      );
+    }
+    if (!isText)
+      return steps ? (
+        <StepEditor flow={{ steps, catalog }} selected={selected} reached={reached.value} onChange={setSteps} />
+      ) : (
+        loading
+      );
+    return text === undefined ? loading : <TextEditor text={text} onChange={(typed) => draft.put(stored, { toml: typed })} />;
+  };
   return (
-    <>
-      <div class="row wrap" role="group" aria-label={t("flow.add")}>
-        {(Object.keys(STEPS) as (keyof typeof STEPS)[]).map((action) => (
-          <Button
-            key={action}
-            small
-            icon={PlusIcon}
-            onClick={() => onChange(`${text.trimEnd()}\n\n${stepText(name, action, text)}`)}
-          >
-            {choiceLabel(`step.${action}`)}
+    <div class="admin-flow">
+      <div class="row wrap flow-tools">
+        <div class="flow-views" role="group" aria-label={t("view")}>
+          {(["diagram", "text"] as const).map((one) => (
+            <Button key={one} small bare aria-pressed={view.value === one} onClick={() => (view.value = one)}>
+              {t(`view.${one}`)}
+            </Button>
+          ))}
+        </div>
+        {!isText && (
+          <Button small bare icon={ReplyIcon} aria-disabled={!last} onClick={undo}>
+            {t("undo")}
           </Button>
-        ))}
+        )}
+        <span class="grow" />
+        <UsedBy name={stored.name} catalog={catalog} />
       </div>
-      <div class="admin-flow">
-        <div class="admin-rows">
-          <div class="editor" dir="ltr">
-            <div class="numbers" aria-hidden="true">
-              {lines.map((_, index) => (
-                <div key={index} class={severity(findings.find(({ line }) => line === index + 1))}>
-                  {index + 1}
-                </div>
-              ))}
-            </div>
-            <textarea
-              ref={editor}
-              aria-label={t("flow.text")}
-              aria-describedby="flow-findings"
-              aria-invalid={errors.length > 0 || undefined}
-              wrap="off"
-              spellcheck={false}
-              autocapitalize="off"
-              rows={lines.length + 1}
-              value={text}
-              onInput={({ currentTarget }) => onChange(currentTarget.value)}
-            />
-          </div>
-          <div id="flow-findings" class="admin-notes">
-            {findings.map((finding, index) => (
-              <p key={index} class={severity(finding)}>
-                {finding.line !== undefined && (
-                  <button type="button" onClick={() => select(finding.line ?? 1)}>
-                    {t("flow.line", { line: finding.line })}
-                  </button>
-                )}
-                <Prose text={finding.message} />
-              </p>
-            ))}
-          </div>
-        </div>
-        <div class="admin-rows picture">
-          {lastValid.current && <Diagram graph={lastValid.current} onSelect={(step) => select(lineOfStep(text, step) || 1)} />}
-          {!graph && draft.isChecked.value && <p class="soft small-text">{t("flow.stale")}</p>}
-        </div>
+      <FormContext.Provider value={{ section: "flow", name: stored.name, isNew: true, errors, warnings }}>
+        {editor()}
+      </FormContext.Provider>
+      <Trial name={stored.name} catalog={catalog} reached={reached} />
+    </div>
+  );
+}
+
+function UsedBy({ name, catalog }: { name: string; catalog: Catalog }) {
+  const draft = useDraft();
+  const services = catalog("service");
+  const using = services.filter(({ values }) => values["flow"] === name);
+  const label = using.length > 0 ? t("usedBy", { services: using.map(({ title }) => title).join(", ") }) : t("unused");
+  return (
+    <Menu label={label} icon={DownIcon} worded form>
+      <div class="admin-rows flow-services">
+        <p class="soft">{t("usedBy.help")}</p>
+        {services.map((service) => {
+          const previous = service.base?.["flow"] === name ? undefined : service.base?.["flow"];
+          const toggle = () => draft.put(service, withKey(service.values, "flow", using.includes(service) ? previous : name));
+          return (
+            <Checkbox key={service.name} checked={using.includes(service)} onToggle={toggle}>
+              {service.title}
+            </Checkbox>
+          );
+        })}
       </div>
-    </>
+    </Menu>
   );
 }

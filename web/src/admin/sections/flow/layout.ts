@@ -1,22 +1,25 @@
 /** Places a flow's steps in a column, and its jumps in lanes beside it. Pure. */
 
-import type { Graph } from "../../model/api.ts";
+import { actionOf, type Exit, exitsOf, type Step } from "./steps.ts";
 
-type Branch = Graph["branches"][number];
-
-export const BOX_WIDTH = 200;
-export const LINE_HEIGHT = 18;
-const PADDING = 8;
+export const BOX_WIDTH = 240;
+const LINE_HEIGHT = 20;
+const EXIT_HEIGHT = 28;
+const PADDING = 7;
 const GAP = 22;
+/** A gap with a button that adds a step. */
+const WIDE_GAP = 42;
 const LANE_WIDTH = 12;
 
 /** A step, or without one the end of the flow. */
 export interface Box {
-  step?: Graph["steps"][number];
+  step?: Step;
   top: number;
   height: number;
-  /** The branches that have a line of text in the box, below its heading and condition. */
-  exits: Branch[];
+  /** The exits that have a row at the bottom of the box. */
+  exits: Exit[];
+  /** The exit that is only an arrow to the box below. */
+  down?: Exit;
 }
 
 export interface Layout {
@@ -26,10 +29,6 @@ export interface Layout {
   width: number;
   height: number;
 }
-
-/** The middle of a line of text in a box. */
-export const lineY = ({ top }: Box, line: number): number => top + PADDING + LINE_HEIGHT * (line + 0.5);
-export const firstExitLine = ({ step }: Box): number => (step?.condition ? 2 : 1);
 
 /** Gives each span the innermost lane in which it overlaps no other. Short spans choose first. */
 function assignLanes(spans: [number, number][]): number[] {
@@ -45,30 +44,30 @@ function assignLanes(spans: [number, number][]): number[] {
   return lanes;
 }
 
-export function layOut({ steps, branches }: Graph): Layout {
-  const indexOf = (name: string | undefined) =>
-    name === undefined ? steps.length : steps.findIndex((step) => step.name === name);
-  const isToNext = ({ from, to }: Branch) => indexOf(to) === indexOf(from) + 1;
-  let top = 1;
-  const boxes = [...steps, undefined].map((step): Box => {
-    const own = branches.filter(({ from }) => from === step?.name);
-    const exits = own.filter((branch) => branch.kind === "result" || !isToNext(branch));
-    const box = { step, top, height: 0, exits };
-    box.height = 2 * PADDING + LINE_HEIGHT * (firstExitLine(box) + exits.length);
-    top += box.height + GAP;
+export function layOut(steps: Step[]): Layout {
+  let top = WIDE_GAP;
+  const down = [`M${BOX_WIDTH / 2} 0v${top - 1}`];
+  const boxes = [...steps, undefined].map((step, index): Box => {
+    const own = step ? exitsOf(steps, index) : [];
+    // What follows a queue runs only if no agent takes the chat, which an arrow alone would not say.
+    const isPlain = step && !("next" in step) && actionOf(step) !== "queue";
+    const plain = own.find(({ kind }) => kind === "next" && isPlain);
+    const exits = own.filter((exit) => exit !== plain);
+    const lines = step ? 1 + Number("if" in step) + Number(actionOf(step) !== "pass") : 1;
+    const box = { step, top, height: 2 * PADDING + LINE_HEIGHT * lines + EXIT_HEIGHT * exits.length, exits, down: plain };
+    const gap = plain ? WIDE_GAP : GAP;
+    if (own.some(({ to }) => to === index + 1)) down.push(`M${BOX_WIDTH / 2} ${top + box.height}v${gap - 1}`);
+    top += box.height + gap;
     return box;
   });
-  const down = boxes
-    .filter(({ step }) => branches.some((branch) => branch.from === step?.name && isToNext(branch)))
-    .map((box) => `M${BOX_WIDTH / 2} ${box.top + box.height}v${GAP - 1}`);
   const jumps = boxes.flatMap((box) =>
-    box.exits.flatMap((branch, line): [number, number][] => {
-      const target = boxes[indexOf(branch.to)];
-      return target && !isToNext(branch) ? [[lineY(box, firstExitLine(box) + line), lineY(target, 0)]] : [];
+    box.exits.flatMap(({ from, to }, row): [number, number][] => {
+      const [target, start] = [boxes[to], box.top + box.height - EXIT_HEIGHT * (box.exits.length - row - 0.5)];
+      return target && to !== from + 1 ? [[start, target.top + PADDING + LINE_HEIGHT / 2]] : [];
     }),
   );
   const lanes = assignLanes(jumps);
   const laneX = (lane: number) => BOX_WIDTH + 18 + LANE_WIDTH * lane;
   const aside = jumps.map(([from, to], index) => `M${BOX_WIDTH} ${from}H${laneX(lanes[index] ?? 0)}V${to}H${BOX_WIDTH + 2}`);
-  return { boxes, arrows: [...down, ...aside], width: laneX(Math.max(0, ...lanes)) + 4, height: top - GAP + 1 };
+  return { boxes, arrows: [...down, ...aside], width: laneX(Math.max(2, ...lanes)) + 4, height: top - GAP + 1 };
 }

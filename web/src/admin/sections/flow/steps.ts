@@ -1,23 +1,82 @@
-/** Starting points for the steps of a flow. Pure. */
+/** A flow's steps as values, and where each one leads. The steps may be unfinished or invalid. Pure. */
 
-/** The keys of a typical step of each action. */
-export const STEPS = {
-  say: 'say = "Hello {{ nick }}!"',
-  ask: 'ask = "What is it about?"\nchoices = ["Order", "Invoice"]\nsave = "customer.topic"',
-  queue: 'queue = ""\nwithin = "10m"',
-  bot: 'bot = ""',
-  call: 'call = ""',
-  close: 'close = "Thank you. Goodbye."',
+import { asList, asTable, child, type Values } from "../../model/values.ts";
+
+export type Step = Values;
+
+/** The first step after the chat. */
+export const CLOSED = "closed";
+/** `pass` has no action, and only jumps. */
+export const ACTIONS = ["say", "ask", "queue", "pass", "close", "bot", "set", "wait", "call", "mail"] as const;
+export type Action = (typeof ACTIONS)[number];
+
+/** The keys that select each action. In a queue step, `bot` is an option, so `queue` is tested first. */
+const SELECTORS: Partial<Record<Action, string[]>> = { say: ["say", "url"], set: ["set", "add_tags", "remove_tags"] };
+const RESULTS: Partial<Record<Action, string[]>> = {
+  ask: ["other", "timeout"],
+  queue: ["timeout", "full"],
+  bot: ["solved", "agent", "failed", "timeout"],
+  call: ["ok", "refused", "timeout"],
+  mail: ["ok", "refused", "timeout"],
 };
 
-/** The table of a new step, with a name that `text` does not have yet. */
-export function stepText(flow: string, action: keyof typeof STEPS, text: string): string {
-  let name: string = action;
-  for (let number = 2; text.includes(`"${name}"`); number += 1) name = `${action}-${number}`;
-  return `[[flow.${flow}]]\nstep = "${name}"\n${STEPS[action]}\n`;
+export const nameOf = (step: Step | undefined): string => String(step?.["step"] ?? "");
+export const indexOf = (steps: Step[], name: unknown): number => steps.findIndex((step) => nameOf(step) === String(name));
+export const answersOf = (step: Step): string[] => asList(step["choices"]).map(String);
+
+export const actionOf = (step: Step): Action =>
+  ACTIONS.find((action) => (SELECTORS[action] ?? [action]).some((key) => key in step)) ?? "pass";
+
+export const isAfterChat = (steps: Step[], index: number): boolean => indexOf(steps.slice(0, index + 1), CLOSED) >= 0;
+
+/** The results that can have a branch, apart from the answers. */
+export function resultsOf(step: Step): string[] {
+  const all = new Set([...(RESULTS[actionOf(step)] ?? []), ...Object.keys(asTable(step["on"]))]);
+  return [...all].filter((result) => !answersOf(step).includes(result));
 }
 
-/** The number of the line that names a step; 0 if there is none. */
-export function lineOfStep(text: string, step: string): number {
-  return text.split("\n").findIndex((line) => /\bstep\s*=\s*["']([^"']*)/.exec(line)?.[1] === step) + 1;
+/** Without `next`, such a question is repeated after an unrecognized answer. */
+export const branchesEveryAnswer = (step: Step): boolean =>
+  answersOf(step).length > 0 && answersOf(step).every((answer) => child(step["on"], answer) !== undefined);
+
+/** Whether the step below follows once this one has run. */
+export const continuesBelow = (step: Step): boolean =>
+  !("next" in step) && actionOf(step) !== "close" && !branchesEveryAnswer(step);
+
+/** A way out of a step: by a result, by any other result, by a false condition, or by closing the chat. */
+export interface Exit {
+  kind: "result" | "next" | "skipped" | "closed";
+  result?: string;
+  from: number;
+  /** The number of steps stands for the end of the flow, and -1 for a step that does not exist. */
+  to: number;
+}
+
+export function exitOf(steps: Step[], from: number, result?: string): Exit {
+  const step = steps[from] ?? {};
+  const name = (result === undefined ? undefined : child(step["on"], result)) ?? step["next"];
+  return {
+    kind: result === undefined ? "next" : "result",
+    result,
+    from,
+    to: name === undefined ? from + 1 : indexOf(steps, name),
+  };
+}
+
+export function exitsOf(steps: Step[], from: number): Exit[] {
+  const step = steps[from] ?? {};
+  const skipped: Exit[] = "if" in step && !continuesBelow(step) ? [{ kind: "skipped", from, to: from + 1 }] : [];
+  if (actionOf(step) === "close") {
+    const closed = indexOf(steps, CLOSED);
+    return [{ kind: "closed", from, to: closed < 0 ? steps.length : closed }, ...skipped];
+  }
+  const results = new Set([...answersOf(step), ...Object.keys(asTable(step["on"]))]);
+  const next = "next" in step || continuesBelow(step) ? [exitOf(steps, from)] : [];
+  return [...[...results].map((result) => exitOf(steps, from, result)), ...next, ...skipped];
+}
+
+/** The steps that a step may jump to. After the chat, a flow can only jump forward. */
+export function targetsOf(steps: Step[], from: number): number[] {
+  const closed = indexOf(steps, CLOSED);
+  return [...steps.keys()].filter((to) => closed < 0 || (from >= closed ? to > from : to <= closed));
 }

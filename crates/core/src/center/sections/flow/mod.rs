@@ -1,6 +1,7 @@
 //! Custom flows: their steps as data, and the checks of a flow as a whole.
 
 mod actions;
+pub mod answers;
 mod check;
 pub(in crate::center) mod formats;
 pub mod steps;

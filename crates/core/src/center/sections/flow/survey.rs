@@ -15,7 +15,7 @@ pub const STARS: &str = "survey.stars";
 pub const COMMENT: &str = "survey.comment";
 const THANKS: &str = "survey.thanks";
 /// The userdata key of the comment.
-const COMMENT_KEY: &str = "customer.comment";
+pub const COMMENT_KEY: &str = "customer.comment";
 /// How long a customer who has rated the chat may add a comment, in milliseconds.
 const COMMENT_WITHIN: u64 = 600_000;
 

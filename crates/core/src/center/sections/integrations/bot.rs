@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::credentials::{KEY_BYTES, check_line, check_private_key, endpoint, key_id, secret_token, token};
+use super::knowledge::KnowledgeBot;
 use super::webhook::SigningSecrets;
 use crate::center::reader::formats::{
     Duration, HOUR, Integer, List, Map, SECOND, Scalar, TITLE, Text, Verbatim, or_default, secret,
@@ -10,19 +11,24 @@ use crate::center::reader::formats::{
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::values::Secret;
 use crate::limits;
+use crate::text::normalize::fold;
+
+/// A `knowledge` bot finds its own last question in the transcript.
+const KNOWLEDGE_CONTEXT_MIN: u32 = 4;
 
 /// A program that talks with customers. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 #[section(validate)]
 pub struct Bot {
-    /// The URL that receives the turns. Each kind but `webhook` appends the path of its API.
-    #[key(endpoint(), required)]
+    /// The URL that receives the turns. Each kind but `webhook` appends the path of its API. Required, except
+    /// that a `knowledge` bot has none.
+    #[key(endpoint(), required, when = has_url(table), group = Basics)]
     pub url: Secret,
     /// Its API.
     #[key(flatten)]
     pub protocol: BotProtocol,
     /// The name that customers see. By default the name of the table.
-    #[key(Text(limits::NICK_CHARS), fallback = table.input.name.to_owned())]
+    #[key(Text(limits::NICK_CHARS), fallback = table.input.name.to_owned(), group = Basics)]
     pub nick: String,
     /// Deadline for each turn, including retries. After it, the step ends with `failed`.
     #[key(Duration(SECOND..=HOUR), default = 10 * SECOND, always)]
@@ -46,6 +52,8 @@ pub enum BotProtocol {
     Dialogflow(Dialogflow),
     /// An Amazon Lex V2 bot.
     Lex(Lex),
+    /// Answers from the public articles of the knowledge base.
+    Knowledge(KnowledgeBot),
 }
 
 /// A language model.
@@ -58,7 +66,7 @@ pub struct Llm {
     #[key(Text(limits::SAID_MAX), required)]
     pub prompt: String,
     /// The API key, if the server needs one.
-    #[key(secret(KEY_BYTES, check_line).then(api_key))]
+    #[key(secret(KEY_BYTES, check_line).then(api_key), group = Basics)]
     pub key: Secret,
     /// The header that carries the key. By default `Authorization: Bearer`, or `api-key` if the URL has an
     /// `api-version` parameter.
@@ -128,6 +136,13 @@ pub struct AwsKey {
 
 impl Bot {
     fn validate(&self, table: &mut Table<'_>) {
+        if matches!(self.protocol, BotProtocol::Knowledge(_)) {
+            table.input.require_level(4);
+            if self.context < KNOWLEDGE_CONTEXT_MIN {
+                let expected = format!("must be at least {KNOWLEDGE_CONTEXT_MIN} for a `knowledge` bot");
+                table.at("context").error(expected);
+            }
+        }
         let is_draft = !self.url.is_empty() && !self.url.contains("/environments/");
         if is_draft && matches!(self.protocol, BotProtocol::Dialogflow(_)) {
             table.input.warn(
@@ -151,6 +166,10 @@ impl Lex {
     }
 }
 
+fn has_url(table: &mut Table<'_>) -> bool {
+    table.at("kind").value.as_str().is_none_or(|kind| fold(kind) != "knowledge")
+}
+
 /// Level 2 allows only short keys.
 fn api_key(key: Secret, input: &mut Input<'_>) -> Option<Secret> {
     if key.len() > limits::TITLE_MAX {
@@ -159,7 +178,7 @@ fn api_key(key: Secret, input: &mut Input<'_>) -> Option<Secret> {
     Some(key.trimmed())
 }
 
-fn check_header(name: &str) -> Result<(), &'static str> {
+pub(super) fn check_header(name: &str) -> Result<(), &'static str> {
     let valid = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
     if valid { Ok(()) } else { Err("must be the name of an HTTP header, such as \"api-key\"") }
 }

@@ -18,10 +18,10 @@ pub struct Mail {
     #[key(TITLE.check(check_sender), required)]
     pub from: String,
     /// The user name. By default the one in the URL, or else the address in `from`.
-    #[key(Text(limits::URL_BYTES))]
+    #[key(Text(limits::URL_BYTES), group = Basics)]
     pub username: Option<String>,
     /// The password. It overrides the one in the URL, and cannot be combined with OAuth.
-    #[key(secret(KEY_BYTES, check_line))]
+    #[key(secret(KEY_BYTES, check_line), group = Basics)]
     pub password: Option<Secret>,
     /// Authenticates with XOAUTH2 instead of a password.
     #[key(flatten)]

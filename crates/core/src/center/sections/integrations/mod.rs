@@ -4,11 +4,13 @@ mod bot;
 pub(in crate::center) mod credentials;
 mod event_types;
 pub(in crate::center) mod gms;
+mod knowledge;
 mod mail;
 mod webhook;
 
 pub use bot::{AwsKey, Bot, BotProtocol, Dialogflow, Lex, Llm};
 pub use event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
+pub use knowledge::{AnswerTexts, KnowledgeBot, KnowledgeSettings, Model};
 pub use mail::{Mail, OAuthClient};
 pub(in crate::center) use webhook::{RETRY_FOR, RETRY_FOR_DEFAULT};
 pub use webhook::{SigningSecrets, Subscription, Webhook};

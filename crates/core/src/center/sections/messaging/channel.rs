@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::formats::{base_url, hosts};
+use super::mailbox::Mailbox;
 use super::providers::{Apple, Instagram, Messenger, Open, Smpp, Telegram, Twilio, Wechat, Whatsapp, X};
 use crate::center::reader::formats::{Choice, Flag, HOUR, Integer, List, Reference, TITLE, Text, named};
 use crate::center::reader::{Format as _, Input, Section, Table};
@@ -28,7 +29,7 @@ pub struct Channel {
     #[key(Reference("service"), required)]
     pub service: String,
     /// The name that staff see. By default the name of the table.
-    #[key(TITLE)]
+    #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
     /// The base URL of the provider's API, for a proxy or a simulator. By default the provider's own.
     #[key(base_url())]
@@ -60,7 +61,7 @@ pub struct Channel {
     #[key(TITLE.then(date))]
     pub token_expires: Option<String>,
     /// A message that the provider has approved for use outside the reply window.
-    #[key(named(), name = "template")]
+    #[key(named(), name = "template", group = Messages)]
     pub templates: BTreeMap<String, ChannelTemplate>,
 }
 
@@ -88,6 +89,8 @@ pub enum Provider {
     X(X),
     /// SMS through an SMS center that speaks SMPP 3.4.
     Smpp(Smpp),
+    /// A mailbox with IMAP and SMTP.
+    Email(Box<Mailbox>),
 }
 
 /// A [`Provider`] without its settings.
@@ -103,6 +106,7 @@ pub enum ChannelKind {
     Wechat,
     X,
     Smpp,
+    Email,
 }
 
 /// What happens to a message whose delivery is unknown.
@@ -176,6 +180,7 @@ impl ChannelKind {
             Self::Wechat => "wechat",
             Self::X => "x",
             Self::Smpp => "smpp",
+            Self::Email => "email",
         }
     }
 
@@ -200,6 +205,9 @@ impl Channel {
         if self.upstream.is_some() && self.kind() == ChannelKind::Smpp {
             table.at("upstream").error("is not allowed: an SMPP account cannot be shared");
         }
+        if self.upstream.is_some() && self.kind() == ChannelKind::Email {
+            table.at("upstream").error("is not allowed: a mailbox cannot be shared");
+        }
         if self.upstream.is_none() && self.share < 100 {
             table.at("share").error("requires `upstream`, which serves the other customers");
         }
@@ -219,7 +227,14 @@ impl Channel {
             Provider::Wechat(_) => ChannelKind::Wechat,
             Provider::X(_) => ChannelKind::X,
             Provider::Smpp(_) => ChannelKind::Smpp,
+            Provider::Email(_) => ChannelKind::Email,
         }
+    }
+
+    /// The keys of an email channel.
+    #[must_use]
+    pub fn mailbox(&self) -> Option<&Mailbox> {
+        if let Provider::Email(mailbox) = &self.provider { Some(mailbox) } else { None }
     }
 
     /// Whether the provider bills each message.
@@ -252,7 +267,7 @@ impl Channel {
             ChannelKind::Whatsapp => 80,
             ChannelKind::Apple | ChannelKind::Wechat => 50,
             ChannelKind::Telegram => 30,
-            ChannelKind::Smpp => 10,
+            ChannelKind::Smpp | ChannelKind::Email => 10,
             ChannelKind::X => 1,
         })
     }
@@ -273,7 +288,8 @@ impl Channel {
             | Provider::Telegram(_)
             | Provider::Apple(_)
             | Provider::X(_)
-            | Provider::Smpp(_) => None,
+            | Provider::Smpp(_)
+            | Provider::Email(_) => None,
         }
     }
 
@@ -330,7 +346,7 @@ impl ChannelTemplate {
     }
 }
 
-fn start_of_day(date: &str) -> Option<Time> {
+pub(super) fn start_of_day(date: &str) -> Option<Time> {
     let start = date.parse::<jiff::civil::Date>().ok()?.to_zoned(jiff::tz::TimeZone::UTC).ok()?;
     u64::try_from(start.timestamp().as_millisecond()).ok().map(Time)
 }

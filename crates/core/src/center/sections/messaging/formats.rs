@@ -7,7 +7,7 @@ use crate::center::values::Secret;
 use crate::limits;
 
 /// A URL to which paths are appended. A trailing slash is removed.
-pub(super) fn base_url() -> impl Format<Value = String> {
+pub(in crate::center::sections) fn base_url() -> impl Format<Value = String> {
     Text(limits::URL_BYTES).check(check_url).then(|url, input| {
         if url.contains(['?', '#', '@']) {
             input.error("must have no query, fragment or credentials");

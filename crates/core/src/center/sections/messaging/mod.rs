@@ -1,11 +1,13 @@
 //! The sections for messaging channels and push notifications, and `[messaging]`, which they share.
 
 mod channel;
-mod formats;
+pub(super) mod formats;
+mod mailbox;
 mod providers;
 mod push;
 
 pub use channel::{Channel, ChannelKind, ChannelTemplate, Header, OnUnknown, Provider, ReplyWindow};
+pub use mailbox::Mailbox;
 pub use providers::{
     Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIds, Smpp, SmsAlphabet,
     Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,

@@ -10,15 +10,15 @@ const DEADLINE: Duration = Duration(SECOND..=30 * 24 * HOUR);
 pub struct ReplyDeadlines {
     /// Time from entering the queue to an agent's first reply, in opening hours. A queue's value overrides
     /// the service's.
-    #[key(DEADLINE)]
+    #[key(DEADLINE, group = Deadlines)]
     pub first_reply: Option<u64>,
     /// Time from a later customer message to the agent's reply, in opening hours. A queue's value overrides
     /// the service's.
-    #[key(DEADLINE)]
+    #[key(DEADLINE, group = Deadlines)]
     pub next_reply: Option<u64>,
     /// What a missed reply deadline does: `alert` (the default) alerts the agent and supervisors, and
     /// `requeue` also gives the conversation to another agent.
-    #[key(Choice(&[("alert", OnMissed::Alert), ("requeue", OnMissed::Requeue)]))]
+    #[key(Choice(&[("alert", OnMissed::Alert), ("requeue", OnMissed::Requeue)]), group = Deadlines)]
     pub on_missed: Option<OnMissed>,
 }
 

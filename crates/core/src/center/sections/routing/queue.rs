@@ -18,53 +18,53 @@ pub struct Queue {
     #[key(Reference("unit"), required)]
     pub unit: String,
     /// Display name. By default the name of the table.
-    #[key(TITLE)]
+    #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
     /// Time that an agent has to accept an offer.
-    #[key(Duration(SECOND..=limits::OFFER_TIMEOUT_MAX), default = 30 * SECOND, always)]
+    #[key(Duration(SECOND..=limits::OFFER_TIMEOUT_MAX), default = 30 * SECOND, always, group = Basics)]
     pub offer_timeout: u64,
     /// Maximum number of waiting conversations. Beyond it, new chats are closed with the service's
     /// `texts.full`.
-    #[key(Integer(1..=limits::QUEUE_LIMIT_MAX), default = 1_000, always)]
+    #[key(Integer(1..=limits::QUEUE_LIMIT_MAX), default = 1_000, always, group = Basics)]
     pub limit: u32,
     /// An agent who serves several queues is offered customers from the one with the highest priority first.
-    #[key(Integer(-1_000_000..=1_000_000), always)]
+    #[key(Integer(-1_000_000..=1_000_000), always, group = Basics)]
     pub priority: i32,
     /// The skills that an agent needs, each with its lowest level: `{ contracts = 3 }`.
-    #[key(required_skills(Integer(1..=SKILL_LEVEL_MAX)))]
+    #[key(required_skills(Integer(1..=SKILL_LEVEL_MAX)), group = Basics)]
     pub skills: SkillLevels,
     /// After each such wait, the required levels drop by one, but not below 1. By default they never drop.
-    #[key(RELAX_EVERY)]
+    #[key(RELAX_EVERY, group = Routing)]
     pub relax_every: Option<u64>,
     /// Other queues whose agents may also be offered a conversation after it has waited.
-    #[key(OVERFLOW)]
+    #[key(OVERFLOW, group = Routing)]
     pub overflow: Vec<Overflow>,
     /// How long a returning customer waits for the agent who served them last, regardless of skills. By
     /// default they do not wait.
-    #[key(PREFER_FOR)]
+    #[key(PREFER_FOR, group = Routing)]
     pub prefer_for: Option<u64>,
     /// The idle time that equals one skill level when agents are compared. With `0s` the agent who has been
     /// idle longest is chosen.
-    #[key(Duration(0..=24 * HOUR))]
+    #[key(Duration(0..=24 * HOUR), group = Routing)]
     pub skill_weight: u64,
     /// Time without offers after an agent concludes a conversation of this queue.
-    #[key(Duration(0..=HOUR))]
+    #[key(Duration(0..=HOUR), group = Routing)]
     pub cooldown: u64,
     /// Consecutive missed offers after which an agent is set to not ready. With 0, `routing.missed_max`
     /// applies.
-    #[key(Integer(0..=100))]
+    #[key(Integer(0..=100), group = Routing)]
     pub missed_max: u32,
     /// Whether agents may pick waiting conversations themselves. Supervisors always may.
-    #[key(Flag)]
+    #[key(Flag, group = Routing)]
     pub pull: bool,
     /// Reports count a conversation toward the service level if it is answered within this time.
-    #[key(Duration(SECOND..=7 * 24 * HOUR), default = 30 * SECOND)]
+    #[key(Duration(SECOND..=7 * 24 * HOUR), default = 30 * SECOND, group = Deadlines)]
     pub service_level: u64,
     /// The service level, in percent, below which reports highlight the queue.
-    #[key(Integer(1..=100), default = 80)]
+    #[key(Integer(1..=100), default = 80, group = Deadlines)]
     pub service_level_target: u32,
     /// A customer who leaves within this time does not count against the service level or abandon rate.
-    #[key(Duration(0..=HOUR), default = 5 * SECOND)]
+    #[key(Duration(0..=HOUR), default = 5 * SECOND, group = Deadlines)]
     pub short_abandon: u64,
     /// Overrides the reply deadlines of the service.
     #[key(flatten)]

@@ -1,7 +1,7 @@
 //! The keys of a service whose conversations stay open for days.
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Duration, Flag, HOUR, MINUTE, SECOND, TITLE};
+use crate::center::reader::formats::{Duration, Flag, HOUR, MINUTE, Reference, SECOND, TITLE};
 
 const DAY: u64 = 24 * HOUR;
 /// How far ahead a parked conversation may be due, in milliseconds.
@@ -14,29 +14,33 @@ pub(super) const IDLE_CLOSE_AFTER: u64 = 6 * DAY;
 pub struct Asynchronous {
     /// Keeps conversations open while the customer is away, and lets agents park them. `idle_alert_after` and
     /// `idle_close_after` then default to 24 hours and 6 days.
-    #[key(Flag, name = "async")]
+    #[key(Flag, name = "async", group = Asynchronous)]
     pub enabled: bool,
     /// The default time until a parked conversation is due.
-    #[key(Duration(SECOND..=PARK_FOR_MAX), default = DAY)]
+    #[key(Duration(SECOND..=PARK_FOR_MAX), default = DAY, group = Asynchronous)]
     pub park_for: u64,
     /// How long the agent has to resume a conversation that a customer woke in their personal workbin, before
     /// it is routed.
-    #[key(Duration(0..=HOUR))]
+    #[key(Duration(0..=HOUR), group = Asynchronous)]
     pub alert_for: u64,
     /// How long a woken conversation waits for the agent who had it.
-    #[key(Duration(0..=DAY), default = 2 * MINUTE)]
+    #[key(Duration(0..=DAY), default = 2 * MINUTE, group = Asynchronous)]
     pub wake_prefer_for: u64,
     /// The step of the service's flow at which a woken conversation continues. By default it returns to its
     /// last queue.
-    #[key(TITLE)]
+    #[key(TITLE, group = Asynchronous)]
     pub wake_step: Option<String>,
     /// How long after the close a customer may continue the thread in a new conversation. `0s` disables it.
-    #[key(Duration(0..=366 * DAY), default = 30 * DAY)]
+    #[key(Duration(0..=366 * DAY), default = 30 * DAY, group = Asynchronous)]
     pub reopen_within: u64,
     /// Emails unread messages, with a link to the conversation, to a web customer who has left. It requires
     /// `async`, `[mail]` and a public URL.
-    #[key(Flag)]
+    #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
+    /// The email channel that receives replies to the emails of `resume_email` and `leave_message`. Such a reply
+    /// continues the web conversation.
+    #[key(Reference("channel"), group = Asynchronous)]
+    pub email_channel: Option<String>,
 }
 
 impl Asynchronous {

@@ -9,15 +9,15 @@ use crate::center::reader::formats::Flag;
 pub struct FeatureKeys {
     /// Takes a message when the service is closed or unstaffed, or its queue is full or slow. Services
     /// inherit it from `[service_defaults]`.
-    #[key(Flag, on_for_new)]
+    #[key(Flag, on_for_new, group = Availability)]
     pub leave_message: Option<bool>,
     /// Applies hours, greeting, `texts.nobody` and `leave_message` with a flow too. Inherited from
     /// `[service_defaults]`, or else follows `leave_message`.
-    #[key(Flag, on_for_new)]
+    #[key(Flag, on_for_new, group = Automation)]
     pub with_flow: Option<bool>,
     /// Asks a customer who was served for 1 to 5 stars and a comment after the chat. Services inherit it from
     /// `[service_defaults]`.
-    #[key(Flag, on_for_new)]
+    #[key(Flag, on_for_new, group = AfterChat)]
     pub ask_rating: Option<bool>,
 }
 

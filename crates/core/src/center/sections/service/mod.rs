@@ -1,5 +1,6 @@
 //! `[service.NAME]`: an entry point for customers. Its larger nested tables have files of their own.
 
+pub mod appearance;
 pub mod asynchronous;
 pub mod features;
 pub mod files;
@@ -7,6 +8,7 @@ pub mod form;
 pub mod texts;
 pub mod timers;
 
+use self::appearance::Appearance;
 use self::asynchronous::Asynchronous;
 use self::features::FeatureKeys;
 use self::files::Files;
@@ -39,54 +41,69 @@ pub struct Service {
     #[key(Reference("queue"), required)]
     pub queue: String,
     /// Display name. By default the name of the table.
-    #[key(TITLE)]
+    #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
+    /// How the widget looks. Attributes of the snippet on a website override it.
+    #[key(nested::<Appearance>(), group = Appearance)]
+    pub appearance: Option<Appearance>,
     /// The pre-chat form. `name`, `email` and `phone` identify the contact; any other field becomes the
     /// userdata key `customer.NAME`.
-    #[key(FORM)]
+    #[key(FORM, group = Form)]
     pub fields: Vec<FormField>,
     /// The first message to the customer, as a template. By default there is none.
-    #[key(message())]
+    #[key(message(), group = Basics, order = 2)]
     pub greeting: Option<Label>,
     /// Opening hours. Without them the service is always open.
-    #[key(Reference("hours"))]
+    #[key(Reference("hours"), group = Availability)]
     pub hours: Option<String>,
     /// A custom flow. Without one the service sends its greeting and queues the customer.
-    #[key(Reference("flow"))]
+    #[key(Reference("flow"), group = Automation)]
     pub flow: Option<String>,
+    /// A bot answers from your public articles before the customer is queued. It needs no flow and no model.
+    #[key(Flag, group = Automation)]
+    pub answer_bot: bool,
+    /// The chat model that words the bot's answers. Without one, the bot offers the articles themselves.
+    #[key(Reference("model"), group = Automation)]
+    pub answer_model: Option<String>,
+    /// Suggests articles to agents, and lets them search the knowledge base.
+    #[key(Flag, group = Automation)]
+    pub assist: bool,
+    /// The chat model that adds drafts, summaries and translations to `assist`.
+    #[key(Reference("model"), group = Automation)]
+    pub assist_model: Option<String>,
     /// Leave a message, settings with a flow, and the built-in survey.
     #[key(flatten)]
     pub features: FeatureKeys,
     /// What happens to queued customers at closing time: `serve` keeps them in the queue, and `close` ends
     /// their chats.
-    #[key(Choice(&[("serve", AtClosing::Serve), ("close", AtClosing::Close)]))]
+    #[key(Choice(&[("serve", AtClosing::Serve), ("close", AtClosing::Close)]), group = Availability)]
     pub at_closing: AtClosing,
     /// The codes with which agents can conclude an interaction. By default any code is allowed.
-    #[key(Codes, always)]
+    #[key(Codes, always, group = AfterChat)]
     pub dispositions: Vec<String>,
     /// The built-in or custom masks that are applied before storage. By default `card` and `iban`.
-    #[key(List(Reference("mask")))]
+    #[key(List(Reference("mask")), group = Privacy)]
     pub masks: Option<Vec<String>>,
     /// Additional masks for what is sent to bots. By default `email` and `phone`.
-    #[key(List(Reference("mask")))]
+    #[key(List(Reference("mask")), group = Privacy)]
     pub bot_masks: Option<Vec<String>>,
     /// Whether customers may chat without a signed identity.
-    #[key(Flag, default = true, always)]
+    #[key(Flag, default = true, always, group = Identity)]
     pub anonymous: bool,
     /// Verifies signed identities: an HS256 secret, or an ES256 public key in PEM. Without it, signed
     /// identities are rejected.
-    #[key(identity_key(), unset_if_unavailable)]
+    #[key(identity_key(), unset_if_unavailable, group = Identity)]
     pub identity_key: Option<Secret>,
     /// The login system that issues its signed identities. Services with the same realm share contacts by
     /// subject. By default the name of the service.
-    #[key(TITLE)]
+    #[key(TITLE, group = Identity)]
     pub identity_realm: Option<String>,
     /// Trusts the claims `email`, `phone_number` and `customer` of a signed identity, so that they open an
     /// imported contact.
-    #[key(Flag)]
+    #[key(Flag, group = Identity)]
     pub identity_claims: bool,
     /// Overrides `phone_region` of `[contacts]`.
-    #[key(phone_region())]
+    #[key(phone_region(), group = Identity)]
     pub phone_region: Option<String>,
     /// How much of an agent's capacity one conversation takes. By default 1.
     #[key(Integer(1..=WEIGHT_MAX))]
@@ -96,10 +113,10 @@ pub struct Service {
     pub consult_weight: u32,
     /// Whether the widget reports the origin and path of the customer's current page, as the userdata
     /// `customer.page`.
-    #[key(Flag)]
+    #[key(Flag, group = Privacy)]
     pub track_page: bool,
     /// How long an agent may retract their own message in web chat. `0s` disables it.
-    #[key(Duration(0..=24 * HOUR))]
+    #[key(Duration(0..=24 * HOUR), group = Messages)]
     pub retract_within: u64,
     /// Whether and how conversations are parked and reopened.
     #[key(flatten)]
@@ -108,23 +125,23 @@ pub struct Service {
     #[key(flatten)]
     pub deadlines: ReplyDeadlines,
     /// The timeouts that end a wait, an absence, a silence or a wrap-up.
-    #[key(nested::<Timers>(), always)]
+    #[key(nested::<Timers>(), always, group = Deadlines)]
     pub timers: Timers,
     /// Standard messages to customers. Each is a template, and may be given per language.
-    #[key(nested::<Texts>(), always)]
+    #[key(nested::<Texts>(), always, group = Messages)]
     pub texts: Texts,
     /// The rate limit for each participant of a conversation.
     #[key(nested::<Rate>(), name = "limits", always)]
     pub rate: Rate,
     /// Limits for files. Without this table the defaults apply, and clients may also share files that are
     /// stored elsewhere.
-    #[key(nested::<Files>())]
+    #[key(nested::<Files>(), group = Messages)]
     pub files: Option<Files>,
     /// How reports read customer satisfaction. By default `customer.stars` holds 1 to 5, and 4 is satisfied.
-    #[key(nested::<Survey>())]
+    #[key(nested::<Survey>(), group = AfterChat)]
     pub survey: Option<Survey>,
     /// How long a conversation is kept after its end. By default it is kept forever.
-    #[key(super::privacy::PERIOD)]
+    #[key(super::privacy::PERIOD, group = Privacy, order = 1)]
     pub keep: Option<u64>,
     /// An existing Genesys Mobile Services server that handles part of this service's chats during a
     /// migration.

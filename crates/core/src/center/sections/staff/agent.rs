@@ -1,5 +1,6 @@
 //! `[agent.NAME]`: an agent, supervisor or admin.
 
+use super::accounts::check_email;
 use super::roles::{AgentRoles, StaffRole};
 use crate::center::reader::formats::{Flag, Integer, List, NonEmpty, Reference, TITLE, Text};
 use crate::center::reader::{Requirement, Section, Table};
@@ -18,6 +19,9 @@ pub struct Agent {
     /// The name that customers see.
     #[key(TITLE, required)]
     pub nick: String,
+    /// Where invitations and password resets are sent. By default the sign-in name, if that is an address.
+    #[key(Text(254).check(check_email), group = Basics)]
+    pub email: Option<String>,
     /// The units whose conversations and records the agent sees. The first is the home unit.
     #[key(UNITS, required)]
     pub units: Vec<String>,
@@ -29,13 +33,13 @@ pub struct Agent {
     #[key(skip)]
     pub is_bot: bool,
     /// The queues that the agent serves.
-    #[key(List(Reference("queue")), always)]
+    #[key(List(Reference("queue")), always, group = Basics)]
     pub queues: Vec<String>,
     /// Number of concurrent chats, each counted with the `weight` of its service. With 0 the agent receives no offers.
-    #[key(CAPACITY, default = 1, always)]
+    #[key(CAPACITY, default = 1, always, group = Basics)]
     pub capacity: u32,
     /// The agent's skills, each with a level from 1 to 5: `{ contracts = 4 }`.
-    #[key(skill_levels())]
+    #[key(skill_levels(), group = Basics)]
     pub skills: SkillLevels,
     /// Conversations that the agent may resume from their own workbin beyond their capacity.
     #[key(Integer(0..=limits::RESUME_ALLOWANCE_MAX), default = 1)]
@@ -43,7 +47,7 @@ pub struct Agent {
     /// The output of `holdfast hash-password`. Required unless a `[sign_in.NAME]` provider is configured.
     ///
     /// Empty if it is not set.
-    #[key(Text(512).check(check_hash), name = "password_hash", hidden)]
+    #[key(Text(512).check(check_hash), name = "password_hash", hidden, group = Basics)]
     pub password: String,
     /// Whether `password_hash` is a temporary password, which the agent must change before doing anything else.
     #[key(Flag)]

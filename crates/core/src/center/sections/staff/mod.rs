@@ -1,5 +1,6 @@
 //! The sections that define staff and their access.
 
+pub mod accounts;
 pub mod agent;
 pub mod api_key;
 pub mod roles;

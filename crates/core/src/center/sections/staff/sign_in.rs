@@ -21,13 +21,13 @@ pub struct SignIn {
     #[key(Text(limits::SAID_MAX), required)]
     pub client: String,
     /// The label of the sign-in button. By default the name of the table.
-    #[key(TITLE)]
+    #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
     /// The client secret. Omit it for a public client.
     ///
     /// If it is unavailable, the code exchange fails. Removing the provider would lift `passwords =
     /// "admins"`.
-    #[key(secret(limits::SAID_MAX, |_| Ok(())), empty_if_unavailable)]
+    #[key(secret(limits::SAID_MAX, |_| Ok(())), empty_if_unavailable, group = Basics)]
     pub secret: Option<Secret>,
     /// The claim that holds the sign-in name.
     #[key(TITLE, default = "email", always)]
@@ -47,7 +47,7 @@ pub struct SignIn {
     pub email_verified: EmailVerified,
     /// The access of users who have no `[agent.NAME]` table, by their group at the provider. Several groups
     /// add up.
-    #[key(named::<String, Group>().names(None))]
+    #[key(named::<String, Group>().names(None), group = Basics)]
     pub group: BTreeMap<String, Group>,
 }
 

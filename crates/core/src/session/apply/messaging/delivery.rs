@@ -92,6 +92,9 @@ impl Session {
     }
 
     fn joinable_bytes(&self, event: &Event) -> Option<u32> {
+        if self.is_on_email() {
+            return super::email::content_bytes(&event.what);
+        }
         let EventKind::Message { text, rich: None, meta: None } = &event.what else { return None };
         u32::try_from(text.len()).ok().filter(|_| matches!(self.sender(&event.by), Sender::Automatic))
     }
@@ -233,7 +236,9 @@ impl Outbox {
                 head = HeadProgress { is_retrying: before.is_retrying, is_unknown: true, ..head };
             }
             DeliveryOutcome::Sent => {
+                let joined_to = self.queue.front().filter(|_| index > 0).map(|first| first.position);
                 let tracked = self.track(queued);
+                tracked.joined_to = joined_to;
                 tracked.status = tracked.status.max(Some(ReceiptStatus::Sent));
                 tracked.is_split |= record.part > 0;
             }
@@ -284,6 +289,7 @@ impl Outbox {
             retries: queued.retries,
             unknown_until: None,
             is_split: false,
+            joined_to: None,
         });
         &mut self.tracked[index]
     }

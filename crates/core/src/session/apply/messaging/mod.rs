@@ -3,6 +3,7 @@
 
 mod attachments;
 mod delivery;
+mod email;
 mod inbound;
 mod moderation;
 mod notify;
@@ -15,6 +16,7 @@ impl Session {
     pub(super) fn apply_messaging(&mut self, event: &Event) {
         self.apply_attachments(event);
         self.apply_delivery(event);
+        self.apply_email(event);
         self.apply_inbound(event);
         self.apply_moderation(event);
         self.apply_notify(event);

@@ -2,8 +2,10 @@
 
 use crate::session::Session;
 use crate::session::event::{
-    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus, Event, EventKind, Reaction,
+    AUTOMATIC_MESSAGES, Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus, Event,
+    EventKind, Reaction,
 };
+use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
 use crate::session::state::messaging::sending::Sender;
 
 impl Session {
@@ -21,6 +23,7 @@ impl Session {
     fn update_send_history(&mut self, event: &Event) {
         let is_customers = self.channel_party().is_some_and(|party| event.by == Actor::Party(party));
         let sender = self.channel_sender(&event.by, event.audience, &event.what);
+        let batch = sender.and_then(|_| self.last_batch());
         let sending = &mut self.messaging.sending;
         let Some(history) = &mut sending.history else { return };
         if is_customers && opens_window(&event.what) {
@@ -36,7 +39,11 @@ impl Session {
         }
         match sender {
             Some(Sender::Agent) => history.automatic = 0,
-            Some(Sender::Automatic) => history.count_automatic(event.at),
+            Some(Sender::Automatic) => match batch.map(|batch| batch.messages) {
+                None => history.count_automatic(AUTOMATIC_MESSAGES.1, event.at),
+                Some(1) => history.count_automatic(AUTOMATIC_EMAILS.1, event.at),
+                Some(_) => {}
+            },
             Some(Sender::Other) | None => {}
         }
     }

@@ -61,7 +61,11 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     fn let_in(&mut self, bot: &str) {
-        let nick = self.rules.center.bots.get(bot).map_or_else(|| bot.to_owned(), |bot| bot.nick.clone());
+        let nick = self
+            .rules
+            .center
+            .bot(bot, self.rules.service)
+            .map_or_else(|| bot.to_owned(), |bot| bot.nick.clone());
         let party = self.new_party(Role::Bot, nick, None, Audience::All);
         self.system(Audience::All, EventKind::Joined(party));
     }
@@ -190,7 +194,9 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Tells those who wait in line how it stands.
     pub(in crate::session::decide) fn announce(&mut self) {
-        let Some(step) = self.state.custom_step(self.rules) else { return };
+        let Some(step) = self.state.custom_step(self.rules).filter(|_| !self.state.is_on_email()) else {
+            return;
+        };
         let StepAction::Queue(line) = &step.verb else { return };
         let text = self.message(&line.announce);
         self.say(&text);

@@ -2,7 +2,7 @@
 
 use super::FlowPosition;
 use crate::center::flow::steps::{CLOSED, Flow};
-use crate::center::flow::survey;
+use crate::center::flow::{answers, survey};
 use crate::flow;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{CloseWhy, StepState};
@@ -34,8 +34,10 @@ impl Session {
         let has_run = own.is_some();
         let of_service =
             || rules.center.flow_of(rules.service).filter(|_| has_run || rules.features().with_flow);
-        let own =
-            own.filter(|own| own.name != survey::NAME).map(|own| (own.name, own.flow)).or_else(of_service);
+        let own = own
+            .filter(|own| own.name != survey::NAME && own.name != answers::NAME)
+            .map(|own| (own.name, own.flow))
+            .or_else(of_service);
         let own = own.filter(|(_, flow)| flow.find(CLOSED).is_some()).map(at_start);
         let survey = self.deserves_survey(rules).then(|| at_start((survey::NAME, survey::flow())));
         let order =

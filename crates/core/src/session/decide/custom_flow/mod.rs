@@ -3,6 +3,7 @@
 
 mod actions;
 mod after_chat;
+mod answer_bot;
 mod outbound;
 mod questions;
 mod render;
@@ -11,8 +12,10 @@ mod template_context;
 
 use super::DecisionBuilder;
 use crate::center::ServiceText;
+use crate::center::flow::answers;
 use crate::center::flow::steps::{Flow, Pause, Step, StepAction};
 use crate::session::event::{CloseWhy, Entered, EventKind, StepState};
+use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{DecisionContext, Phase, Session};
 use crate::types::{Audience, PartyId, Role, Time};
 
@@ -32,6 +35,8 @@ pub(super) enum Move {
     FollowUp,
     /// An agent talks now: the bot goes.
     Relieve,
+    /// The customer does not get the flow's messages, so an agent takes over from this step.
+    HandOver(usize),
     /// The step is over.
     Done(&'static str),
 }
@@ -50,10 +55,9 @@ impl Session {
     /// lost the step that it stood at.
     pub(super) fn flow_position<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
         let Some(at) = &self.flow else {
-            let (name, flow) = rules.center.flow_of(rules.service)?;
-            // The built-in flow runs the chat for one that has only steps after it.
-            let is_built_in = flow.is_after(0) && rules.features().with_flow;
-            return (!is_built_in).then_some(FlowPosition { name, flow, place: None });
+            let answers = || rules.center.flow(answers::NAME).filter(|_| self.starts_with_answer_bot(rules));
+            let (name, flow) = rules.center.chat_flow_of(rules.service).or_else(answers)?;
+            return Some(FlowPosition { name, flow, place: None });
         };
         let (name, flow) = rules.center.flow(&at.own.as_ref()?.flow)?;
         Some(FlowPosition { name, flow, place: Some(flow.find(&at.step)?) })
@@ -105,22 +109,25 @@ impl Session {
             return None;
         }
         let is_queue = begun && matches!(step.verb, StepAction::Queue(_));
-        let with_agents = self.served_but(None)
-            || self.line.waiting
-            || self.line.offer.is_some()
-            || self.line.work.is_some();
-        match (with_agents, is_queue) {
+        match (self.is_with_agents(), is_queue) {
+            (true, false) if position.name == answers::NAME => Some(Move::On),
             (true, false) => flow.rest(place).map(Move::Rest),
             (true, true) if self.served_but(None) && self.flow_bot().is_some() => Some(Move::Relieve),
             (true, true) => self.is_queue_removed(rules).then_some(Move::Done("timeout")),
             (false, true) if self.needs_message() && self.line.place.is_none() => None,
             (false, true) => Some(Move::Again),
+            (false, false) if self.is_flow_muted() => Some(Move::HandOver(place)),
             // Somebody has sent the bot away.
             (false, false) if begun && matches!(step.verb, StepAction::Bot(_)) => {
                 self.flow_bot().is_none().then_some(Move::Done("failed"))
             }
             (false, false) => (!begun).then_some(Move::On),
         }
+    }
+
+    /// Whether an agent has the conversation, or it waits for one.
+    fn is_with_agents(&self) -> bool {
+        self.served_but(None) || self.line.waiting || self.line.offer.is_some() || self.line.work.is_some()
     }
 
     /// Whether it waits in a queue that was taken out of the configuration.
@@ -177,7 +184,7 @@ impl Session {
         let Some(Step { verb: StepAction::Queue(line), .. }) = self.custom_step(rules) else { return None };
         let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
         let at = self.flow.as_ref().filter(|_| waits && !self.is_on_paid_channel(rules))?;
-        if self.deferral().is_some() {
+        if self.deferral().is_some() || self.is_on_email() {
             return None;
         }
         let told = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
@@ -193,6 +200,12 @@ impl<'a> DecisionBuilder<'a> {
             Move::On => self.advance(),
             Move::FollowUp => self.queue_follow_up(),
             Move::Relieve => self.remove_bot(),
+            Move::HandOver(place) => {
+                self.end_step(HANDED_OVER);
+                if let Some(position) = self.state.flow_position(self.rules) {
+                    self.hand_over(position, place);
+                }
+            }
             Move::Rest(place) => {
                 self.remove_bot();
                 if let Some(position) = self.state.flow_position(self.rules) {
@@ -227,12 +240,15 @@ impl<'a> DecisionBuilder<'a> {
                 return self.start_after_chat(Some(position));
             }
             None => {
-                self.greet(flow);
+                self.greet(position);
                 Some(0)
             }
             Some(place) => {
                 let own = self.state.flow.as_ref().filter(|at| !at.begun).and_then(|at| at.own.as_ref());
                 let result = own.map_or("", |own| &own.result);
+                if position.name == answers::NAME && result != answers::SOLVED {
+                    return self.leave_answer_bot();
+                }
                 match (flow.is_unanswered(place, result), is_online) {
                     (true, true) => return self.hand_over(position, place),
                     (true, false) => flow.after_branches(place),
@@ -244,10 +260,11 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Sends the service's greeting before the first step, unless the closed text follows at once.
-    fn greet(&mut self, flow: &Flow) {
+    fn greet(&mut self, FlowPosition { name, flow, .. }: FlowPosition<'_>) {
         let queues_at_once = flow.steps.first().is_some_and(|step| matches!(step.verb, StepAction::Queue(_)));
         let is_closed = queues_at_once && !self.state.world(self.rules).open;
-        if self.rules.features().with_flow && !is_closed && self.state.flow_party().is_none() {
+        let greets = self.rules.features().with_flow || name == answers::NAME;
+        if greets && !is_closed && self.state.flow_party().is_none() {
             self.say_service_text(ServiceText::Greeting);
         }
     }

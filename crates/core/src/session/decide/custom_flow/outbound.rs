@@ -21,7 +21,7 @@ impl Session {
     /// The bot's deadline: immediately if it is no longer configured or has too many unanswered turns.
     pub(crate) fn bot_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let bot = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?.bot.as_ref()?;
-        let known = rules.center.bots.get(&bot.name).filter(|_| bot.turns.len() <= BOT_TURNS);
+        let known = rules.center.bot(&bot.name, rules.service).filter(|_| bot.turns.len() <= BOT_TURNS);
         match known {
             Some(known) => (!bot.turns.is_empty()).then(|| bot.since.plus(known.answer_within)),
             None => Some(self.last_at),
@@ -62,7 +62,7 @@ impl Session {
     ) -> Option<&'static str> {
         self.bot_due(rules).filter(|due| *due <= now)?;
         let bot = self.flow.as_ref()?.own.as_ref()?.bot.as_ref()?;
-        if !rules.center.bots.contains_key(&bot.name) {
+        if rules.center.bot(&bot.name, rules.service).is_none() {
             return Some("the bot is no longer configured");
         }
         if bot.turns.len() > BOT_TURNS {

@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use crate::center::flow::steps::{Step, StepAction};
 use crate::session::content::{Answer, Question, Rich};
-use crate::session::event::{ChannelEventKind, MediaRef};
-use crate::session::{DecisionContext, Session};
+use crate::session::event::{ChannelEvent, ChannelEventKind, MediaRef};
+use crate::session::{DecisionContext, Session, email};
 
 /// A customer's message and what it means.
 pub(super) struct Reading<'a> {
@@ -22,14 +22,16 @@ impl Session {
     /// `None` unless the event is a customer's message.
     pub(super) fn read_message<'a>(
         &self,
-        kind: &'a ChannelEventKind,
+        event: &'a ChannelEvent,
         rules: &DecisionContext<'_>,
     ) -> Option<Reading<'a>> {
-        if let ChannelEventKind::Message(message) = kind {
-            let question = self.open_question(rules).filter(|_| message.files.is_empty());
-            let answer = question.and_then(|question| question.understand(&message.text));
-            Some(self.reading(&message.text, &message.files, answer))
-        } else if let ChannelEventKind::Choice { text, answer } = kind {
+        if let ChannelEventKind::Message(message) = &event.kind {
+            let question = self.open_question(rules).filter(|_| message.files.iter().all(email::is_picture));
+            let text = message.text.as_str();
+            let new = event.new_bytes(text).map_or(text, |new| &text[new]);
+            let answer = question.and_then(|question| question.understand(new));
+            Some(Reading { text: Cow::Borrowed(text), ..self.reading(new, &message.files, answer) })
+        } else if let ChannelEventKind::Choice { text, answer } = &event.kind {
             let answer = self.question().and_then(|question| resolve(question, answer));
             let reading = self.reading(text, &[], answer);
             // Providers shorten the titles of buttons.
@@ -42,7 +44,9 @@ impl Session {
     /// Whether the conversation is closed, and the message fits the question that its flow is asking or only
     /// says thanks.
     pub(super) fn answers_survey(&self, reading: &Reading<'_>, rules: &DecisionContext<'_>) -> bool {
-        let Some(party) = self.channel_party().filter(|_| reading.files.is_empty()) else { return false };
+        let Some(party) = self.channel_party().filter(|_| reading.files.iter().all(email::is_picture)) else {
+            return false;
+        };
         let text = &reading.meaning;
         self.takes_goodbye(party, text, rules)
             || self.is_surveyed(party, rules)

@@ -102,6 +102,7 @@ impl DecisionBuilder<'_> {
         &mut self,
         target: DeliveryTarget,
     ) -> Result<TargetId, Refusal> {
+        let target = self.with_send_delay(target);
         let is_same = |other: &DeliveryTarget| {
             (other.kind, &other.name, other.party, &other.device)
                 == (target.kind, &target.name, target.party, &target.device)
@@ -244,7 +245,13 @@ impl DecisionBuilder<'_> {
             reason: is_failure.then(|| receipt.reason.unwrap_or(DeliveryReason::Rejected)),
             code: receipt.code.clone().filter(|_| is_failure),
         };
-        self.system(Audience::Staff, EventKind::DeliveryStatus(status));
+        let joined = outbox.tracked.iter().filter(|other| {
+            is_failure && other.joined_to == Some(tracked.position) && other.failed_part.is_none()
+        });
+        let messages: Vec<Seq> = std::iter::once(tracked).chain(joined).map(|it| it.message).collect();
+        for seq in messages {
+            self.system(Audience::Staff, EventKind::DeliveryStatus(DeliveryStatus { seq, ..status.clone() }));
+        }
     }
 
     /// Records the outcome of a request whose response has not arrived, or never will.

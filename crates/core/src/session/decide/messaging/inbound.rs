@@ -2,6 +2,7 @@
 //! message that an event refers to.
 
 use super::choices::Reading;
+use super::email::mark_new_text;
 use crate::limits;
 use crate::session::content::Rich;
 use crate::session::decide::DecisionBuilder;
@@ -12,7 +13,7 @@ use crate::session::event::{
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
-use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Refusal, Session, email};
 use crate::types::{Audience, MessageId, PartyId, Seq, Time};
 
 const NO_CONTENT: Refusal = Refusal::Malformed { field: "text", wants: "is empty" };
@@ -28,12 +29,18 @@ impl Session {
         if request.by != Actor::System {
             return Err(Refusal::NotAllowed);
         }
-        let reading = self.read_message(&event.kind, rules);
+        let reading = self.read_message(event, rules).filter(|_| !event.is_automatic_reply());
         let answers_survey = reading.as_ref().is_some_and(|reading| self.answers_survey(reading, rules));
         self.admit_channel_event(event, answers_survey, now)?;
         let mut builder = DecisionBuilder::new(self, rules, now);
         match (&event.kind, reading) {
             (_, Some(reading)) => builder.customer_message(&request.id, event, reading)?,
+            (ChannelEventKind::Message(automatic), None) => {
+                builder.system(Audience::Staff, EventKind::Note { text: clip(&automatic.text).to_owned() });
+            }
+            (ChannelEventKind::Receipt(bounce), None) if self.channel().is_none() => {
+                builder.fail_resume_email(bounce)
+            }
             (ChannelEventKind::Echo { message, correlation: None }, None) => {
                 builder.external_message(&request.id, event, message)?;
             }
@@ -59,14 +66,10 @@ impl Session {
             (ChannelEventKind::Typing { on }, None) => return Ok(self.channel_typing(*on)),
             (ChannelEventKind::Consent, None) => builder.update_address(event)?,
             (ChannelEventKind::Supersede, None) => builder.supersede(),
-            // Messages always have a reading, and a lookup is always redirected.
-            (
-                ChannelEventKind::Message(_)
-                | ChannelEventKind::Choice { .. }
-                | ChannelEventKind::LookUp
-                | ChannelEventKind::Probe,
-                None,
-            ) => return Ok(Decision::default()),
+            // Choices always have a reading, and a lookup is always redirected.
+            (ChannelEventKind::Choice { .. } | ChannelEventKind::LookUp | ChannelEventKind::Probe, None) => {
+                return Ok(Decision::default());
+            }
         }
         if self.phase == Phase::Stopped && builder.drafts.is_empty() {
             return Err(Refusal::Stopped);
@@ -95,7 +98,11 @@ impl DecisionBuilder<'_> {
         self.update_profile(event);
         let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
         let rich = answer.map(|answer| Box::new(Rich::Answer(answer)));
-        self.push_content(&by, id, content(&text, rich, files, meta))?;
+        let mut events = content(&text, rich, &self.new_files(&text, files), meta);
+        if let Some(new) = event.new_bytes(&text) {
+            mark_new_text(&mut events, &new);
+        }
+        self.push_content(&by, id, events)?;
         if self.state.is_parked() {
             self.wake_by_message();
         } else if may_answer && !meaning.trim().is_empty() {
@@ -132,14 +139,17 @@ impl DecisionBuilder<'_> {
             let target = DeliveryTarget::new(TargetKind::Channel, &event.channel, &event.address);
             self.add_target(DeliveryTarget { party: self.state.channel_party(), ..target })?;
         }
+        if self.state.channel().is_none() {
+            return self.state.emailed_party().ok_or(Refusal::NoParty);
+        }
         self.update_opt_out(event);
         self.state.channel_party().ok_or(Refusal::NoParty)
     }
 
     /// Stores the name of a customer who has none yet, and the entry point.
     fn update_profile(&mut self, event: &ChannelEvent) {
-        let Some(party) = self.state.channel_party() else { return };
-        if let Some(nick) = nick_of(event).filter(|_| self.state.needs_channel_nick()) {
+        let nick = nick_of(event).filter(|_| self.state.needs_channel_nick());
+        if let Some((party, nick)) = self.state.channel_party().zip(nick) {
             self.push(Actor::Party(party), Audience::All, EventKind::Notice(Notice::Nick(nick)));
         }
         self.keep(event.data.clone());
@@ -237,11 +247,13 @@ impl DecisionBuilder<'_> {
 }
 
 fn meta_of(event: &ChannelEvent) -> MessageMeta {
+    let mut facts = event.facts.clone();
+    facts.remove(email::NEW_LINES);
     MessageMeta {
         provider_id: Some(event.provider_id.clone()),
         sent_at: event.sent_at,
         reply_to: event.referenced.map(|quoted| quoted.seq),
-        facts: event.facts.clone(),
+        facts,
         ..MessageMeta::default()
     }
 }

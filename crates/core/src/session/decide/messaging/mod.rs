@@ -3,6 +3,7 @@
 mod attachments;
 mod choices;
 mod delivery;
+mod email;
 mod inbound;
 mod moderation;
 pub(super) mod notify;

@@ -7,7 +7,7 @@ use crate::session::event::{
     TargetRemoval,
 };
 use crate::session::state::messaging::notify::PUSH_PAYLOAD;
-use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Deferral, Phase, Refusal, Session};
 use crate::text::email;
 use crate::types::{PartyId, Role, Seq, Time};
 
@@ -65,8 +65,13 @@ impl Session {
         {
             return None;
         }
-        let is_wanted =
-            is_enabled && self.channel().is_none() && !emails.is_some_and(|it| it.is_unsubscribed);
+        // Staff were told that their follow-up waits in the widget, so no email may fail and list it again.
+        let is_widget_only =
+            self.deferral() == Some(Deferral::Reply) && rules.center.lacks_resume_links(service);
+        let is_wanted = is_enabled
+            && !is_widget_only
+            && self.channel().is_none()
+            && !emails.is_some_and(|it| it.is_unsubscribed);
         // The address never passes to a guest who stays after its owner has left.
         let mut customers =
             self.present.iter().map(|here| &here.party).filter(|it| it.role == Role::Customer);

@@ -6,7 +6,9 @@ use crate::center::messaging::Channel;
 use crate::limits;
 use crate::session::content::{Rich, Template};
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
-use crate::session::event::{Actor, DeliveryReason, EventKind, HOUR, MessageMeta, Notice};
+use crate::session::event::{
+    AUTOMATIC_MESSAGES, Actor, DeliveryReason, EventKind, HOUR, MessageMeta, Notice,
+};
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{Decision, DecisionContext, Refusal, Session};
 use crate::types::{Audience, Seq, Time};
@@ -78,9 +80,17 @@ impl Session {
             Ok(()) => Ok(()),
             Err(DeliveryReason::OptedOut) => Err(Refusal::OptedOut),
             Err(DeliveryReason::AutomaticLimit) => {
-                Err(Refusal::TooFast { retry_ms: self.send_history().automatic_pause(now).unwrap_or(0) })
+                Err(Refusal::TooFast { retry_ms: self.automatic_pause(now).unwrap_or(0) })
             }
             Err(_) => Err(Refusal::ReplyWindowClosed),
+        }
+    }
+
+    fn automatic_pause(&self, now: Time) -> Option<u64> {
+        if self.is_on_email() {
+            self.automatic_email_pause(now)
+        } else {
+            self.send_history().automatic_pause(AUTOMATIC_MESSAGES, now)
         }
     }
 
@@ -95,7 +105,7 @@ impl Session {
         if self.is_opted_out() {
             return Err(DeliveryReason::OptedOut);
         }
-        if sender == Sender::Automatic && history.automatic_pause(now).is_some() {
+        if sender == Sender::Automatic && self.automatic_pause(now).is_some() {
             return Err(DeliveryReason::AutomaticLimit);
         }
         let window = self.channel_settings(rules).and_then(Channel::reply_window).filter(|_| !is_template);

@@ -16,7 +16,7 @@ pub struct SendHistory {
     /// The messages that were sent since then.
     #[row(2, default)]
     pub sent: u32,
-    /// The start of the hour in which `automatic` is counted.
+    /// The start of the hour, or for email the day, in which `automatic` is counted.
     #[row(3, default)]
     pub automatic_since: Time,
     #[row(4, default)]
@@ -26,7 +26,7 @@ pub struct SendHistory {
 not_redacted!(SendHistory);
 
 /// Automatic messages per thread and hour, which stops two automatic responders from answering each other.
-const AUTOMATIC_MAX: u32 = 30;
+pub(crate) const AUTOMATIC_MESSAGES: (u32, u64) = (30, HOUR);
 pub(crate) const HOUR: u64 = 3_600_000;
 
 impl SendHistory {
@@ -51,13 +51,13 @@ impl SendHistory {
     }
 
     /// Milliseconds until automatic messages may be sent again; `None` if they may be now.
-    pub(crate) fn automatic_pause(&self, now: Time) -> Option<u64> {
-        let rest = self.automatic_since.plus(HOUR).since(now);
-        (self.automatic >= AUTOMATIC_MAX && rest > 0).then_some(rest)
+    pub(crate) fn automatic_pause(&self, (limit, period): (u32, u64), now: Time) -> Option<u64> {
+        let rest = self.automatic_since.plus(period).since(now);
+        (self.automatic >= limit && rest > 0).then_some(rest)
     }
 
-    pub(crate) const fn count_automatic(&mut self, now: Time) {
-        if self.automatic == 0 || now.since(self.automatic_since) >= HOUR {
+    pub(crate) const fn count_automatic(&mut self, period: u64, now: Time) {
+        if self.automatic == 0 || now.since(self.automatic_since) >= period {
             (self.automatic_since, self.automatic) = (now, 0);
         }
         self.automatic = self.automatic.saturating_add(1);

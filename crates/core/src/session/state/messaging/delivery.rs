@@ -90,7 +90,8 @@ pub(crate) struct QueuedMessage {
     /// The next part to send.
     #[store(4, default)]
     pub(crate) part: u32,
-    /// The size of a plain text from a flow or bot, which may share a request with its neighbors.
+    /// The size of a plain text from a flow or bot, which may share a request with its neighbors. In an email,
+    /// any message or file may.
     #[store(5)]
     pub(crate) joinable_bytes: Option<u32>,
     /// How often a temporary error in a receipt has caused it to be sent again.
@@ -147,6 +148,9 @@ pub(crate) struct TrackedMessage {
     /// Whether it took more than one request.
     #[store(142)]
     pub(crate) is_split: bool,
+    /// The position of the earlier message whose request it shared.
+    #[store(143)]
+    pub(crate) joined_to: Option<Seq>,
 }
 
 /// The next request of the channel target.
@@ -286,9 +290,13 @@ impl Session {
     }
 
     /// The further messages that share the next request to save quota: plain texts that a flow or bot wrote
-    /// at the same instant. `None` if the request cannot be shared.
+    /// at the same instant. On an email channel, those of the same email. `None`
+    /// if the request cannot be shared.
     #[must_use]
     pub fn joined_messages(&self, center: &Center) -> Option<Vec<Seq>> {
+        if self.is_on_email() {
+            return self.next_batch();
+        }
         let mut queue = self.messaging.delivery.outbox.as_ref()?.queue.iter();
         let first = queue.next()?;
         let mut bytes = first.joinable_bytes?;

@@ -85,6 +85,9 @@ impl Session {
         if self.phase == Phase::Unborn && event.birth.is_some() && event.kind.starts_conversation() {
             return Ok(());
         }
+        if let Some(result) = self.admit_email_event(event) {
+            return result;
+        }
         if self.channel().is_none_or(|channel| channel.name != event.channel) {
             return Err(Refusal::NoSession);
         }

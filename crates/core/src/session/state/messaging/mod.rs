@@ -2,6 +2,7 @@
 
 pub(crate) mod attachments;
 pub(crate) mod delivery;
+pub(crate) mod email;
 pub(crate) mod inbound;
 pub(crate) mod moderation;
 pub(crate) mod notify;
@@ -25,6 +26,8 @@ pub(crate) struct MessagingState {
     pub(crate) notify: notify::NotifyState,
     #[store(6, default)]
     pub(crate) sending: sending::SendingState,
+    #[store(7)]
+    pub(crate) email: Option<Box<email::EmailState>>,
 }
 
 impl Session {

@@ -297,7 +297,10 @@ fn a_thread_sends_30_automatic_messages_per_hour_unless_an_agent_writes() {
     receive(&mut next, ChannelEvent { birth: Some(birth_on("sms", history)), ..message("sms") });
     assert_eq!(outgoing(&next), [("Hello", Some(DeliveryReason::AutomaticLimit))]);
     next.script("0:01 eve reserved\n0:02 eve accepts\n0:03 eve says Hi");
-    assert_eq!(next.session.send_history().automatic_pause(next.now), None);
+    assert_eq!(
+        next.session.send_history().automatic_pause(crate::session::event::AUTOMATIC_MESSAGES, next.now),
+        None
+    );
 }
 
 #[test]

@@ -9,14 +9,16 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 pub use self::scan::{Scan, ScanPage, ScanPages};
-use super::Wait;
+use super::{RecordQuery, Wait};
 use crate::agent::event::AgentEvent;
 use crate::center::Center;
 use crate::runtime::Runtime;
 use crate::session::Session;
 use crate::session::event::Event;
-use crate::store::rows::{ReadError, Rows};
-use crate::types::{AgentId, SessionId};
+use crate::store::revisions::Watch;
+use crate::store::rows::{ReadError, Rows, Table};
+use crate::store::status::StatusCell;
+use crate::types::{AgentId, SessionId, Time};
 
 /// All published events of a journal, for every audience.
 #[derive(Clone, Debug, PartialEq)]
@@ -64,11 +66,21 @@ pub trait JournalSource: Send + Sync + 'static {
     /// The store.
     fn rows(&self) -> Arc<dyn Rows>;
 
+    /// Watches partitions of `config` or `privacy`, so that polling them is free while they do not change.
+    fn watch(&self, _table: Table, _partitions: &[&[u8]]) -> Watch {
+        Watch::default()
+    }
+
     /// The node's clock and tasks.
     fn runtime(&self) -> Arc<dyn Runtime>;
 
     /// The active configuration.
     fn center(&self) -> Arc<Center>;
+
+    /// The node's copy of the signing keys and of the state of the last restore.
+    fn status(&self) -> StatusCell {
+        StatusCell::default()
+    }
 
     /// One version of the configuration; `None` also if it cannot be parsed. Recently used ones are cached.
     fn center_version(&self, version: u64) -> Sourced<Arc<Center>>;
@@ -84,6 +96,12 @@ pub trait JournalSource: Send + Sync + 'static {
     fn scan(&self, id: SessionId) -> Sourced<Scan> {
         let read = self.conversation(id);
         Box::pin(async move { Ok(read.await?.map(|journal| Scan::of_journal(id, journal))) })
+    }
+
+    /// Like [`Self::scan`], but one read cheaper for a conversation that is in its owner's memory. It may count
+    /// as open while it is being archived, so the caller must also follow the change feed.
+    fn scan_open(&self, id: SessionId) -> Sourced<Scan> {
+        self.scan(id)
     }
 
     /// One of an agent's working days, which are counted from 1.
@@ -108,6 +126,13 @@ pub trait MaintenanceJob: Send + Sync + 'static {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()>;
 }
 
+/// Spares a filtered record list the heads that cannot match.
+pub trait RecordFilter: Send + Sync + 'static {
+    /// Those of the listed conversations that are known to have ended with another queue, state or disposition
+    /// than the query asks for. One that is unknown or still open is never among them, so lag omits no record.
+    fn excluded(&self, query: &RecordQuery, listed: &[(Time, SessionId)]) -> Wait<BTreeSet<SessionId>>;
+}
+
 /// A node's support for background work.
 pub trait Background {
     /// Reads journals, configuration versions and the store.
@@ -118,6 +143,9 @@ pub trait Background {
 
     /// Gives erasures access to this node's files and search index. Only the first call has an effect.
     fn support_erasure(&self, ports: erasure::ErasurePorts);
+
+    /// Lets record lists use this node's search index. Only the first call has an effect.
+    fn filter_records_with(&self, _filter: Arc<dyn RecordFilter>) {}
 
     /// Registers a job. Every node registers the same jobs when it starts.
     fn maintain(&self, job: Arc<dyn MaintenanceJob>);

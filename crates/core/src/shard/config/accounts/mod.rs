@@ -1,8 +1,9 @@
 //! Stored state of staff accounts: partitions of the `config` table that earlier releases never read, so they are
-//! written at every level. Never decides who may sign in.
+//! written at every level, except [`security`]. Never decides who may sign in.
 
 pub mod bindings;
 pub mod revocations;
+pub mod security;
 
 use bytes::Bytes;
 

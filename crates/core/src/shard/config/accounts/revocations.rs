@@ -13,8 +13,10 @@ use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Table};
 use crate::types::Time;
 
-const LIST: Bytes = Bytes::from_static(b"revocations");
-const REVISION: Bytes = Bytes::from_static(b"revocations-revision");
+/// The partition of the entries.
+pub const LIST: Bytes = Bytes::from_static(b"revocations");
+/// The partition of the revision row.
+pub const REVISION: Bytes = Bytes::from_static(b"revocations-revision");
 
 /// Rows that the agents are spread over.
 const BUCKETS: u8 = 64;
@@ -28,10 +30,21 @@ const GRACE: u64 = 3_600_000;
 /// # Errors
 /// The store does not respond, or holds a row that this release cannot read.
 pub async fn load(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
-    let revision = Cell::single(REVISION).read(rows).await?.map_or(0, |bytes| number(&bytes));
-    if revision <= access.revision() {
-        return Ok(());
-    }
+    let revision = stored_revision(rows).await?;
+    if revision <= access.revision() { Ok(()) } else { load_entries(rows, access, revision).await }
+}
+
+/// Like [`load`], but also finds an entry whose writer failed before it raised the revision.
+pub async fn reload(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
+    let revision = stored_revision(rows).await?;
+    load_entries(rows, access, revision).await
+}
+
+async fn stored_revision(rows: &dyn Rows) -> Result<u64, ReadError> {
+    Ok(Cell::single(REVISION).read(rows).await?.map_or(0, |bytes| number(&bytes)))
+}
+
+async fn load_entries(rows: &dyn Rows, access: &Access, revision: u64) -> Result<(), ReadError> {
     let mut all = Vec::new();
     for row in reading::partition(rows, Table::Config, LIST, Bytes::new()).await? {
         all.extend(

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use futures_util::future::try_join_all;
+use futures_util::future::{try_join, try_join_all};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use parking_lot::Mutex;
 
@@ -23,7 +23,7 @@ use crate::types::{SessionId, Time, WorkbinEntry};
 /// tombstones remain.
 const LOOK_BACK: u64 = 2 * 3_600_000;
 /// The number of heads that are read at once.
-const CONCURRENT_HEADS: usize = 16;
+const CONCURRENT_HEADS: usize = 64;
 /// Milliseconds for which a first page is shared.
 const PAGE_AGE: u64 = 1_000;
 /// The same for a count.
@@ -171,6 +171,35 @@ impl ListReader {
         }
     }
 
+    /// Like [`Self::page`], for many lists: it reads only the heads of the merged page, shares nothing with
+    /// other callers, and does not replace hidden rows.
+    ///
+    /// # Errors
+    /// The cursor is invalid, or the store does not respond.
+    pub async fn merged_page(
+        &self,
+        lists: &[List],
+        units: &[String],
+        paging: &Paging,
+    ) -> Result<RecordPage, RequestError> {
+        let cursor = paging.cursor.as_deref().map(|cursor| Key::from_cursor(cursor).ok_or(BAD_CURSOR));
+        let (after, limit) = (cursor.transpose()?, paging.limit.clamp(1, limits::RECORDS_PAGE));
+        let reads: Vec<_> =
+            lists.iter().map(|list| self.keys(list, self.resume(list, after), limit + 1)).collect();
+        let listed = try_join_all(reads).await.map_err(|_| RequestError::Unknown)?;
+        let merged = first(listed.concat(), limit + 1);
+        let last = (merged.len() > limit).then(|| merged[limit - 1]);
+        let mut reads = Vec::new();
+        for (list, mut keys) in lists.iter().zip(listed) {
+            keys.retain(|key| last.is_none_or(|last| *key <= last));
+            reads.push(self.verify(list, keys));
+        }
+        let mut found: Found = try_join_all(reads).await.map_err(|_| RequestError::Unknown)?.concat();
+        found.sort_by_key(|(key, _)| *key);
+        let heads = found.into_iter().filter_map(|(_, head)| head).filter(|head| units.contains(&head.unit));
+        Ok(RecordPage { heads: heads.map(|head| (head.id, head)).collect(), cursor: last.map(Key::cursor) })
+    }
+
     /// The number of rows in a unit's follow-up list, up to [`FOLLOW_UPS_COUNTED`]. It reads no heads.
     ///
     /// # Errors
@@ -193,13 +222,17 @@ impl ListReader {
         })
     }
 
+    fn resume(&self, list: &List, after: Option<Key>) -> Key {
+        after.map_or(self.start(list), |after| after.successor().max(self.start(list)))
+    }
+
     async fn rows_after(
         &self,
         list: &List,
         after: Option<Key>,
         limit: usize,
     ) -> Result<Arc<Found>, ReadError> {
-        let from = after.map_or(self.start(list), |after| after.successor().max(self.start(list)));
+        let from = self.resume(list, after);
         let read = async { self.verify(list, self.keys(list, from, limit).await?).await.map(Arc::new) };
         if after.is_some() || list.is_personal() {
             return read.await;
@@ -212,18 +245,19 @@ impl ListReader {
         if list.is_personal() || self.level < DAYS_LEVEL {
             return list.read_undated(rows, from, limit).await;
         }
-        let mut keys = list.read_by_day(rows, (from, limit), self.runtime.now()).await?;
+        let by_day = list.read_by_day(rows, (from, limit), self.runtime.now());
+        let (dated, undated) = try_join(by_day, self.undated_keys(list, from, limit)).await?;
+        Ok(first([dated, undated].concat(), limit))
+    }
+
+    /// The rows of a group workbin from before level 4.
+    async fn undated_keys(&self, list: &List, from: Key, limit: usize) -> Result<Vec<Key>, ReadError> {
+        let (rows, age) = (&*self.rows, (self.runtime.monotonic(), UNDATED_AGE));
         let probe = async { Ok(!list.read_undated(rows, self.start(list), 1).await?.is_empty()) };
-        if matches!(list, List::Workbin(_))
-            && self
-                .shared
-                .has_undated
-                .get(list.clone(), (self.runtime.monotonic(), UNDATED_AGE), probe)
-                .await?
-        {
-            keys.extend(list.read_undated(rows, from, limit).await?);
+        if matches!(list, List::Workbin(_)) && self.shared.has_undated.get(list.clone(), age, probe).await? {
+            return list.read_undated(rows, from, limit).await;
         }
-        Ok(first(keys, limit))
+        Ok(Vec::new())
     }
 
     async fn verify(&self, list: &List, keys: Vec<Key>) -> Result<Found, ReadError> {

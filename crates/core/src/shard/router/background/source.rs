@@ -20,7 +20,9 @@ use crate::shard::router::staff::Sender;
 use crate::shard::services::NodeServices;
 use crate::store::codec::{decode_agent_event, decode_event};
 use crate::store::journal::epoch_start::Chain;
-use crate::store::rows::Rows;
+use crate::store::revisions::Watch;
+use crate::store::rows::{Rows, Table};
+use crate::store::status::StatusCell;
 use crate::types::{AgentId, JournalId, SessionId};
 
 /// The pauses, in milliseconds, while an owner loads and claims a journal.
@@ -106,12 +108,24 @@ impl JournalSource for NodeSource {
         self.services.rows.clone()
     }
 
+    fn watch(&self, table: Table, partitions: &[&[u8]]) -> Watch {
+        self.services
+            .revisions
+            .as_ref()
+            .map(|revisions| revisions.watch(table, partitions))
+            .unwrap_or_default()
+    }
+
     fn runtime(&self) -> Arc<dyn Runtime> {
         self.services.runtime.clone()
     }
 
     fn center(&self) -> Arc<Center> {
         self.services.centers.current()
+    }
+
+    fn status(&self) -> StatusCell {
+        self.services.status.clone()
     }
 
     fn center_version(&self, version: u64) -> Sourced<Arc<Center>> {
@@ -146,6 +160,26 @@ impl JournalSource for NodeSource {
         let (rows, read) =
             (self.rows(), self.clone().read_into(JournalId::Session(id), move || Replay::new(id)));
         Box::pin(async move { Ok(read.await?.map(|(replay, location)| replay.into_scan(rows, location))) })
+    }
+
+    fn scan_open(&self, id: SessionId) -> Sourced<Scan> {
+        let source = self.clone();
+        Box::pin(async move {
+            let (journal, rows) = (JournalId::Session(id), source.rows());
+            let sent = (source.send)(Request::Published { journal: journal.clone(), load: false }).await;
+            let chain = match sent.and_then(Response::into_published) {
+                Ok(chain) => chain,
+                Err(RequestError::Quarantined) => Chain::new(),
+                Err(error) => return Err(SourceError::Unavailable(error.to_string())),
+            };
+            if !chain.is_empty() {
+                let read = journals::along(&*rows, &journal, &chain, Replay::new(id)).await;
+                if let Ok(replay) = read {
+                    return Ok(Some(replay.into_scan(rows, Location::Journal(chain))));
+                }
+            }
+            source.scan(id).await
+        })
     }
 
     fn agent_day(&self, agent: AgentId, run: u32) -> Sourced<Journal<AgentEvent>> {

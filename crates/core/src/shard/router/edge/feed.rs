@@ -16,7 +16,9 @@ use crate::runtime::{Runtime, mpsc};
 use crate::shard::api::ownership::OwnershipLog;
 use crate::shard::config::centers::Centers;
 use crate::shard::membership::Isolated;
-use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService};
+use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
+use crate::store::status::{Phase, StatusCell};
+use crate::types::Time;
 
 /// The source of the feeds to edges.
 #[derive(Clone)]
@@ -25,6 +27,7 @@ pub struct EdgeFeed {
     pub(in crate::shard) ownership_log: Arc<dyn OwnershipLog>,
     pub(in crate::shard) centers: Arc<Centers>,
     pub(in crate::shard) customers: [u8; 32],
+    pub(in crate::shard) status: StatusCell,
     pub(in crate::shard) isolated: Isolated,
     pub(in crate::shard) vapid_key: DeriveVapidKey,
 }
@@ -40,23 +43,30 @@ impl EdgeFeed {
     pub async fn serve(&self, to: mpsc::Sender<Bytes>) {
         let (mut changed, mut isolated) = (self.ownership_log.changed(), self.isolated.clone());
         let (mut seen, mut sent, mut applied) = (None::<Arc<Center>>, None, None);
-        let mut updates = vec![Feed::Key(self.customers)];
+        let (mut updates, mut keys_sent) = (vec![Feed::Key(self.customers).encode()], Time(0));
         loop {
             changed.mark_unchanged();
+            let status = self.status.get();
+            // Until a restore is replayed, erased text is readable, so edges must turn clients away.
+            let cannot_serve = *isolated.borrow_and_update() || status.phase == Phase::Replaying;
             // The heartbeat goes first, because the edge weighs an update by which nodes it is hearing from.
-            updates.insert(0, Feed::Beat { isolated: *isolated.borrow_and_update() });
+            updates.insert(0, Feed::Beat { isolated: cannot_serve }.encode());
+            if std::mem::replace(&mut keys_sent, status.changed_at) != status.changed_at {
+                updates.push(encode_rotated_keys(&status));
+            }
             let (center, view) = (self.centers.current(), self.ownership_log.view());
             // A reloaded secret changes the configuration without a new version.
             if !seen.replace(center.clone()).is_some_and(|seen| Arc::ptr_eq(&seen, &center)) {
                 let public = public_center(&center, self.vapid_key);
-                updates.extend((sent.as_ref() != Some(&public)).then(|| Feed::Center(public.clone())));
+                updates
+                    .extend((sent.as_ref() != Some(&public)).then(|| Feed::Center(public.clone()).encode()));
                 sent = Some(public);
             }
             if applied.replace(view.applied) != Some(view.applied) {
-                updates.push(Feed::Chart(owner_table(&view.map, view.applied)));
+                updates.push(Feed::Chart(owner_table(&view.map, view.applied)).encode());
             }
             for feed in updates.drain(..) {
-                if to.send(feed.encode()).await.is_err() {
+                if to.send(feed).await.is_err() {
                     return;
                 }
             }
@@ -100,6 +110,7 @@ fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
         anonymous: service.anonymous,
         identity_key: service.identity_key.as_deref().map(Into::into),
         title: service.title.clone(),
+        appearance: service.appearance.clone(),
         greeting: service.greeting.clone(),
         hours: service.hours.as_ref().and_then(|hours| center.hours.get(hours)).cloned(),
         fields: service.fields.clone(),

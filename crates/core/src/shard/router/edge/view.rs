@@ -20,7 +20,8 @@ use crate::shard::api::Wait;
 use crate::shard::api::nodes::{Owner, Owners};
 use crate::shard::membership::Isolated;
 use crate::shard::router::CenterSource;
-use crate::shard::wire::{Feed, OwnerTable, PublicCenter};
+use crate::shard::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
+use crate::store::status::StatusCell;
 
 /// A node and the number of one connection to it.
 type Source = (Arc<str>, u64);
@@ -37,6 +38,7 @@ pub struct EdgeView {
     /// Incremented for each new owner table.
     owner_changes: watch::Sender<u64>,
     key: watch::Sender<Option<[u8; 32]>>,
+    status: StatusCell,
     /// Whether a node that can serve clients is sending heartbeats.
     reachable: watch::Sender<bool>,
     isolated: watch::Sender<bool>,
@@ -54,6 +56,7 @@ impl EdgeView {
             centers: Mutex::default(),
             owner_changes: watch::channel(0).0,
             key: watch::channel(None).0,
+            status: StatusCell::default(),
             reachable: watch::channel(false).0,
             isolated: watch::channel(false).0,
         });
@@ -68,21 +71,21 @@ impl EdgeView {
         let source = FeedSource { view: self, id: (node.into(), number) };
         loop {
             let silent = self.runtime.sleep(Duration::from_millis(limits::EDGE_SILENT));
-            let feed = match select(stream.next(), silent).await {
-                Either::Left((Some(bytes), _)) => Feed::decode(&bytes),
+            let bytes = match select(stream.next(), silent).await {
+                Either::Left((Some(bytes), _)) => bytes,
                 Either::Left((None, _)) => return,
                 Either::Right(_) => {
                     source.on_silence();
                     continue;
                 }
             };
-            match feed {
+            match Feed::decode(&bytes) {
                 Ok(Feed::Chart(table)) => self.on_owner_table(table, source.is_alone()),
                 Ok(Feed::Center(public)) => self.on_center((source.id.clone(), public), source.is_alone()),
                 Ok(Feed::Key(key)) => self.on_key(key),
                 Ok(Feed::Beat { isolated }) => source.on_heartbeat(isolated),
                 // A later release may send messages that this one does not know.
-                Err(_) => {}
+                Err(_) => decode_rotated_keys(&bytes).into_iter().for_each(|keys| self.status.offer(keys)),
             }
         }
     }
@@ -114,6 +117,12 @@ impl EdgeView {
     #[must_use]
     pub fn key(&self) -> watch::Receiver<Option<[u8; 32]>> {
         self.key.subscribe()
+    }
+
+    /// The rotated keys of customers' tokens.
+    #[must_use]
+    pub fn status(&self) -> StatusCell {
+        self.status.clone()
     }
 
     /// Whether no node that can serve clients is reachable.
@@ -179,7 +188,13 @@ impl EdgeView {
     }
 
     fn on_key(&self, key: [u8; 32]) {
-        self.key.send_if_modified(|known| known.replace(key) != Some(key));
+        self.key.send_if_modified(|known| {
+            let is_other_store = known.replace(key) != Some(key);
+            if is_other_store {
+                self.status.clear();
+            }
+            is_other_store
+        });
     }
 
     /// Marks the edge as isolated after some time without heartbeats, until they resume.
@@ -285,6 +300,7 @@ fn center(public: &PublicCenter) -> Center {
         });
         let service = Service {
             title: known.title.clone(),
+            appearance: known.appearance.clone(),
             greeting: known.greeting.clone(),
             hours,
             anonymous: known.anonymous,

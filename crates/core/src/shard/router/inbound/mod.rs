@@ -5,11 +5,13 @@
 //! |---|---|
 //! | `convert` | Bounds a provider's event, and derives its ids |
 //! | `consent` | Opt-outs and their keywords |
+//! | `email` | Replies to resume emails, and automatic replies |
 //! | `thread` | Walks a thread until a conversation takes the event |
 //! | `receive` | The steps for each kind of event, and the rows that follow |
 
 mod consent;
 mod convert;
+mod email;
 mod receive;
 mod thread;
 
@@ -77,7 +79,7 @@ impl<R: NodeRouter> ChannelInbox for R {
     ) -> Wait<Result<(), RequestError>> {
         let addresses = addresses.to_vec();
         with_inbox(self, channel, |inbox| async move {
-            for mut rows in inbox.read(&addresses).await? {
+            for mut rows in inbox.read(&inbox.with_other_threads(addresses)).await? {
                 inbox.book.change_flags(&mut rows, |flags| flags.block.clone_from(&block)).await?;
             }
             Ok(())

@@ -95,6 +95,9 @@ impl Inbox {
         mut customer: Customer,
         mut message: Submission,
     ) -> Result<Acknowledged, RequestError> {
+        if let Some(acknowledged) = self.divert_email(&customer.rows, &mut message).await? {
+            return Ok(acknowledged);
+        }
         let (id, at, sent_at) = (message.id.clone(), self.time_of(&message), message.event.sent_at);
         // Except on SMS, a customer who writes again wants replies.
         let opts_in = customer.flags.opted_out

@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::super::life::{accepted, session};
 use super::fleet::Ship;
 use super::{fleet, node, play};
-use crate::shard::api::overview::Overview;
+use crate::shard::api::overview::{Overview, SessionFilter};
 
 /// Waits until a node shows it.
 async fn shows(ship: &Ship, what: &str, so: impl Fn(&Overview) -> bool) {
@@ -37,6 +37,12 @@ fn every_node_shows_who_waits_on_all_of_them_and_goes_on_when_one_dies() {
         for ship in &ships {
             shows(ship, "all who wait", all).await;
         }
+        let all_lines = ships[0].router.overview().borrow().overview.sessions.clone();
+        let (units, last) = (vec![all_lines[0].unit.clone()], &all_lines[3]);
+        let (after_time, after_session) = (last.waits, Some(last.id));
+        let filter = SessionFilter { limit: 5, units, after_time, after_session, ..SessionFilter::default() };
+        assert_eq!(SessionFilter::decode(&filter.encode()).ok().as_ref(), Some(&filter));
+        assert_eq!(ships[1].router.live_sessions(filter).await.sessions, all_lines[4..9]);
         ships[2].kill();
         fleet.depose("c");
         shows(&ships[0], "all who wait after a takeover", all).await;

@@ -8,7 +8,7 @@ use proptest::prelude::*;
 
 use super::leaves::*;
 use super::{covers, kinds, round_trips};
-use crate::center::{FieldKind, FormField, Gms, Hours, Label, Repeats, Upstream};
+use crate::center::{Appearance, FieldKind, FormField, Gms, Hours, Label, Repeats, Side, Upstream};
 use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService};
 
 kinds!(kind, KINDS, Feed, {
@@ -54,6 +54,19 @@ fn feed() -> impl Strategy<Value = Feed> {
 fn a_greeting_keeps_its_languages() {
     let greeting = Label(BTreeMap::from([("de".into(), "Hallo".into()), ("en".into(), "Hello".into())]));
     let services = vec![PublicService { greeting: Some(greeting), ..PublicService::default() }];
+    let feed = Feed::Center(PublicCenter { services, ..PublicCenter::default() });
+    assert!(Feed::decode(&feed.encode()).is_ok_and(|decoded| decoded == feed));
+}
+
+#[test]
+fn an_edge_receives_the_appearance() {
+    let appearance = Some(Appearance {
+        logo: Some("https://example.com/logo.png".into()),
+        accent: Some("#7a1fa2".into()),
+        headline: Some("Hello".into()),
+        side: Side::Start,
+    });
+    let services = vec![PublicService { appearance, ..PublicService::default() }];
     let feed = Feed::Center(PublicCenter { services, ..PublicCenter::default() });
     assert!(Feed::decode(&feed.encode()).is_ok_and(|decoded| decoded == feed));
 }

@@ -9,6 +9,10 @@ use crate::types::{JournalId, Seq, Time};
 /// The most milliseconds for which an event stays unannounced, and between two rows of an agent's open day.
 const ANNOUNCE_WITHIN: u64 = 300_000;
 
+/// Milliseconds between a head and its row. The heads at the start of a conversation, or at its end, thus share
+/// one row, and every consumer reads the journal once for them.
+const AFTER_HEAD: u64 = 1_000;
+
 /// The most milliseconds before another attempt.
 const RETRY_WITHIN: u64 = 5_000;
 
@@ -24,11 +28,11 @@ pub struct FeedStatus {
 enum NextRow {
     #[default]
     Unneeded,
-    /// It is written at this time, or earlier with a head.
+    /// It is written at this time, or earlier after a head.
     Planned(Time),
     /// It is written at this time and no earlier.
     Retry(Time),
-    /// It is in flight. Another follows at once if a head was written in the meantime.
+    /// It is in flight. Another follows if a head was written in the meantime.
     Writing { is_outdated: bool },
 }
 
@@ -83,6 +87,21 @@ impl Worker {
         }
     }
 
+    /// Plans the row that follows a head.
+    pub(super) fn announce_head(&mut self, journal: &mut OpenJournal) {
+        if !self.is_unannounced(journal) {
+            return;
+        }
+        let soon = self.now().plus(AFTER_HEAD);
+        journal.feed.next = match journal.feed.next {
+            NextRow::Unneeded => NextRow::Planned(soon),
+            NextRow::Planned(at) => NextRow::Planned(at.min(soon)),
+            NextRow::Writing { .. } => NextRow::Writing { is_outdated: true },
+            retry @ NextRow::Retry(_) => retry,
+        };
+        self.schedule(journal);
+    }
+
     /// Writes the next row if its time has come.
     pub(crate) fn write_due_change_row(&mut self, journal: &mut OpenJournal) {
         if journal.feed.due().is_some_and(|at| at <= self.now()) {
@@ -135,7 +154,7 @@ impl Worker {
             None => journal.feed.next = NextRow::Retry(self.jittered(RETRY_WITHIN)),
         }
         if is_outdated {
-            self.write_change_row(journal);
+            self.announce_head(journal);
         }
         self.after_change(journal);
     }

@@ -92,6 +92,7 @@ impl Worker {
             .list_writer
             .place(lists)
             .into_iter()
+            .chain(self.shared.first_month.row(self.shared.centers.current().level, head.started))
             .chain(threads::list_imported(&head))
             .chain(workbins::follow_up_rows(&head, self.wall_clock()))
             .chain([record::put_head(id, value.to_vec(), stamp)])

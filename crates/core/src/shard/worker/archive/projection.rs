@@ -2,6 +2,7 @@
 //! written when their content changes. This never delays messages, and no decision depends on it.
 
 use futures_util::future::OptionFuture;
+use xxhash_rust::xxh3::xxh3_64;
 
 use crate::session::{Head, Session, Undelivered};
 use crate::shard::history::list_rows::DAYS_LEVEL;
@@ -30,6 +31,10 @@ pub struct Projection {
     is_stored: bool,
     /// The workbin entry that was last written or adopted. Its row is deleted when it is replaced.
     entry: Option<Box<WorkbinEntry>>,
+    /// The hashed names of the record lists to which this owner has sent an entry. Entries never change.
+    lists: Vec<u64>,
+    /// How many of those, from the first, are known to be stored. They are not written again.
+    stored_lists: usize,
 }
 
 impl Projection {
@@ -43,7 +48,9 @@ impl Projection {
         let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.last_final);
         let entry = workbin_entry(journal).map(Box::new);
         match confirmed.filter(|upto| journal.recent_covers(*upto)) {
-            Some(upto) => Self { upto, is_due: false, written: upto, is_stored: true, entry },
+            Some(upto) => {
+                Self { upto, is_due: false, written: upto, is_stored: true, entry, ..Self::default() }
+            }
             None => Self { upto: journal.checkpoint, is_due: true, entry, ..Self::default() },
         }
     }
@@ -59,54 +66,85 @@ impl Projection {
     }
 
     fn write(&mut self, published: Seq, entry: Option<WorkbinEntry>) {
-        let entry = entry.map(Box::new);
-        *self = Self { upto: published, is_due: false, written: published, is_stored: false, entry };
+        (self.upto, self.written, self.entry) = (published, published, entry.map(Box::new));
+        (self.is_due, self.is_stored) = (false, false);
+    }
+
+    /// The lists whose entries the write as of `published` must include.
+    fn unstored(&mut self, mut lists: Vec<String>, published: Seq) -> Vec<String> {
+        let hash = |name: &String| xxh3_64(name.as_bytes());
+        lists.retain(|name| !self.lists[..self.stored_lists].contains(&hash(name)));
+        // A confirmation names only its event, so it must not count for a second write as of the same one.
+        if published != self.written {
+            self.lists.truncate(self.stored_lists);
+            self.lists.extend(lists.iter().map(hash));
+        }
+        lists
     }
 
     /// Records that the write as of this event is stored.
     pub fn stored(&mut self, written: Seq) {
-        self.is_stored |= self.written == written;
+        if self.written == written {
+            (self.is_stored, self.stored_lists) = (true, self.lists.len());
+        }
     }
 }
 
 impl Worker {
     /// The record's head, index rows and workbin row for the published state.
     pub(crate) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
-        let Some(session) = journal.session() else { return Vec::new() };
-        let mut rows = self.record_rows(session.head());
+        let Some(head) = journal.session().map(Session::head) else { return Vec::new() };
+        let lists = journal.projection.unstored(self.list_names(&head), journal.window.published());
+        let (id, stamp) = (head.id, self.head_stamp(&head));
+        let mut rows = self.stamped_rows(head, &lists, stamp, &[]);
         let entry = workbin_entry(journal);
         let entries = (journal.projection.entry.as_deref(), entry.as_ref());
         let now = (self.center.level >= DAYS_LEVEL).then(|| self.wall_clock());
-        rows.extend(workbins::rows(session.id(), entries, now));
+        rows.extend(workbins::rows(id, entries, now));
         journal.projection.write(journal.window.published(), entry);
         rows
     }
 
     /// A record's head and index rows.
     pub(super) fn record_rows(&self, head: Head) -> Vec<Mutation> {
-        let stamp = lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX));
-        self.stamped_rows(head, stamp, &[])
+        let (lists, stamp) = (self.list_names(&head), self.head_stamp(&head));
+        self.stamped_rows(head, &lists, stamp, &[])
     }
 
     /// The same after an amendment of the record.
     pub(super) fn amended_rows(&mut self, before: &Head, after: Head) -> Vec<Mutation> {
-        let stamp = self.stamps.draw_high();
-        self.stamped_rows(after, stamp, &before.undelivered)
+        let (lists, stamp) = (self.list_names(&after), self.stamps.draw_high());
+        self.stamped_rows(after, &lists, stamp, &before.undelivered)
+    }
+
+    fn head_stamp(&self, head: &Head) -> i64 {
+        lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX))
+    }
+
+    fn list_names(&self, head: &Head) -> Vec<String> {
+        let has_level_3 = self.shared.centers.current().level >= crate::contact::LEVEL;
+        index_names(head, has_level_3.then_some(&self.shared.hasher))
     }
 
     /// The `known` failures are not listed again, because a replay may have removed them from their list.
-    fn stamped_rows(&self, mut head: Head, stamp: i64, known: &[Undelivered]) -> Vec<Mutation> {
+    fn stamped_rows(
+        &self,
+        mut head: Head,
+        lists: &[String],
+        stamp: i64,
+        known: &[Undelivered],
+    ) -> Vec<Mutation> {
         let id = JournalId::Session(head.id);
         head.last_agent.take_if(|_| self.center.level < crate::contact::LEVEL);
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
-        let has_level_3 = self.shared.centers.current().level >= crate::contact::LEVEL;
-        for name in index_names(&head, has_level_3.then_some(&self.shared.hasher)) {
-            rows.push(record::index(&name, &month, head.started, &id, 1));
-        }
+        let level = self.shared.centers.current().level;
+        let has_level_3 = level >= crate::contact::LEVEL;
+        rows.extend(lists.iter().map(|name| record::index(name, &month, head.started, &id, 1)));
         head.undelivered.retain(|failure| !known.contains(failure));
         rows.extend(undelivered_rows(&head));
         let mut rows = if has_level_3 { self.shared.list_writer.place(rows) } else { rows };
+        rows.extend(self.shared.first_month.row(level, head.started));
         rows.extend(workbins::follow_up_rows(&head, self.wall_clock()));
         rows
     }
@@ -115,7 +153,7 @@ impl Worker {
     pub(crate) fn on_projected(&mut self, journals: &mut Journals, key: &Key, written: Seq) {
         let Some(journal) = journals.get_open(key) else { return };
         journal.projection.stored(written);
-        self.write_change_row(journal);
+        self.announce_head(journal);
     }
 
     /// Writes the head and index rows if their content has changed and all events are published.
@@ -136,16 +174,41 @@ impl Worker {
             return;
         }
         let (rows, key) = (self.shared.rows.clone(), journal.key());
-        let writer = self.writes.begin(&journal.id);
+        let (writer, first_month) = (self.writes.begin(&journal.id), self.shared.first_month.clone());
         self.wait(async move {
             let _held = (writer, permit.await);
             // A lost write is repeated at the next change, by the next owner, or when the session goes
             // dormant or ends.
-            match rows.write(Batch { mutations }).await {
-                Ok(()) => Completion::Projected(key, published),
-                Err(_) => Completion::Nothing,
+            if rows.write(Batch { mutations: mutations.clone() }).await.is_err() {
+                return Completion::Nothing;
             }
+            first_month.written(&mutations);
+            Completion::Projected(key, published)
         });
+    }
+}
+
+impl OpenJournal {
+    /// Frees the recent events and the buffers of an email that waits in a queue. Thousands may wait for hours,
+    /// each with its quoted history, and nobody reads them until an agent does. [`has_changed`] needs the events
+    /// that the head does not cover.
+    pub(crate) fn shrink_if_queued_email(&mut self) {
+        let is_queued = self.session().is_some_and(|session| session.line.waiting && session.is_on_email());
+        if !is_queued || !self.followers.is_empty() {
+            return;
+        }
+        let covered = self.projection.upto.min(self.window.published());
+        while self.recent.len() > 1 && self.recent.front().is_some_and(|first| first.seq <= covered) {
+            self.recent_bytes -= self.recent.pop_front().map_or(0, |first| first.bytes);
+        }
+        self.recent.shrink_to_fit();
+        self.due.shrink_to_fit();
+        self.held.shrink_to_fit();
+        self.states.shrink_to_fit();
+        if self.flights.is_empty() {
+            // An emptied map keeps its node.
+            self.flights.clear();
+        }
     }
 }
 

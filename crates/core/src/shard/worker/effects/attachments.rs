@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use crate::limits;
+use crate::session::email;
 use crate::shard::api::outbound::Download;
 use crate::shard::worker::journal::{Journals, OpenJournal};
 use crate::shard::worker::{Completion, Key, Worker};
@@ -15,12 +16,14 @@ impl Worker {
         let Some(session) = journal.session().filter(|_| !journal.downloads.contains(&attachment)) else {
             return;
         };
-        let Some((channel, pending)) = session.channel().zip(session.pending_attachment(attachment)) else {
+        let Some(pending) = session.pending_attachment(attachment) else { return };
+        let own = session.channel().map(|channel| &channel.name);
+        let Some(channel) = own.or(pending.media.details.get(email::CHANNEL)) else {
             return;
         };
         let finished = self.shared.outside.download(Download {
             session: session.id(),
-            channel: channel.name.clone(),
+            channel: channel.clone(),
             attachment,
             sender: pending.by.clone(),
             media: pending.media.clone(),

@@ -43,6 +43,12 @@ impl Worker {
             return;
         };
         let Machine::Session(session, _) = &journal.machine else { return };
+        if self.shared.status.get().is_held() {
+            // It may have been sent before the restore, or contain what is about to be erased again.
+            log_failure(session, "a restore has not been released yet");
+            self.wait(async move { Completion::Outbound(key, outbound, Answer::Timeout) });
+            return;
+        }
         let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
         let (runtime, outside) = (self.shared.runtime.clone(), self.shared.outside.clone());
         let (builder, redactions) = (TranscriptBuilder::new(session, &request.what), session.redactions());
@@ -164,10 +170,10 @@ impl TranscriptBuilder {
     fn entry(&mut self, event: &Event) -> Option<TranscriptEntry> {
         let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
         let (text, kind) = match &event.what {
-            EventKind::Message { text, rich, .. } => (text, EntryKind::Message(rich.clone())),
-            EventKind::Notice(Notice::Url(url)) => (url, EntryKind::Url),
+            EventKind::Message { rich, .. } => (event.what.new_text()?, EntryKind::Message(rich.clone())),
+            EventKind::Notice(Notice::Url(url)) => (url.as_str(), EntryKind::Url),
             EventKind::Notice(Notice::File { name, bytes, mime, .. }) => {
-                (name, EntryKind::File { bytes: *bytes, mime: mime.clone() })
+                (name.as_str(), EntryKind::File { bytes: *bytes, mime: mime.clone() })
             }
             EventKind::Notice(Notice::Nick(nick)) => {
                 self.authors.get_mut(&party?)?.1.clone_from(nick);
@@ -219,7 +225,7 @@ impl TranscriptBuilder {
         let author = party.and_then(|party| self.authors.get(&party));
         let (role, nick) = author.cloned().unwrap_or((Role::System, String::new()));
         let (seq, at) = (event.seq, event.at);
-        is_visible.then(|| TranscriptEntry { seq, at, party, role, nick, text: text.clone(), kind })
+        is_visible.then(|| TranscriptEntry { seq, at, party, role, nick, text: text.to_owned(), kind })
     }
 }
 

@@ -6,6 +6,8 @@ mod replay;
 
 pub(super) use list::Relisting;
 
+use futures_util::future::Either;
+
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
 use super::{BUSY, Completion, Key, Worker};
 use crate::limits;
@@ -62,6 +64,7 @@ impl Worker {
         listed: Option<JournalId>,
         permit: Option<RecoveryPermit>,
     ) {
+        let archived = self.probably_archived(journals, &key);
         if !journals.start_loading(&key) {
             return;
         }
@@ -69,13 +72,26 @@ impl Worker {
         crate::metrics::shard().opened_total.inc();
         let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
         self.wait(async move {
-            let reading = read(&*rows, &key, listed.clone());
+            let reading = match archived {
+                Some(id) => Either::Left(reading::record_or_journal(&*rows, id)),
+                None => Either::Right(read(&*rows, &key, listed.clone())),
+            };
             let read = match permit {
                 Some(permit) => recovery.open(permit, reading).await,
                 None => reading.await,
             };
             Completion::Opened(key, listed, read)
         });
+    }
+
+    /// The id of a conversation that is not on the active list and that callers only want to read.
+    fn probably_archived(&self, journals: &mut Journals, key: &Key) -> Option<JournalId> {
+        let (Key::Session(session), Some(JournalState::Queued(waiting))) = (key, journals.get(key)) else {
+            return None;
+        };
+        let id = JournalId::Session(*session);
+        let is_read = waiting.iter().all(|input| !input.is_change() && !input.only_follows());
+        (is_read && self.is_listed && self.listing.places(&id).is_empty()).then_some(id)
     }
 
     pub(super) fn on_opened(

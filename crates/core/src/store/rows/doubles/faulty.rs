@@ -32,6 +32,11 @@ struct State {
     is_full: bool,
     reads: Vec<Slice>,
     written: Vec<Mutation>,
+    fence_checks: usize,
+    swaps: usize,
+    /// The number of the compare-and-set whose response never arrives.
+    hanging_swap: Option<usize>,
+    read_delay: Option<fn() -> Pending<()>>,
 }
 
 /// One client's connection to a store.
@@ -63,6 +68,28 @@ impl<R: Rows + ?Sized> Faulty<R> {
     /// Lets `passing` more reads pass, and fails the next one.
     pub fn fail_read_after(&self, passing: usize) {
         self.state.lock().reads_until_failure = Some(passing);
+    }
+
+    /// Lets `passing` more compare-and-set operations pass. The next one is applied but never returns, as if
+    /// its writer were killed.
+    pub fn hang_swap_after(&self, passing: usize) {
+        let mut state = self.state.lock();
+        state.hanging_swap = Some(state.swaps + passing);
+    }
+
+    /// Makes every read wait first. On a paused clock, the elapsed time then counts consecutive reads.
+    pub fn delay_reads(&self, delay: Option<fn() -> Pending<()>>) {
+        self.state.lock().read_delay = delay;
+    }
+
+    /// The number of fence checks so far.
+    pub fn fence_checks(&self) -> usize {
+        self.state.lock().fence_checks
+    }
+
+    /// The number of compare-and-set operations so far.
+    pub fn swaps(&self) -> usize {
+        self.state.lock().swaps
     }
 
     /// Rejects new input as a full store does. Writes still succeed, as they do from its reserve.
@@ -142,11 +169,21 @@ impl<R: Rows + ?Sized> Rows for Faulty<R> {
         state.reads.push(slice.clone());
         let fails = state.reads_until_failure == Some(0);
         state.reads_until_failure = state.reads_until_failure.and_then(|passing| passing.checked_sub(1));
+        let delay = state.read_delay;
         drop(state);
-        if fails { Box::pin(ready(Err(ReadError("injected".into())))) } else { self.inner.read(slice) }
+        if fails {
+            return Box::pin(ready(Err(ReadError("injected".into()))));
+        }
+        let read = self.inner.read(slice);
+        let Some(delay) = delay else { return read };
+        Box::pin(async move {
+            delay().await;
+            read.await
+        })
     }
 
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+        self.state.lock().fence_checks += 1;
         self.inner.check_fence(of)
     }
 
@@ -161,6 +198,14 @@ impl<R: Rows + ?Sized> Rows for Faulty<R> {
         expected: Option<Bytes>,
         value: Bytes,
     ) -> Pending<Result<Swap, WriteError>> {
-        self.inner.compare_and_set(table, key, expected, value)
+        let mut state = self.state.lock();
+        let hangs = state.hanging_swap == Some(state.swaps);
+        state.swaps += 1;
+        drop(state);
+        let swap = self.inner.compare_and_set(table, key, expected, value);
+        Box::pin(async move {
+            let result = swap.await;
+            if hangs { std::future::pending().await } else { result }
+        })
     }
 }

@@ -94,9 +94,12 @@ async fn send(
     next: NextSend,
 ) -> Result<Outcome, ReadError> {
     let mut event = source.event(next.message).await?;
+    let mut events = vec![event.clone()];
     for seq in conversation.joined_messages(&sender.center).unwrap_or_default() {
         let further = source.event(seq).await?;
-        if let (EventKind::Message { text, .. }, EventKind::Message { text: more, .. }) =
+        if conversation.is_on_email() {
+            events.push(further);
+        } else if let (EventKind::Message { text, .. }, EventKind::Message { text: more, .. }) =
             (&mut Arc::make_mut(&mut event).what, &further.what)
         {
             *text = format!("{text}\n\n{more}");
@@ -111,10 +114,16 @@ async fn send(
         None => None,
     };
     let customer = Reader::of_webhook(false);
-    let mut authors = source.authors((&conversation, &customer), std::slice::from_ref(&event)).await?;
-    let author = if let Actor::Party(party) = event.by { authors.remove(&party) } else { None };
-    let by_agent = matches!(event.by, Actor::Staff(_))
-        || author.as_ref().is_some_and(|author| matches!(author.role, Role::Agent | Role::Supervisor));
+    let authors = source.authors((&conversation, &customer), &events).await?;
+    let author_of =
+        |by: &Actor| if let Actor::Party(party) = by { authors.get(party).cloned() } else { None };
+    // An email counts as an agent's if any of its messages is.
+    let agents_event = events.iter().find(|event| {
+        matches!(event.by, Actor::Staff(_))
+            || author_of(&event.by)
+                .is_some_and(|author| matches!(author.role, Role::Agent | Role::Supervisor))
+    });
+    let (author, by_agent) = (author_of(&agents_event.unwrap_or(&event).by), agents_event.is_some());
     let message = OutgoingMessage {
         last_inbound: last_inbound(&conversation),
         conversation,
@@ -151,9 +160,10 @@ impl Worker {
         if at.journal.has_inherited(&next, self.epoch) && !next.is_repeated && !channel.drops_duplicates() {
             return Plan::Report(report(&next, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
         }
-        if at.now <= at.worker_time(next.since) && at.session.joined_messages(&at.center).is_some() {
+        let open_until = at.worker_time(next.since).plus(at.session.email_delay().unwrap_or(0));
+        if at.now <= open_until && at.session.joined_messages(&at.center).is_some() {
             // Once the clock has moved on, no further message can join the request.
-            return Plan::Hold(at.worker_time(next.since).plus(1));
+            return Plan::Hold(open_until.plus(1));
         }
         let pace = &run.channel;
         if pace.retried == (next.position, next.part) && at.now < run.retry_at {

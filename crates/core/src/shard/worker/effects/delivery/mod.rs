@@ -191,6 +191,9 @@ impl Worker {
         let Some(at) = self.situation(journal, run.target) else { return Plan::Idle };
         let pending = at.session.pending_deliveries().find(|(state, _)| state.id == run.target);
         let Some((state, not_before)) = pending else { return Plan::Idle };
+        if self.shared.status.get().is_held() {
+            return Plan::Hold(at.now.plus(limits::REPEAT_AFTER));
+        }
         if at.center.version < at.session.config() {
             // The destination may be missing only because this node has not loaded its configuration yet.
             return Plan::Hold(at.now.plus(limits::REPEAT_AFTER));

@@ -82,7 +82,13 @@ impl Worker {
             pending_seq: state.pending_seq,
             events: Vec::new(),
             authors: std::collections::BTreeMap::new(),
-            secret: self.shared.secret,
+            secret: self
+                .shared
+                .status
+                .get()
+                .customer_keys
+                .signing(self.shared.runtime.now())
+                .unwrap_or(self.shared.secret),
         });
         Some(Box::pin(async move {
             let filled = fill(&mut notification, (&source, reader.as_ref()), after).await;

@@ -1,0 +1,164 @@
+#!/usr/bin/env python3
+"""Measures the pages of the inbox and of the contacts page.
+
+    benches/inbox.py target/release/holdfast
+    HOLDFAST_CASSANDRA=127.0.0.1:9042 benches/inbox.py target/release/holdfast
+
+Starts one node on loopback and fills it through the API. Of the open conversations, a tenth are assigned,
+three tenths are parked and the rest wait; another twentieth has ended and needs a follow-up. A supervisor
+then pages through each list. Exits with 1 if the p95 of a list exceeds 200 ms.
+"""
+
+import argparse
+import hashlib
+import http.client
+import json
+import os
+import re
+import secrets
+import sys
+import tempfile
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[1]
+sys.path.insert(0, str(ROOT / "tests"))
+import launcher
+
+LIMIT_MS = 200
+CLIENTS = 16
+CAPACITY = 10
+KEY = "hk_" + secrets.token_hex(32)
+FIRST_NAMES = ["Ida", "Sean", "Mei", "Omar", "Priya", "Tom", "Yuki"]
+LAST_NAMES = ["Murphy", "Weber", "Chen", "Haddad", "Nair", "Becker", "Sato", "Okafor", "Fischer", "Miller"]
+
+
+def center(agents):
+    password = re.search(r"password_hash = \S+", (ROOT / "config/demo.toml").read_text())[0]
+    text = f"""unit.main.title = 'Main'
+        queue.main = {{ unit = 'main', pull = true }}
+        workbin.shared.unit = 'main'
+        [key.bench]
+        key_sha256 = '{hashlib.sha256(KEY.encode()).hexdigest()}'
+        roles = ['supervisor']
+        units = ['main']
+        [service.main]
+        unit = 'main'
+        queue = 'main'
+        async = true
+        timers = {{ absent_after = '1h', leave_after = '2h', longest_wait = '1d' }}
+    """
+    for n in range(agents):
+        text += f"""[agent.a{n}]\nnick = 'Agent'\nunits = ['main']\nroles = ['agent']
+            queues = ['main']\ncapacity = {CAPACITY}\n{password}\n"""
+    return text
+
+
+class Node(launcher.Node):
+    connections = threading.local()
+
+    def call(self, path, body=None, token=KEY, listener="staff"):
+        """POSTs the body, or GETs without one, on this thread's connection."""
+        address = self.addresses[listener].split("/")[-1]
+        connection = vars(self.connections).setdefault(listener, http.client.HTTPConnection(address))
+        headers = {"content-type": "application/json"}
+        headers |= {"authorization": f"Bearer {token}"} if token else {}
+        method, data = ("GET", None) if body is None else ("POST", json.dumps(body).encode())
+        connection.request(method, f"/v1/{path}", data, headers)
+        response = connection.getresponse()
+        text = response.read().decode()
+        if response.status >= 300:
+            sys.exit(f"{path}: {response.status} {text}")
+        return json.loads(text)
+
+    def add_contact(self, n):
+        name = f"{FIRST_NAMES[n % len(FIRST_NAMES)]} {LAST_NAMES[n % len(LAST_NAMES)]}"
+        identifiers = [{"kind": "email", "value": f"person{n}@example.com"}]
+        return self.call("contacts", {"identifiers": identifiers, "attributes": {"name": name}})["contact_id"]
+
+    def add_waiting(self, n):
+        body = {"service": "main", "nick": f"Customer {n}", "text": "Where is my order?"}
+        return self.call("sessions", body, None, "public")
+
+    def add_follow_up(self, n):
+        created = self.add_waiting(n)
+        self.call(f"sessions/{created['session']}/close", {}, created["token"], "public")
+
+    def add_parked(self, n, agents):
+        due = datetime.now(UTC) + timedelta(hours=2 + n % 700)
+        body = {"workbin": "shared" if n % 2 else f"agent:a{n // 2 % agents}", "due": due.isoformat()}
+        self.call(f"sessions/{self.add_waiting(n)['session']}/park", body)
+
+    def add_agent(self, n):
+        body = {"agent": f"a{n}", "password": "holdfast-demo", "device": "bench"}
+        token = self.call("sign-in", body, None)["token"]
+        for _ in range(CAPACITY):
+            self.call(f"sessions/{self.add_waiting(n)['session']}/pull", {}, token)
+
+
+def repeat(add, count, clients=CLIENTS):
+    with ThreadPoolExecutor(clients) as pool:
+        return list(pool.map(add, range(count)))
+
+
+def measure(node, name, path, requests):
+    """Follows the cursors, and starts again after the last page."""
+    times, cursor = [], None
+    for _ in range(requests):
+        start = time.perf_counter()
+        page = node.call(f"{path}&cursor={cursor}" if cursor else path)
+        times.append(1000 * (time.perf_counter() - start))
+        if not cursor and not any(page.get(key) for key in ("entries", "contacts", "contact_id")):
+            sys.exit(f"{path}: the first page is empty")
+        cursor = page.get("cursor")
+    times.sort()
+    median, p95 = times[requests // 2], times[requests * 95 // 100]
+    print(f"| {name} | {median:.1f} | {p95:.1f} | {times[-1]:.1f} |", flush=True)
+    return p95 <= LIMIT_MS
+
+
+def run(node, options, agents):
+    contacts = repeat(node.add_contact, options.contacts)
+    parked = options.conversations * 3 // 10
+    repeat(node.add_follow_up, max(1, options.conversations // 20))
+    repeat(lambda n: node.add_parked(n, agents), parked)
+    repeat(node.add_waiting, options.conversations - parked - agents * CAPACITY)
+    repeat(node.add_agent, agents, clients=2)
+    pages = {
+        "Mine": "inbox?view=mine&agent=a0",
+        "Waiting": "inbox?view=waiting",
+        "Parked": "inbox?view=parked",
+        "Needs follow-up": "inbox?view=follow_up",
+        "All": "inbox?view=all",
+        "250 contacts": "contacts/directory?limit=250",
+        "Search by the start of a name": "contacts?q=Murph",
+        "Search by full name": "contacts?q=Ida%20Murphy",
+        "Search by email address": "contacts?q=person7@example.com",
+        "One contact": f"contacts/{contacts[0]}",
+    }
+    print("| Page | Median, ms | p95, ms | Maximum, ms |\n|---|---|---|---|")
+    passed = [measure(node, name, path, options.requests) for name, path in pages.items()]
+    return all(passed)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    parser.add_argument("binary", type=os.path.abspath)
+    parser.add_argument("--conversations", type=int, default=10_000)
+    parser.add_argument("--contacts", type=int, default=100_000)
+    parser.add_argument("--requests", type=int, default=100, help="per list")
+    options = parser.parse_args()
+    agents = max(1, options.conversations // 10 // CAPACITY)
+    settings = {"HOLDFAST_CREATE__PER_ADDRESS": "0", "HOLDFAST_CREATE__PER_NODE": "0"}
+    if os.environ.get("HOLDFAST_CASSANDRA"):
+        settings |= launcher.cassandra(options.binary, "inbox")
+    with tempfile.TemporaryDirectory() as directory:
+        Path(directory, "center.toml").write_text(center(agents))
+        with Node([options.binary], directory, settings) as node:
+            sys.exit(0 if run(node, options, agents) else 1)
+
+
+main()

@@ -1,0 +1,40 @@
+//! The flow of a service with `answer_bot`: the bot, and the end of a solved chat. After any other result, the
+//! built-in flow continues.
+
+use std::sync::LazyLock;
+
+use super::steps::{Flow, Step, StepAction};
+use crate::center::sections::integrations::{Bot, BotProtocol, KnowledgeBot};
+use crate::center::values::Label;
+
+/// The flow's name.
+pub const NAME: &str = "built-in.answers";
+/// The name of its bot. A configured bot of this name replaces the default one.
+pub const BOT: &str = "knowledge";
+/// The bot's result that closes the chat.
+pub const SOLVED: &str = "solved";
+/// The default bot's deadline in milliseconds, which leaves time for a chat model.
+const ANSWER_WITHIN: u64 = 20_000;
+
+/// The steps.
+#[must_use]
+pub fn flow() -> &'static Flow {
+    static FLOW: LazyLock<Flow> = LazyLock::new(|| {
+        let step = |name: &str, verb| Step { name: name.to_owned(), verb, ..Step::default() };
+        let bot = step("answers.bot", StepAction::Bot(BOT.to_owned()));
+        Flow { steps: vec![bot, step("answers.solved", StepAction::Close(Label::default()))] }
+    });
+    &FLOW
+}
+
+/// The default bot.
+#[must_use]
+pub fn bot() -> &'static Bot {
+    static DEFAULT: LazyLock<Bot> = LazyLock::new(|| Bot {
+        protocol: BotProtocol::Knowledge(KnowledgeBot::default()),
+        nick: "Assistant".to_owned(),
+        answer_within: ANSWER_WITHIN,
+        ..Bot::default()
+    });
+    &DEFAULT
+}

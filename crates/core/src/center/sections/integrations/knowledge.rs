@@ -1,0 +1,118 @@
+//! `[model.NAME]`, `[knowledge]`, and the keys of a `knowledge` bot.
+
+use super::bot::check_header;
+use super::credentials::{KEY_BYTES, check_line, endpoint};
+use crate::center::reader::formats::{
+    Duration, Integer, List, MINUTE, Reference, SECOND, Scalar, TITLE, Text, Translatable, Verbatim, nested,
+    or_default, secret, trimmed,
+};
+use crate::center::reader::{Format, Section};
+use crate::center::values::{Label, Secret};
+use crate::limits;
+
+/// A chat or embedding model behind an OpenAI-compatible API.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Model {
+    /// The base URL of the API, such as `https://api.example.com/v1`.
+    #[key(endpoint(), required)]
+    pub url: Secret,
+    /// The name of the model at that server.
+    #[key(TITLE, required)]
+    pub model: String,
+    /// The API key, if the server needs one.
+    #[key(secret(KEY_BYTES, check_line).then(trimmed))]
+    pub key: Secret,
+    /// The header that carries the key. By default `Authorization: Bearer`, or `api-key` if the URL has an
+    /// `api-version` parameter.
+    #[key(TITLE.check(check_header))]
+    pub key_header: Option<String>,
+    /// Deadline for a draft, a summary, a translation or a batch of embeddings.
+    #[key(Duration(SECOND..=5 * MINUTE), default = 30 * SECOND)]
+    pub answer_within: u64,
+    /// Maximum size of the conversation in a request, in characters. Older messages are dropped.
+    #[key(Integer(100..=1_000_000), default = 24_000)]
+    pub context_chars: u32,
+}
+
+/// How articles are searched.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct KnowledgeSettings {
+    /// The embedding model, which finds articles by meaning. Without one, only keywords count.
+    #[key(Reference("model"))]
+    pub embeddings: Option<String>,
+    /// The score from 0 to 100 that the best article needs in a search by keywords.
+    #[key(Integer(0..=100), default = 25)]
+    pub keyword_threshold: u32,
+    /// The same with embeddings. The default suits all-MiniLM-L6-v2; other models need their own.
+    #[key(Integer(0..=100), default = 45)]
+    pub hybrid_threshold: u32,
+    /// Put before each question that is embedded. E5 models need "query: ".
+    #[key(Scalar(limits::TITLE_MAX))]
+    pub query_prefix: String,
+    /// Put before each passage that is embedded. E5 models need "passage: ".
+    #[key(Scalar(limits::TITLE_MAX))]
+    pub passage_prefix: String,
+    /// Replaces the answer bot's built-in messages. Each may be given per language.
+    #[key(nested::<AnswerTexts>())]
+    pub texts: AnswerTexts,
+}
+
+/// The messages of a `knowledge` bot.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct AnswerTexts {
+    /// Asks for the question, if the customer has not written yet.
+    #[key(message())]
+    pub welcome: Option<Label>,
+    /// Asks for more detail when no article fits.
+    #[key(message())]
+    pub clarify: Option<Label>,
+    /// Precedes the titles of articles.
+    #[key(message())]
+    pub choose: Option<Label>,
+    /// The choice that rejects all titles.
+    #[key(Translatable(TITLE))]
+    pub none: Option<Label>,
+    /// Asks whether the answer helped.
+    #[key(message())]
+    pub helped: Option<Label>,
+    /// The choice that confirms it.
+    #[key(Translatable(TITLE))]
+    pub yes: Option<Label>,
+    /// The choice that denies it.
+    #[key(Translatable(TITLE))]
+    pub no: Option<Label>,
+    /// The choice that asks for an agent.
+    #[key(Translatable(TITLE))]
+    pub person: Option<Label>,
+    /// Sent when the bot hands over.
+    #[key(message())]
+    pub handover: Option<Label>,
+    /// Sent when the question is answered.
+    #[key(message())]
+    pub solved: Option<Label>,
+    /// Precedes the sources of a generated answer.
+    #[key(Translatable(TITLE))]
+    pub source: Option<Label>,
+}
+
+/// A bot that answers from articles.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct KnowledgeBot {
+    /// The chat model that words the answers. By default the service's. Without one, the bot offers articles.
+    #[key(Reference("model"))]
+    pub answer_model: Option<String>,
+    /// A customer who writes one of these words is handed over to an agent.
+    #[key(List(Verbatim).then(or_default), default = handover_words())]
+    pub words: Vec<String>,
+    /// The customer is handed over when the last `context` entries hold this many answers of the bot.
+    #[key(Integer(1..=1_000), default = 10)]
+    pub turns: u32,
+}
+
+fn message() -> impl Format<Value = Label> {
+    Translatable(Text(limits::SAID_MAX))
+}
+
+fn handover_words() -> Vec<String> {
+    ["agent", "human", "real person", "to a person", "representative"].map(String::from).into()
+}

@@ -1,0 +1,135 @@
+//! The keys of an email channel.
+
+use super::channel::start_of_day;
+use crate::center::integrations::Mail;
+use crate::center::reader::formats::{Duration, Flag, List, MINUTE, SECOND, TITLE, Text, secret};
+use crate::center::reader::{Section, Table};
+use crate::center::sections::integrations::credentials::{KEY_BYTES, check_line, secret_token, token};
+use crate::center::values::Secret;
+use crate::limits;
+use crate::text::email;
+use crate::types::Time;
+
+/// A mailbox that is read over IMAP and answered over SMTP. Durations are milliseconds.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
+pub struct Mailbox {
+    /// The IMAP server, such as `imaps://imap.example.com`. `imap://` requires STARTTLS, unless the URL ends with
+    /// `?tls=none`.
+    #[key(Text(limits::URL_BYTES).check(check_imap_url), required)]
+    pub imap: String,
+    /// The SMTP server, the mailbox's address, and the login for both servers.
+    #[key(flatten)]
+    pub mail: Mail,
+    /// Email that arrived before this day or time stays untouched, such as `"2027-03-01"` (UTC) or
+    /// `"2027-03-01T09:00:00+01:00"`.
+    #[key(TITLE.check(check_since), required)]
+    pub since: String,
+    /// The text below every reply. `{{ agent }}` stands for the name of the agent who wrote it.
+    #[key(Text(limits::SAID_MAX), group = Basics)]
+    pub signature: Option<String>,
+    /// The name with which your mail server starts its `Authentication-Results` header, such as `mx.google.com`.
+    /// Without it or `microsoft_authentication`, all senders are unverified.
+    #[key(token(limits::URL_BYTES), group = Basics)]
+    pub authentication_server: Option<String>,
+    /// Trusts the `Authentication-Results` header of Microsoft 365, which has no server name.
+    #[key(Flag, group = Basics)]
+    pub microsoft_authentication: bool,
+    /// The OAuth refresh token, as Gmail requires. Without it, the client credentials grant is used.
+    #[key(secret_token(KEY_BYTES))]
+    pub oauth_refresh_token: Option<Secret>,
+    /// The user name for IMAP, if it differs from the one for SMTP.
+    #[key(Text(limits::URL_BYTES))]
+    pub imap_username: Option<String>,
+    /// The password for IMAP, if SMTP has another login or none.
+    #[key(secret(KEY_BYTES, check_line))]
+    pub imap_password: Option<Secret>,
+    /// The addresses of contact forms. If such a sender is authenticated, its `Reply-To` is the customer.
+    #[key(List(TITLE.check(check_address)))]
+    pub forms: Vec<String>,
+    /// The folder that is read.
+    #[key(TITLE.check(check_folder), default = "INBOX")]
+    pub folder: String,
+    /// The folder to which stored email is moved. It is created if necessary.
+    #[key(TITLE.check(check_folder), default = "Processed")]
+    pub processed_folder: String,
+    /// The folder for email that a person must check. It is created if necessary.
+    #[key(TITLE.check(check_folder), default = "Review")]
+    pub review_folder: String,
+    /// How often the mailbox is checked for new email.
+    #[key(Duration(100..=5 * MINUTE), default = 10 * SECOND)]
+    pub poll_every: u64,
+    /// How long a reply waits for further messages and files, which are sent in the same email.
+    #[key(Duration(0..=MINUTE), default = 10 * SECOND)]
+    pub send_delay: u64,
+}
+
+impl Mailbox {
+    fn validate(&self, table: &mut Table<'_>) {
+        let has_oauth = self.mail.oauth.is_some();
+        if !has_oauth && !table.has("password") && !table.has("imap_password") {
+            table.at("password").error("is required, unless `imap_password` or `oauth_client_id` is set");
+        }
+        if !has_oauth && self.oauth_refresh_token.is_some() {
+            table.at("oauth_refresh_token").error("requires `oauth_client_id`");
+        }
+        if self.microsoft_authentication && self.authentication_server.is_some() {
+            table.at("authentication_server").error("cannot be combined with `microsoft_authentication`");
+        }
+        for (key, name) in
+            [("processed_folder", &self.processed_folder), ("review_folder", &self.review_folder)]
+        {
+            if name.eq_ignore_ascii_case(&self.folder) {
+                table.at(key).error("must differ from `folder`");
+            }
+        }
+    }
+
+    /// The mailbox's address, without its display name.
+    #[must_use]
+    pub fn address(&self) -> &str {
+        email::unwrapped(&self.mail.from)
+    }
+
+    /// The time that `since` names.
+    #[must_use]
+    pub fn starts_at(&self) -> Time {
+        parse_since(&self.since).unwrap_or(Time(u64::MAX))
+    }
+}
+
+fn parse_since(text: &str) -> Option<Time> {
+    if !text.contains(':') {
+        return start_of_day(text);
+    }
+    // IMAP states whole seconds.
+    u64::try_from(text.parse::<jiff::Timestamp>().ok()?.as_second())
+        .ok()
+        .map(|seconds| Time(seconds * SECOND))
+}
+
+fn check_since(text: &str) -> Result<(), &'static str> {
+    parse_since(text)
+        .map(drop)
+        .ok_or("must be a day such as \"2027-03-01\", or a time such as \"2027-03-01T09:00:00Z\"")
+}
+
+fn check_imap_url(url: &str) -> Result<(), &'static str> {
+    let plain = || url.strip_prefix("imap://").map(|rest| rest.trim_end_matches("?tls=none"));
+    let host = url.strip_prefix("imaps://").or_else(plain).unwrap_or_default().trim_end_matches('/');
+    let valid = !host.is_empty() && !host.contains(['/', '@', '?', '#', ' ']);
+    if valid {
+        Ok(())
+    } else {
+        Err("must be a URL without credentials, such as \"imaps://imap.example.com\"")
+    }
+}
+
+fn check_address(address: &str) -> Result<(), &'static str> {
+    if email::is_recipient(address) { Ok(()) } else { Err("must be an address such as \"form@example.com\"") }
+}
+
+fn check_folder(name: &str) -> Result<(), &'static str> {
+    let valid = name.chars().all(|c| matches!(c, ' '..='~') && !"\"\\%*".contains(c));
+    if valid { Ok(()) } else { Err("must be ASCII text without quotes, backslashes, `%` and `*`") }
+}

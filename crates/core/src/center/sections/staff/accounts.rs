@@ -1,0 +1,87 @@
+//! `[accounts]`: rules for staff who sign in with a password.
+
+use super::agent::Agent;
+use super::roles::StaffRole;
+use crate::center::reader::Section;
+use crate::center::reader::formats::Choice;
+use crate::center::sections::Center;
+use crate::center::sections::messaging::formats::base_url;
+use crate::text::normalize::fold;
+use crate::types::AgentId;
+
+const SECOND_FACTOR: [(&str, SecondFactorRule); 3] = [
+    ("optional", SecondFactorRule::Optional),
+    ("admins", SecondFactorRule::Admins),
+    ("all", SecondFactorRule::All),
+];
+
+/// Rules for staff who sign in with a password.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct AccountRules {
+    /// Who must use an authenticator app in addition to their password, from their next sign-in on. It does
+    /// not apply to bots, API keys and single sign-on.
+    #[key(Choice(&SECOND_FACTOR))]
+    pub second_factor: SecondFactorRule,
+    /// Where staff open Holdfast, such as `https://desk.example.com`. Links in emails start with it. With this
+    /// and a mail server, staff can reset a forgotten password themselves.
+    #[key(base_url())]
+    pub staff_url: Option<String>,
+}
+
+/// Who must have a second factor.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum SecondFactorRule {
+    /// Nobody.
+    #[default]
+    Optional,
+    /// Accounts with the role admin.
+    Admins,
+    /// Everyone except bots.
+    All,
+}
+
+impl Center {
+    /// Whether this agent needs a second factor to sign in with a password.
+    #[must_use]
+    pub fn requires_second_factor(&self, agent: &Agent) -> bool {
+        match self.accounts.as_ref().map(|rules| rules.second_factor).unwrap_or_default() {
+            SecondFactorRule::Optional => false,
+            SecondFactorRule::Admins => agent.roles.contains(&StaffRole::Admin),
+            SecondFactorRule::All => !agent.is_bot,
+        }
+    }
+
+    /// The configured URL of the staff pages, without a trailing slash.
+    #[must_use]
+    pub fn staff_url(&self) -> Option<&str> {
+        self.accounts.as_ref()?.staff_url.as_deref()
+    }
+
+    /// The agent with this sign-in name, or else the only one with this email address.
+    #[must_use]
+    pub fn account(&self, typed: &str) -> Option<(&AgentId, &Agent)> {
+        let address = fold(typed);
+        let has_address =
+            |agent: &Agent| agent.email.as_ref().is_some_and(|email| email.to_lowercase() == address);
+        // Always compares every address, so that the time does not reveal a match.
+        let matches: Vec<_> = self.agents.iter().filter(|(_, agent)| has_address(agent)).collect();
+        self.agent(typed).or(matches.first().copied().filter(|_| matches.len() == 1))
+    }
+}
+
+impl Agent {
+    /// Where the account's emails go: `email`, or else the sign-in name if it is an address.
+    #[must_use]
+    pub fn email_address<'a>(&'a self, name: &'a AgentId) -> Option<&'a str> {
+        self.email.as_deref().or_else(|| check_email(&name.0).is_ok().then_some(name.0.as_str()))
+    }
+}
+
+pub(super) fn check_email(text: &str) -> Result<(), &'static str> {
+    let is_part =
+        |part: &str| !part.is_empty() && !part.contains(|c: char| c.is_whitespace() || "@<>,;\"".contains(c));
+    match text.split_once('@') {
+        Some((local, domain)) if is_part(local) && is_part(domain) => Ok(()),
+        _ => Err("must be one email address, such as ann@example.com"),
+    }
+}

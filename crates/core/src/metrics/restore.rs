@@ -1,0 +1,26 @@
+//! The metrics of backups, restores and the decision log.
+
+use prometheus::{IntCounter, IntGauge, IntGaugeVec, Registry};
+
+use super::held::{counter, gauge, gauges};
+use super::table;
+
+/// The handles of those metrics.
+#[derive(Debug)]
+pub struct Restore {
+    pub decisions_pending: IntGauge,
+    pub decisions_dropped: IntCounter,
+    pub restore_held: IntGauge,
+    pub maintained_at: IntGaugeVec,
+}
+
+impl Restore {
+    pub(super) fn register(registry: &Registry) -> Self {
+        Self {
+            decisions_pending: gauge(registry, table::DECISIONS_PENDING),
+            decisions_dropped: counter(registry, table::DECISIONS_DROPPED),
+            restore_held: gauge(registry, table::RESTORE_HELD),
+            maintained_at: gauges(registry, table::STORE_MAINTAINED),
+        }
+    }
+}

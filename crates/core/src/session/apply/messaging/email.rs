@@ -1,0 +1,63 @@
+//! Applies events to the state of a conversation that receives email.
+
+use crate::session::event::{Event, EventKind, MessageMeta, Notice, StepState};
+use crate::session::state::messaging::email::HANDED_OVER;
+use crate::session::state::messaging::sending::Sender;
+use crate::session::{Session, email};
+use crate::types::Audience;
+
+/// Inline pictures that are recognized when they arrive again.
+const PICTURES_MAX: usize = 64;
+
+impl Session {
+    pub(super) fn apply_email(&mut self, event: &Event) {
+        if let Some(meta) = event.what.meta().filter(|meta| meta.is_email()) {
+            return self.apply_received_email(event, meta);
+        }
+        let is_reply = self.messaging.email.is_some()
+            && matches!(event.what, EventKind::Message { .. } | EventKind::Notice(Notice::File { .. }))
+            && event.audience == Audience::All
+            && self.sender(&event.by) == Sender::Agent;
+        let Some(state) = self.messaging.email.as_deref_mut() else { return };
+        state.has_skipped |= event.what.meta().is_some_and(|meta| meta.skip.is_some());
+        state.has_skipped &= !is_reply && !matches!(event.what, EventKind::Assigned { .. });
+        state.is_handed_over |= matches!(&event.what, EventKind::Step { state: StepState::Done(result), .. } if result == HANDED_OVER);
+        if is_reply && std::mem::take(&mut state.awaits_agent) {
+            self.allow_resume_emails();
+        }
+    }
+
+    fn apply_received_email(&mut self, event: &Event, meta: &MessageMeta) {
+        let (party, emailed) = (self.emailed_party(), self.last_emailed());
+        for customer in self.messaging.notify.customers.iter_mut().filter(|it| Some(it.party) == party) {
+            customer.seen = customer.seen.max(emailed);
+        }
+        let state = self.messaging.email.get_or_insert_default();
+        state.is_unattended = meta.facts.get(email::KIND).is_some_and(|kind| kind == email::UNATTENDED);
+        (state.has_skipped, state.is_handed_over) = (false, false);
+        if let EventKind::AttachmentPending(pending) = &event.what {
+            state.pictures.extend(pending.media.details.get(email::PICTURE).cloned());
+            let excess = state.pictures.len().saturating_sub(PICTURES_MAX);
+            state.pictures.drain(..excess);
+        }
+        // Only once until an agent writes, or an unmarked responder and a flow would answer each other forever.
+        if !std::mem::replace(&mut state.awaits_agent, true) {
+            self.allow_resume_emails();
+        }
+    }
+
+    fn allow_resume_emails(&mut self) {
+        if let Some(emails) = self.messaging.notify.email.as_deref_mut() {
+            (emails.count, emails.skips_wait) = (0, true);
+        }
+    }
+}
+
+/// The size that an event adds to an email; `None` if it is skipped.
+pub(super) fn content_bytes(what: &EventKind) -> Option<u32> {
+    if let EventKind::Notice(Notice::File { bytes, .. }) = what {
+        return Some(u32::try_from(*bytes).unwrap_or(u32::MAX));
+    }
+    let bytes = u32::try_from(what.redactable_text().map_or(0, str::len)).ok();
+    bytes.filter(|_| what.meta().is_none_or(|meta| meta.skip.is_none()))
+}

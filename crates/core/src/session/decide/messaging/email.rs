@@ -1,0 +1,59 @@
+//! What differs for email: folded text, repeated pictures, and bounces of resume emails.
+
+use std::ops::Range;
+
+use crate::center::messaging::Channel;
+use crate::session::decide::DecisionBuilder;
+use crate::session::email;
+use crate::session::event::{
+    ChannelReceipt, DeliveryOutcome, DeliveryRecorded, DeliveryTarget, EventKind, MediaRef, TargetKind,
+};
+
+impl DecisionBuilder<'_> {
+    /// Marks the target of an email channel.
+    pub(super) fn with_send_delay(&self, mut target: DeliveryTarget) -> DeliveryTarget {
+        let mailbox = self.rules.center.configured_channel(&target.name).and_then(Channel::mailbox);
+        if let Some(mailbox) = mailbox.filter(|_| target.kind == TargetKind::Channel) {
+            target
+                .details
+                .entry(email::SEND_DELAY.to_owned())
+                .or_insert_with(|| mailbox.send_delay.to_string());
+        }
+        target
+    }
+
+    /// The files without the inline pictures that the conversation has, unless the email has no text.
+    pub(super) fn new_files(&self, text: &str, files: &[MediaRef]) -> Vec<MediaRef> {
+        let state = self.state.messaging.email.as_deref().filter(|_| !text.trim().is_empty());
+        let is_known = |file: &MediaRef| {
+            state
+                .zip(file.details.get(email::PICTURE))
+                .is_some_and(|(state, hash)| state.pictures.contains(hash))
+        };
+        files.iter().filter(|file| !is_known(file)).cloned().collect()
+    }
+
+    /// Records that the latest resume email has bounced.
+    pub(super) fn fail_resume_email(&mut self, bounce: &ChannelReceipt) {
+        let Some(target) = self.state.messaging.notify.email.as_ref().map(|emails| emails.target) else {
+            return;
+        };
+        let failed = DeliveryRecorded::new(target, self.state.last_emailed(), DeliveryOutcome::Failed);
+        self.record_delivery(
+            DeliveryRecorded { reason: bounce.reason, code: bounce.code.clone(), ..failed },
+            None,
+        );
+    }
+}
+
+/// Notes in each piece of a text which of its characters are among the `new` bytes of the whole.
+pub(super) fn mark_new_text(events: &mut [EventKind], new: &Range<usize>) {
+    let mut offset = 0;
+    for event in events {
+        let EventKind::Message { text, meta: Some(meta), .. } = event else { continue };
+        let chars = |byte: usize| text[..byte.saturating_sub(offset).min(text.len())].chars().count();
+        meta.facts
+            .insert(email::NEW_CHARS.to_owned(), email::write_range(&(chars(new.start)..chars(new.end))));
+        offset += text.len();
+    }
+}

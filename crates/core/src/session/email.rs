@@ -1,0 +1,104 @@
+//! The keys under which an email is described in the facts of a channel event, in the details of a file and in
+//! userdata. They are stored, so they never change. Only an email channel writes them, which requires level 4.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, MediaRef, MessageMeta};
+
+/// The fact that every email has: [`PERSONAL`], [`UNATTENDED`] or [`AUTOMATIC_REPLY`].
+pub const KIND: &str = "email.kind";
+/// An ordinary email.
+pub const PERSONAL: &str = "personal";
+/// Bulk or forged mail, which is never answered automatically.
+pub const UNATTENDED: &str = "unattended";
+/// It becomes a note in an open conversation.
+pub const AUTOMATIC_REPLY: &str = "automatic_reply";
+/// The fact with the email's `Message-ID`; empty if it has none.
+pub const MESSAGE_ID: &str = "email.id";
+/// The fact with the ids of its `References`, separated by spaces.
+pub const REFERENCES: &str = "email.references";
+/// The fact of an act with the lines that are not folded.
+pub const NEW_LINES: &str = "email.new_lines";
+/// The same in an event, in characters of its masked text. Redaction replaces line breaks too.
+pub(super) const NEW_CHARS: &str = "email.new";
+/// The fact with the web conversation whose resume email it answers. That one is asked first.
+pub const WEB_SESSION: &str = "email.session";
+/// The fact that allows that conversation to take it. Otherwise it only recognizes a duplicate.
+pub const RESUMES: &str = "email.resumes";
+/// The fact that marks a [`download_probe`].
+pub(super) const DOWNLOADS: &str = "email.downloads";
+/// The detail of a file with its channel, which a web conversation does not know.
+pub const CHANNEL: &str = "email.channel";
+/// The detail of an inline picture with the hash of its content.
+pub const PICTURE: &str = "email.picture";
+/// The detail of the channel target with `send_delay`, so that retries keep their content if that key changes.
+pub(super) const SEND_DELAY: &str = "email.send_delay";
+/// The userdata with the latest email's subject.
+pub const SUBJECT: &str = "customer.subject";
+/// The userdata with its other recipients.
+pub const CC: &str = "system.cc";
+/// Bytes of text and files in one outgoing email. In Base64 they stay below the common limit of 25 MB.
+pub const CONTENT_BYTES: u32 = 15 << 20;
+
+/// An event that a conversation rejects with `Redirect::Sending` while it has pending attachments.
+#[must_use]
+pub fn download_probe(channel: &str) -> ChannelEvent {
+    let facts = BTreeMap::from([(DOWNLOADS.to_owned(), String::new())]);
+    ChannelEvent { facts, ..ChannelEvent::new(channel, ChannelEventKind::Probe) }
+}
+
+/// A range as the value of a fact.
+#[must_use]
+pub fn write_range(range: &Range<usize>) -> String {
+    format!("{}-{}", range.start, range.end)
+}
+
+fn read_range(value: &str) -> Option<Range<usize>> {
+    let (start, end) = value.split_once('-')?;
+    Some(start.parse::<usize>().ok()?..end.parse::<usize>().ok()?).filter(|range| range.start <= range.end)
+}
+
+pub(super) fn is_picture(file: &MediaRef) -> bool {
+    file.details.contains_key(PICTURE)
+}
+
+impl ChannelEvent {
+    pub(crate) fn is_automatic_reply(&self) -> bool {
+        self.facts.get(KIND).is_some_and(|kind| kind == AUTOMATIC_REPLY)
+    }
+
+    /// The bytes of its text that are not folded; `None` if all are shown.
+    pub(super) fn new_bytes(&self, text: &str) -> Option<Range<usize>> {
+        let lines = read_range(self.facts.get(NEW_LINES)?)?;
+        let offset = |line: usize| -> usize { text.split_inclusive('\n').take(line).map(str::len).sum() };
+        let start = offset(lines.start);
+        let length = text[start..offset(lines.end)].trim_end().len();
+        (length > 0).then_some(start..start + length)
+    }
+}
+
+impl MessageMeta {
+    /// Whether it arrived by email.
+    #[must_use]
+    pub fn is_email(&self) -> bool {
+        self.facts.contains_key(KIND)
+    }
+
+    /// The characters of an email's text that are not folded; `None` if all are shown.
+    #[must_use]
+    pub fn new_chars(&self) -> Option<Range<usize>> {
+        read_range(self.facts.get(NEW_CHARS)?)
+    }
+}
+
+impl EventKind {
+    /// The text of a message without an email's quotes and signature; `None` if nothing remains.
+    #[must_use]
+    pub fn new_text(&self) -> Option<&str> {
+        let Self::Message { text, meta, .. } = self else { return None };
+        let Some(chars) = meta.as_deref().and_then(MessageMeta::new_chars) else { return Some(text) };
+        let offset = |count: usize| text.char_indices().nth(count).map_or(text.len(), |(at, _)| at);
+        Some(&text[offset(chars.start)..offset(chars.end)]).filter(|new| !new.is_empty())
+    }
+}

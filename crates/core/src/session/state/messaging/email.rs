@@ -1,0 +1,128 @@
+//! The state of a conversation that receives email, and which of its waiting messages form one email.
+
+use super::delivery::QueuedMessage;
+use crate::codec::Row;
+use crate::contact::ChannelAddress;
+use crate::session::event::{ChannelEvent, ChannelEventKind, HOUR, Redirect};
+use crate::session::{Phase, Refusal, Session, email};
+use crate::types::{PartyId, Seq, Time};
+
+/// Automatic emails per thread, and the milliseconds in which they are counted.
+pub(crate) const AUTOMATIC_EMAILS: (u32, u64) = (5, 24 * HOUR);
+/// The result of the step at which a flow gave up, because its messages are not sent.
+pub(crate) const HANDED_OVER: &str = "handed_over";
+/// Messages and files in one email.
+const BATCH_MESSAGES: usize = 16;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct EmailState {
+    /// The hashes of the latest inline pictures.
+    #[store(1)]
+    pub(crate) pictures: Vec<String>,
+    /// Whether the latest email must not be answered automatically.
+    #[store(2)]
+    pub(crate) is_unattended: bool,
+    /// Whether an automatic answer to it was skipped.
+    #[store(3)]
+    pub(crate) has_skipped: bool,
+    /// Whether the flow has handed it over for that reason.
+    #[store(4)]
+    pub(crate) is_handed_over: bool,
+    /// Whether an email has arrived since an agent last wrote.
+    #[store(5)]
+    pub(crate) awaits_agent: bool,
+}
+
+/// Consecutive messages that are sent as one email.
+#[derive(Clone, Copy)]
+pub(crate) struct Batch {
+    until: Time,
+    bytes: u32,
+    pub(crate) messages: usize,
+}
+
+impl Batch {
+    fn start(first: &QueuedMessage, delay: u64) -> Option<Self> {
+        Some(Self { until: first.at.plus(delay), bytes: first.joinable_bytes?, messages: 1 })
+    }
+
+    fn is_open(self, at: Time) -> bool {
+        at <= self.until && self.messages < BATCH_MESSAGES
+    }
+
+    fn with(self, next: &QueuedMessage) -> Option<Self> {
+        let bytes = self.bytes.saturating_add(next.joinable_bytes?);
+        let fits = self.is_open(next.at) && bytes <= email::CONTENT_BYTES;
+        fits.then_some(Self { bytes, messages: self.messages + 1, ..self })
+    }
+}
+
+impl Session {
+    /// The milliseconds for which a message waits for further ones; `None` unless the channel is email.
+    pub(crate) fn email_delay(&self) -> Option<u64> {
+        self.channel_target()?.target.details.get(email::SEND_DELAY)?.parse().ok()
+    }
+
+    pub(crate) fn is_on_email(&self) -> bool {
+        self.email_delay().is_some()
+    }
+
+    /// The further messages of the next email; `None` if the next message is skipped or resent.
+    pub(super) fn next_batch(&self) -> Option<Vec<Seq>> {
+        let mut queue = self.messaging.delivery.outbox.as_ref()?.queue.iter();
+        let mut batch = Batch::start(queue.next()?, self.email_delay()?)?;
+        let joined = queue.map_while(|next| {
+            batch = batch.with(next)?;
+            Some(next.message)
+        });
+        Some(joined.collect())
+    }
+
+    /// The email of the last waiting message.
+    pub(crate) fn last_batch(&self) -> Option<Batch> {
+        let (delay, mut last) = (self.email_delay()?, None::<Batch>);
+        for next in &self.messaging.delivery.outbox.as_ref()?.queue {
+            last = last.and_then(|batch| batch.with(next)).or_else(|| Batch::start(next, delay));
+        }
+        last
+    }
+
+    /// Milliseconds until an automatic email may be sent; `None` if it may be now.
+    pub(crate) fn automatic_email_pause(&self, now: Time) -> Option<u64> {
+        if self.messaging.email.as_ref().is_some_and(|state| state.is_unattended) {
+            return Some(AUTOMATIC_EMAILS.1);
+        }
+        let pause = self.send_history().automatic_pause(AUTOMATIC_EMAILS, now);
+        pause.filter(|_| !self.last_batch().is_some_and(|batch| batch.is_open(now)))
+    }
+
+    /// Whether the flow must hand over to an agent, because the customer does not get its messages.
+    pub(crate) fn is_flow_muted(&self) -> bool {
+        self.messaging.email.as_ref().is_some_and(|state| state.has_skipped && !state.is_handed_over)
+    }
+
+    /// The web customer who gets resume emails.
+    pub(crate) fn emailed_party(&self) -> Option<PartyId> {
+        self.messaging.notify.email.as_ref().map(|emails| emails.party)
+    }
+
+    /// Decides whether a download probe, or a reply or bounce for a web conversation, belongs here. `None` for
+    /// any other event.
+    pub(super) fn admit_email_event(&self, event: &ChannelEvent) -> Option<Result<(), Refusal>> {
+        if event.facts.contains_key(email::DOWNLOADS) {
+            let busy = Refusal::Redirect(Box::new(Redirect::Sending));
+            return Some(Err(if self.has_pending_attachments() { busy } else { Refusal::NoMessage }));
+        }
+        let party = self.emailed_party().filter(|_| event.facts.contains_key(email::RESUMES))?;
+        // Whoever got the email at a mistyped address must not write or bounce after its correction.
+        let belongs = if let ChannelEventKind::Receipt(bounce) = &event.kind {
+            bounce.correlation.is_some_and(|sent| sent.seq == self.last_emailed())
+        } else {
+            let (sender, _) = ChannelAddress::split_email(&event.address);
+            self.phase == Phase::Online
+                && self.find(party).is_some()
+                && self.email_address().is_some_and(|known| known.eq_ignore_ascii_case(sender))
+        };
+        belongs.then_some(Ok(()))
+    }
+}

@@ -1,0 +1,120 @@
+//! An account's second factor, link state and language, in one row. It is never cached and changes only by
+//! compare-and-set, so a code is used once and guesses are counted across all nodes.
+
+use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
+use crate::codec::{Decoded, Fields, Row, Store, Writer};
+use crate::shard::api::RequestError;
+use crate::store::rows::Rows;
+use crate::types::{AgentId, Time};
+
+/// The storage level of these rows. Writers check it.
+pub const LEVEL: u32 = 4;
+const VERSION: u8 = 1;
+
+/// The row of one account. It has no `Debug`, because it holds a secret.
+#[derive(Clone, Default, PartialEq, Eq, Row)]
+pub struct AccountSecurity {
+    /// When the second factor or its recovery codes last changed; 0 if never.
+    #[store(1)]
+    pub changed_at: Time,
+    /// The authenticator app's secret in Base32, if the account has a second factor.
+    #[store(2)]
+    pub secret: Option<String>,
+    /// The time step of the last accepted code.
+    #[store(3)]
+    pub last_step: u64,
+    /// The SHA-256 of each unused recovery code.
+    #[store(4)]
+    pub recovery_codes: Vec<String>,
+    /// When the wrong codes so far stop counting against the rate limit.
+    #[store(5)]
+    pub guesses_until: Time,
+    /// The same for password reset emails.
+    #[store(6)]
+    pub emails_until: Time,
+    /// Part of the key of each invitation and reset link. Raising it ends them all.
+    #[store(7)]
+    pub link_generation: u64,
+    /// The preferred language of pages and emails.
+    #[store(8)]
+    pub language: Option<String>,
+}
+
+impl AccountSecurity {
+    /// The stored form, which archives also use.
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let mut out = Vec::new();
+        Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(self));
+        out
+    }
+
+    /// Reads the stored form.
+    pub fn from_bytes(bytes: &[u8]) -> Decoded<Self> {
+        Fields::<Store>::read(VERSION, bytes)?.flatten()
+    }
+
+    /// Takes an exported row's second factor if it is newer, and its language if this row has none. Returns
+    /// whether anything changed.
+    pub fn merge(&mut self, exported: &Self) -> bool {
+        let old = self.clone();
+        if exported.changed_at > old.changed_at {
+            *self = Self { link_generation: old.link_generation, ..exported.clone() };
+        }
+        self.language = old.language.clone().or_else(|| exported.language.clone());
+        *self != old
+    }
+
+    /// Advances `changed_at`, even if this node's clock is behind.
+    pub fn touch(&mut self, now: Time) {
+        self.changed_at = now.max(self.changed_at.plus(1));
+    }
+}
+
+fn cell(agent: &AgentId) -> Cell {
+    Cell::single(format!("security\0{}", agent.0))
+}
+
+/// An account's row, or the default if it has none.
+///
+/// # Errors
+/// The store does not respond, or holds a row that this release cannot read.
+pub async fn read(rows: &dyn Rows, agent: &AgentId) -> Result<AccountSecurity, RequestError> {
+    update(rows, agent, |row| row.clone()).await
+}
+
+/// Applies `change` atomically, and returns its result only after the row is stored. It may run several
+/// times. An unchanged row is not written.
+///
+/// # Errors
+/// The outcome is unknown, or the write was rejected.
+pub async fn update<T>(
+    rows: &dyn Rows,
+    agent: &AgentId,
+    change: impl Fn(&mut AccountSecurity) -> T,
+) -> Result<T, RequestError> {
+    let cell = cell(agent);
+    for _ in 0..ATTEMPTS {
+        let stored = cell.read(rows).await.map_err(unreadable)?;
+        let old = stored.as_deref().map(AccountSecurity::from_bytes).transpose().map_err(unreadable)?;
+        let old = old.unwrap_or_default();
+        let mut new = old.clone();
+        let result = change(&mut new);
+        if new == old || cell.swap(rows, stored, new.to_bytes()).await? {
+            return Ok(result);
+        }
+    }
+    Err(CONTENDED)
+}
+
+/// Merges an exported row into the stored one, and returns whether that changed.
+///
+/// # Errors
+/// The outcome is unknown, or the write was rejected; a retry is safe.
+pub async fn restore(
+    rows: &dyn Rows,
+    agent: &AgentId,
+    exported: &AccountSecurity,
+) -> Result<bool, RequestError> {
+    update(rows, agent, |row| row.merge(exported)).await
+}

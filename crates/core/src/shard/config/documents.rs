@@ -1,0 +1,89 @@
+//! A text that is versioned apart from the configuration, with one row per version, committed by
+//! compare-and-set. The row holds the text, or the key of a partition that is named by the text's hash.
+
+use bytes::Bytes;
+
+use crate::center::version::text_hash;
+use crate::shard::api::{Document, RequestError};
+use crate::store::journal::keys::number;
+use crate::store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
+
+/// The versions of one document, by the name of their partition.
+#[derive(Clone, Copy, Debug)]
+pub struct Documents(pub &'static str);
+
+impl Documents {
+    /// The newest version, if it is above `known`.
+    pub async fn newer(self, rows: &dyn Rows, known: u64) -> Result<Option<Document>, ReadError> {
+        self.read(rows, self.newest(known + 1, None)).await
+    }
+
+    /// One version.
+    pub async fn version(self, rows: &dyn Rows, version: u64) -> Result<Option<Document>, ReadError> {
+        self.read(rows, self.newest(version, version.checked_add(1))).await
+    }
+
+    /// Stores a version, and returns false if another text has its number.
+    pub async fn commit(self, rows: &dyn Rows, version: u64, text: String) -> Result<bool, RequestError> {
+        let partition = Bytes::from([self.text_prefix(), text_hash(&text).into_bytes()].concat());
+        insert(rows, (partition.clone(), Bytes::new()), text.into()).await?;
+        self.commit_inline(rows, version, partition).await
+    }
+
+    /// The same with the text in the version's row.
+    pub(super) async fn commit_inline(
+        self,
+        rows: &dyn Rows,
+        version: u64,
+        text: Bytes,
+    ) -> Result<bool, RequestError> {
+        insert(rows, (self.0.into(), key(version)), text).await
+    }
+
+    /// No UTF-8 text starts with it.
+    fn text_prefix(self) -> Vec<u8> {
+        [b"\xff".as_slice(), self.0.as_bytes(), b"-text".as_slice()].concat()
+    }
+
+    async fn read(self, rows: &dyn Rows, slice: Slice) -> Result<Option<Document>, ReadError> {
+        let Some(mut row) = rows.read(slice).await?.rows.pop() else { return Ok(None) };
+        let version = number(&row.clustering);
+        if row.value.starts_with(&self.text_prefix()) {
+            let slice = Slice { partition: row.value.clone(), from: Bytes::new(), ..self.newest(0, None) };
+            row = rows.read(slice).await?.rows.pop().ok_or_else(|| {
+                ReadError(format!(
+                    "{} {version}: the text is missing; restore the whole table `config`",
+                    self.0
+                ))
+            })?;
+        }
+        Ok(Some(Document { version, text: String::from_utf8_lossy(&row.value).into_owned().into() }))
+    }
+
+    /// The highest version from `from` to below `to`.
+    fn newest(self, from: u64, to: Option<u64>) -> Slice {
+        Slice {
+            table: Table::Config,
+            partition: self.0.into(),
+            from: key(from),
+            to: to.map(key),
+            limit: 1,
+            bytes: usize::MAX,
+            reverse: true,
+        }
+    }
+}
+
+/// Stores a row unless it exists, and returns whether it has this value, possibly from an earlier attempt.
+async fn insert(rows: &dyn Rows, at: (Bytes, Bytes), value: Bytes) -> Result<bool, RequestError> {
+    match rows.compare_and_set(Table::Config, at, None, value.clone()).await {
+        Ok(Swap::Won) => Ok(true),
+        Ok(Swap::Lost(found)) => Ok(found == Some(value)),
+        Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
+        Err(WriteError::Refused(_)) => Err(RequestError::Full),
+    }
+}
+
+fn key(version: u64) -> Bytes {
+    version.to_be_bytes().to_vec().into()
+}

@@ -1,0 +1,294 @@
+//! Reads one page of a record list: its entries month by month, newest first, and then their heads.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use futures_util::future::try_join;
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use jiff::civil::Date;
+
+use super::first_month::FirstMonth;
+use super::records::{FIRST_RECORD, clear_list, date, matches, undelivered_list};
+use crate::limits;
+use crate::runtime::Runtime;
+use crate::shard::api::background::RecordFilter;
+use crate::shard::api::{Principal, RecordPage, RecordQuery};
+use crate::store::contacts::ContactReader;
+use crate::store::journal::record::{index_key, index_partition, parse_index_key};
+use crate::store::monthly::{self, ListPage};
+use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
+use crate::types::{JournalId, SessionId, Time};
+
+/// The heads that are read at once. A page of the default size takes one round trip.
+const CONCURRENT_HEADS: usize = 64;
+/// The months that are read first. The older ones are read together, and only if these are not enough.
+const RECENT_MONTHS: usize = 2;
+
+/// The sources of record lists.
+pub struct RecordLists {
+    pub rows: Arc<dyn Rows>,
+    pub runtime: Arc<dyn Runtime>,
+    pub contacts: ContactReader,
+    pub first_month: Arc<FirstMonth>,
+    pub filter: Option<Arc<dyn RecordFilter>>,
+    pub level: u32,
+}
+
+impl RecordLists {
+    /// Reads the page that a query asks for.
+    pub async fn page(&self, who: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
+        let (list, mut walk) = (self.list(query).await?, Walk::begin(query, self.runtime.now()));
+        let limit = query.limit.clamp(1, limits::RECORDS_PAGE);
+        let is_filtered = query.queue.is_some() || query.disposition.is_some() || !query.states.is_empty();
+        let mut wanted = if is_filtered { limits::RECORDS_PAGE } else { limit };
+        let (mut page, mut examined) = (RecordPage::default(), 0);
+        while !walk.is_finished() {
+            if examined >= limits::RECORDS_LOOKED {
+                page.cursor = Some(cursor(walk.month, &walk.from));
+                break;
+            }
+            let mut entries = self.entries(&list, &mut walk, wanted).await?;
+            // Buckets whose entries were deleted take long to read.
+            examined += if entries.is_empty() { limits::RECORDS_PAGE } else { entries.len() };
+            let excluded = match self.filter.as_ref().filter(|_| is_filtered) {
+                Some(filter) => {
+                    let listed: Vec<_> = entries.iter().map(|entry| (entry.started, entry.id)).collect();
+                    filter.excluded(query, &listed).await
+                }
+                None => BTreeSet::new(),
+            };
+            entries.retain(|entry| !excluded.contains(&entry.id));
+            let reads: Vec<_> = entries.iter().map(|entry| self.contacts.head(entry.id)).collect();
+            let mut heads = stream::iter(reads).buffered(CONCURRENT_HEADS.min(wanted));
+            for entry in &entries {
+                let head = heads.try_next().await?.flatten();
+                page.heads.extend(head.filter(|head| matches(query, who, head)).map(|head| (entry.id, head)));
+                if page.heads.len() >= limit {
+                    page.cursor = Some(cursor(entry.month, &entry.next_key()));
+                    return Ok(page);
+                }
+            }
+            wanted = limits::RECORDS_PAGE;
+        }
+        Ok(page)
+    }
+
+    /// The list with the fewest entries for this query.
+    async fn list(&self, query: &RecordQuery) -> Result<List, ReadError> {
+        let mut linked = Vec::new();
+        let names = match (&query.undelivered, query.contact.first(), &query.agent, &query.service) {
+            (Some(name), ..) => vec![undelivered_list(name)],
+            (None, Some(attribute @ (key, value)), ..) => {
+                linked.extend(query.linked.get(attribute).into_iter().flatten().copied());
+                self.contacts.record_lists(clear_list(key, value), (key, value)).await?
+            }
+            (None, None, Some(agent), _) => vec![format!("agent:{}", agent.0)],
+            (None, None, None, Some(service)) => vec![format!("service:{service}")],
+            (None, None, None, None) => vec!["all".to_owned()],
+        };
+        Ok(List { rows: self.rows.clone(), names, linked })
+    }
+
+    /// Up to `wanted` further entries.
+    async fn entries(&self, list: &List, walk: &mut Walk, wanted: usize) -> Result<Vec<Entry>, ReadError> {
+        let mut entries = Vec::new();
+        let first = self.first_month.read(&*self.rows, &*self.runtime, self.level);
+        let (first, needs_more) =
+            try_join(first, walk.read(list, RECENT_MONTHS, wanted, &mut entries)).await?;
+        walk.last = walk.last.max(month_of(first));
+        if needs_more {
+            walk.read(list, limits::RECORDS_MONTHS, wanted, &mut entries).await?;
+        }
+        Ok(entries)
+    }
+}
+
+struct Entry {
+    month: Date,
+    started: Time,
+    id: SessionId,
+}
+
+impl Entry {
+    /// The smallest key after its own.
+    fn next_key(&self) -> Bytes {
+        [&index_key(self.started, &JournalId::Session(self.id))[..], &[0]].concat().into()
+    }
+}
+
+struct List {
+    rows: Arc<dyn Rows>,
+    /// One list, or its clear-text and hashed forms while the backfill runs.
+    names: Vec<String>,
+    /// Conversations that count as entries although the list lacks them.
+    linked: Vec<(Time, SessionId)>,
+}
+
+impl List {
+    /// The rows of a month from a key on, from all its forms in one order.
+    async fn read(&self, month: Date, from: Bytes, limit: usize) -> Result<ListPage, ReadError> {
+        let mut found = ListPage::default();
+        for &(started, id) in &self.linked {
+            let clustering = index_key(started, &JournalId::Session(id));
+            if month_of(started) == month && clustering >= from {
+                found.rows.push(Row { clustering, value: Bytes::new() });
+            }
+        }
+        for name in &self.names {
+            let slice = Slice {
+                table: Table::RecordIndex,
+                partition: index_partition(name, &month.strftime("%Y-%m").to_string()),
+                from: from.clone(),
+                to: None,
+                limit,
+                bytes: limits::PAGE_BYTES,
+                reverse: false,
+            };
+            found.merge(monthly::read(&*self.rows, slice).await?);
+        }
+        Ok(found)
+    }
+}
+
+/// A position in a list, which moves backward in time.
+struct Walk {
+    month: Date,
+    /// The first unread key of that month.
+    from: Bytes,
+    /// The oldest month to read.
+    last: Date,
+    /// The oldest start time to return.
+    oldest: Time,
+}
+
+impl Walk {
+    fn begin(query: &RecordQuery, now: Time) -> Self {
+        let newest = month_of(query.to.unwrap_or(Time(u64::MAX)).min(now.plus(86_400_000)));
+        let default = months_back(month_of(now), limits::RECORDS_MONTHS).max(month_of(FIRST_RECORD));
+        let start =
+            query.to.map_or_else(Bytes::new, |to| index_key(to, &JournalId::Session(SessionId([0; 16]))));
+        // A cursor beyond the newest month points at the start of the list.
+        let cursor = query.cursor.as_deref().and_then(parse_cursor).filter(|(month, _)| *month <= newest);
+        let (month, from) = cursor.unwrap_or((newest, start));
+        let last = query.from.map_or(default, month_of).min(month);
+        Self { month, from, last, oldest: query.from.unwrap_or(Time(0)) }
+    }
+
+    fn is_finished(&self) -> bool {
+        self.month < self.last || self.month < month_of(FIRST_RECORD)
+    }
+
+    /// Reads up to `months` months at once, and fills `entries` up to `wanted`. Returns whether all of those
+    /// months together had too few.
+    async fn read(
+        &mut self,
+        list: &List,
+        months: usize,
+        wanted: usize,
+        entries: &mut Vec<Entry>,
+    ) -> Result<bool, ReadError> {
+        let (mut reads, mut from) = (Vec::new(), self.from.clone());
+        while reads.len() < months && months_back(self.month, reads.len()) >= self.last {
+            let month = months_back(self.month, reads.len());
+            reads.push(list.read(month, std::mem::take(&mut from), wanted - entries.len()));
+        }
+        let mut pages = stream::iter(reads).buffered(months);
+        while let Some(page) = pages.try_next().await? {
+            if !self.take(page, wanted, entries) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Takes entries of the current month, and returns whether the month before it is needed.
+    fn take(&mut self, page: ListPage, wanted: usize, entries: &mut Vec<Entry>) -> bool {
+        for row in &page.rows {
+            let Ok((started, JournalId::Session(id))) = parse_index_key(&row.clustering) else { continue };
+            if started < self.oldest {
+                self.last = Date::MAX;
+                return false;
+            }
+            let entry = Entry { month: self.month, started, id };
+            self.from = entry.next_key();
+            entries.push(entry);
+            if entries.len() >= wanted {
+                return false;
+            }
+        }
+        let is_complete = page.next.is_none();
+        if is_complete {
+            self.month = months_back(self.month, 1);
+        }
+        self.from = page.next.unwrap_or_default();
+        is_complete
+    }
+}
+
+fn cursor(month: Date, from: &[u8]) -> String {
+    let hex: String = from.iter().map(|byte| format!("{byte:02x}")).collect();
+    format!("{}.{hex}", month.strftime("%Y-%m"))
+}
+
+/// Whether the text has the form of a record list's cursor.
+#[must_use]
+pub fn is_cursor(text: &str) -> bool {
+    parse_cursor(text).is_some()
+}
+
+fn parse_cursor(text: &str) -> Option<(Date, Bytes)> {
+    let (month, hex) = text.split_once('.')?;
+    let month = Date::strptime("%Y-%m-%d", format!("{month}-01")).ok()?;
+    if hex.len() % 2 != 0 || !hex.is_ascii() || hex.len() > 512 {
+        return None;
+    }
+    let bytes: Option<Vec<u8>> =
+        (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).ok()).collect();
+    Some((month, bytes?.into()))
+}
+
+/// The first day of the month in which a record of this time is listed.
+fn month_of(at: Time) -> Date {
+    date(at.max(FIRST_RECORD)).first_of_month()
+}
+
+fn months_back(month: Date, months: usize) -> Date {
+    month.saturating_sub(jiff::Span::new().months(i16::try_from(months).unwrap_or(i16::MAX)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::records::{month, next_month};
+    use super::*;
+
+    #[test]
+    fn months_follow_each_other_from_the_first() {
+        let starts = std::iter::successors(Some(FIRST_RECORD), |at| Some(next_month(at.plus(1_234_567_890))));
+        for (at, back) in starts.take(30).zip((0..30).rev()) {
+            assert_eq!(date(at), months_back(jiff::civil::date(2022, 6, 1), back));
+            assert_eq!(month(at) == month(at.moved(-1)), at == FIRST_RECORD);
+        }
+        assert_eq!(date(FIRST_RECORD), jiff::civil::date(2020, 1, 1));
+    }
+
+    #[test]
+    fn no_query_walks_more_months_than_the_default() {
+        let now = Time(1_798_000_000_000);
+        let months = |query: &RecordQuery| {
+            let Walk { month, last, .. } = Walk::begin(query, now);
+            (i32::from(month.year()) - i32::from(last.year())) * 12 + i32::from(month.month() - last.month())
+        };
+        let default = months(&RecordQuery::default());
+        for cursor in [None, Some("9999-12.00"), Some("0001-01.")] {
+            for (from, to) in [(None, None), (Some(0), None), (Some(0), Some(253_000_000_000_000))] {
+                let (from, to, cursor) = (from.map(Time), to.map(Time), cursor.map(str::to_owned));
+                let query = RecordQuery { from, to, cursor, ..RecordQuery::default() };
+                assert!(months(&query) <= default, "{query:?}");
+            }
+        }
+        let resumed = RecordQuery { cursor: Some("2026-03.00".into()), ..RecordQuery::default() };
+        let walk = Walk::begin(&resumed, now);
+        assert_eq!(cursor(walk.month, &walk.from), "2026-03.00");
+    }
+}

@@ -1,0 +1,82 @@
+//! Loads the revocations, configuration versions, standard responses and signing keys that other nodes have stored.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use crate::limits;
+use crate::shard::config::accounts::revocations;
+use crate::shard::config::{passwords, people, responses, versions};
+use crate::shard::services::NodeServices;
+use crate::store::revisions::{Revisions, Watch};
+use crate::store::rows::{ReadError, Table};
+use crate::store::status;
+
+/// Failures that last this long are logged, once.
+const WARN_AFTER: Duration = Duration::from_secs(5);
+
+/// Starts the polling, and returns services whose store announces this node's changes.
+pub(super) fn start(services: NodeServices) -> NodeServices {
+    let centers = services.centers.clone();
+    let revisions =
+        Revisions::new(services.rows.clone(), services.runtime.clone(), move || centers.current().level);
+    let services =
+        NodeServices { rows: Arc::new(revisions.clone()), revisions: Some(revisions.clone()), ..services };
+    services.runtime.spawn(Box::pin(run(services.clone(), revisions)));
+    services
+}
+
+/// One watch for each kind of row, so that a sign-out does not reload the configuration.
+struct Watches {
+    revocations: Watch,
+    versions: Watch,
+    responses: Watch,
+    status: Watch,
+}
+
+async fn run(services: NodeServices, revisions: Revisions) {
+    let watches = Watches {
+        revocations: revisions.watch(Table::Config, &[&revocations::LIST[..], &revocations::REVISION[..]]),
+        versions: revisions.watch(Table::Config, &[versions::KIND, people::KIND, &passwords::PARTITION[..]]),
+        responses: revisions.watch(Table::Config, &[responses::KIND]),
+        status: revisions.watch(Table::Config, &[status::PARTITION]),
+    };
+    let (mut current_at, mut has_warned) = (services.runtime.monotonic(), false);
+    loop {
+        services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
+        revisions.poll().await;
+        let result = watches.refresh(&services, revisions.is_enabled()).await;
+        let now = services.runtime.monotonic();
+        if result.is_ok() {
+            (current_at, has_warned) = (now, false);
+        }
+        let behind = Duration::from_nanos(now.saturating_sub(current_at));
+        crate::metrics::config_behind().set(behind.as_secs().cast_signed());
+        if let Err(error) = result
+            && behind >= WARN_AFTER
+            && !std::mem::replace(&mut has_warned, true)
+        {
+            tracing::warn!(
+                %error,
+                runbook = "docs/runbook/alerts.md#holdfastrevocationsstale",
+                "cannot read revocations or configuration changes; the known ones stay active"
+            );
+        }
+    }
+}
+
+impl Watches {
+    /// One failure does not prevent the other reads.
+    async fn refresh(&self, services: &NodeServices, has_revisions: bool) -> Result<(), ReadError> {
+        let (rows, centers, access) = (&*services.rows, &*services.centers, &*services.access);
+        let revoked = if has_revisions {
+            self.revocations.refresh(revocations::reload(rows, access)).await.map(drop)
+        } else {
+            revocations::load(rows, access).await
+        };
+        let configured = self.versions.refresh(versions::load((rows, &*services.runtime), centers)).await;
+        access.note_people(centers.accounts_revision());
+        let responses = self.responses.refresh(responses::load(rows, centers)).await;
+        let status = self.status.refresh(services.status.load(rows, centers.current().level)).await;
+        revoked.and(configured).and(responses).and(status).map(drop)
+    }
+}

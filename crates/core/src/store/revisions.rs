@@ -1,0 +1,218 @@
+//! Lets the nodes of a cluster notice changes of the tables `config` and `privacy` without reading them, which
+//! takes a Paxos round (protocol rules V1 to V3).
+//!
+//! Each partition of those tables is hashed to a *topic*, and each topic has a revision row. A writer raises it
+//! before its compare-and-set, so the announcement does not depend on the writer's survival.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use parking_lot::Mutex;
+use xxhash_rust::xxh3::xxh3_64;
+
+use super::journal::keys::number;
+use super::reading;
+use super::rows::{
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
+    WriteError,
+};
+use crate::runtime::Runtime;
+
+/// The storage level from which every node announces its changes.
+pub const LEVEL: u32 = 4;
+
+/// The partition of all revision rows, in `record_index`.
+const PARTITION: Bytes = Bytes::from_static(b"revisions");
+/// Part of the storage format.
+const TOPICS: u64 = 64;
+
+/// How long after an announcement its change may still arrive.
+const CHANGE_WITHIN: Duration = Duration::from_secs(10);
+/// The interval of reading a watched partition although nothing was announced.
+const RELOAD_EVERY: Duration = Duration::from_secs(60);
+/// An older poll says nothing about the present.
+const POLL_VALID_FOR: Duration = Duration::from_secs(2);
+
+type Topic = u8;
+
+/// `None` if changes of this table are not announced.
+fn topic(table: Table, partition: &[u8]) -> Option<Topic> {
+    matches!(table, Table::Config | Table::Privacy).then(|| (xxh3_64(partition) % TOPICS) as Topic)
+}
+
+/// What a node knows about the revisions. Times are monotonic.
+#[derive(Default)]
+struct State {
+    revisions: BTreeMap<Topic, u64>,
+    /// When each topic was last seen to change.
+    changed_at: BTreeMap<Topic, Duration>,
+    /// The first successful poll. Nodes that reach the level a moment later may announce nothing until then.
+    first_poll: Option<Duration>,
+    /// The last poll, if it succeeded.
+    last_poll: Option<Duration>,
+    /// The topics of this node's changes that no announcement covers yet.
+    unannounced: BTreeSet<Topic>,
+}
+
+/// A store that announces its compare-and-set operations, and follows the announcements of other nodes.
+#[derive(Clone)]
+pub(crate) struct Revisions {
+    rows: Arc<dyn Rows>,
+    runtime: Arc<dyn Runtime>,
+    level: Arc<dyn Fn() -> u32 + Send + Sync>,
+    state: Arc<Mutex<State>>,
+}
+
+impl Revisions {
+    /// `level` returns the active storage level.
+    pub(crate) fn new(
+        rows: Arc<dyn Rows>,
+        runtime: Arc<dyn Runtime>,
+        level: impl Fn() -> u32 + Send + Sync + 'static,
+    ) -> Self {
+        Self { rows, runtime, level: Arc::new(level), state: Arc::default() }
+    }
+
+    /// Whether the storage level allows revision rows.
+    pub(crate) fn is_enabled(&self) -> bool {
+        (self.level)() >= LEVEL
+    }
+
+    /// Watches partitions of `config` or `privacy`.
+    pub(crate) fn watch(&self, table: Table, partitions: &[&[u8]]) -> Watch {
+        let topics: Option<Vec<Topic>> = partitions.iter().map(|partition| topic(table, partition)).collect();
+        Watch { source: topics.map(|topics| (self.clone(), topics)), loaded_at: Mutex::default() }
+    }
+
+    /// Reads the revisions. After a failure, every watch reads its partitions itself.
+    pub(crate) async fn poll(&self) {
+        if !self.is_enabled() {
+            return;
+        }
+        let unannounced = std::mem::take(&mut self.state.lock().unannounced);
+        for topic in unannounced {
+            self.announce_late(topic).await;
+        }
+        let found = self.read_revisions().await.ok();
+        let (now, mut state) = (self.clock(), self.state.lock());
+        state.last_poll = found.is_some().then_some(now);
+        state.first_poll = state.first_poll.or(state.last_poll);
+        for (topic, revision) in found.unwrap_or_default() {
+            if state.revisions.insert(topic, revision) != Some(revision) {
+                state.changed_at.insert(topic, now);
+            }
+        }
+    }
+
+    fn clock(&self) -> Duration {
+        Duration::from_nanos(self.runtime.monotonic())
+    }
+
+    async fn read_revisions(&self) -> Result<BTreeMap<Topic, u64>, ReadError> {
+        let rows = reading::partition(&*self.rows, Table::RecordIndex, PARTITION, Bytes::new()).await?;
+        Ok(rows.iter().filter_map(|row| Some((*row.clustering.first()?, number(&row.value)))).collect())
+    }
+
+    /// Raises a revision, which is also the row's timestamp. Concurrent writers may store the same value; it
+    /// still changes during the call of each. The clock only avoids the values of unfinished earlier writes.
+    async fn announce(&self, topic: Topic) -> Result<(), WriteError> {
+        let stored = self.read_revisions().await.map_err(|error| WriteError::Unknown(error.0))?;
+        let revision = stored.get(&topic).map_or(0, |old| old.saturating_add(1)).max(self.runtime.now().0);
+        let put = Mutation::Put {
+            table: Table::RecordIndex,
+            partition: PARTITION,
+            clustering: vec![topic].into(),
+            value: Bytes::copy_from_slice(&revision.to_be_bytes()),
+            timestamp: revision.cast_signed(),
+        };
+        self.rows.write(Batch { mutations: vec![put] }).await
+    }
+
+    /// Announces a change that has already happened, or leaves that to the next poll.
+    async fn announce_late(&self, topic: Topic) {
+        if !self.is_enabled() || self.announce(topic).await.is_err() {
+            self.state.lock().unannounced.insert(topic);
+        }
+    }
+
+    /// Whether a read that began at `loaded_at` has seen every change of these topics.
+    fn is_current(&self, topics: &[Topic], loaded_at: Duration) -> bool {
+        let (now, state) = (self.clock(), self.state.lock());
+        let changed_at = topics.iter().filter_map(|topic| state.changed_at.get(topic).copied()).max();
+        state.last_poll.is_some_and(|at| now < at + POLL_VALID_FOR)
+            && now < loaded_at + RELOAD_EVERY
+            && changed_at.max(state.first_poll).is_some_and(|at| loaded_at >= at + CHANGE_WITHIN)
+    }
+}
+
+impl Rows for Revisions {
+    fn admits(&self) -> Option<Refused> {
+        self.rows.admits()
+    }
+
+    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+        self.rows.write(batch)
+    }
+
+    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.rows.read(slice)
+    }
+
+    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+        self.rows.check_fence(of)
+    }
+
+    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+        self.rows.fence(of)
+    }
+
+    fn compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> Pending<Result<Swap, WriteError>> {
+        let Some(topic) = topic(table, &key.0) else {
+            return self.rows.compare_and_set(table, key, expected, value);
+        };
+        let this = self.clone();
+        Box::pin(async move {
+            let (began, is_announced) = (this.clock(), this.is_enabled());
+            if is_announced {
+                this.announce(topic).await?;
+            }
+            let result = this.rows.compare_and_set(table, key, expected, value).await;
+            let ended = this.clock();
+            this.state.lock().changed_at.insert(topic, ended);
+            if !is_announced || ended >= began + CHANGE_WITHIN / 2 {
+                this.announce_late(topic).await;
+            }
+            result
+        })
+    }
+}
+
+/// Tells a polling task when to read its partitions. The default watch always reads.
+#[derive(Default)]
+pub struct Watch {
+    source: Option<(Revisions, Vec<Topic>)>,
+    /// When the last successful read began.
+    loaded_at: Mutex<Option<Duration>>,
+}
+
+impl Watch {
+    /// Runs `load` if the partitions may have changed since it last succeeded, and otherwise returns `None`.
+    pub async fn refresh<T, E>(&self, load: impl Future<Output = Result<T, E>>) -> Result<Option<T>, E> {
+        let Some((revisions, topics)) = &self.source else { return load.await.map(Some) };
+        let (began, loaded_at) = (revisions.clock(), *self.loaded_at.lock());
+        if loaded_at.is_some_and(|at| revisions.is_current(topics, at)) {
+            return Ok(None);
+        }
+        let loaded = load.await?;
+        *self.loaded_at.lock() = Some(began);
+        Ok(Some(loaded))
+    }
+}

@@ -1,0 +1,250 @@
+//! Compares what the bot finds and answers with labelled questions.
+
+use std::fmt;
+
+use holdfast_spreadsheet::shorten;
+use serde::Serialize;
+
+use crate::answer::{Rejection, Reply};
+use crate::article::slug;
+use crate::import::records::{self, Columns, Record};
+use crate::import::{BYTES_MAX, Cause, Skipped};
+use crate::index::Hit;
+
+const COLUMNS: &Columns = &[
+    "question query frage",
+    "articles article articleids artikel",
+    "phrases contains",
+    "language lang sprache",
+];
+
+/// A labelled question.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Question {
+    pub question: String,
+    /// The ids of the acceptable articles. Without any, the bot must decline.
+    pub articles: Vec<String>,
+    /// What the answer must contain.
+    pub phrases: Vec<String>,
+    pub language: String,
+}
+
+/// Reads a spreadsheet or JSON Lines. Any unreadable entry is an error, because it would change the figures.
+pub fn questions(path: &str, bytes: &[u8]) -> Result<Vec<Question>, Box<Skipped>> {
+    let file =
+        if bytes.len() > BYTES_MAX { Err(Cause::TooLarge) } else { records::read(path, bytes, COLUMNS, 2) };
+    let file = file.map_err(|cause| Skipped { source_name: path.to_owned(), cause })?;
+    let mut questions = Vec::new();
+    for (place, entry) in file.entries {
+        let read = entry.and_then(|entry| question(&Record::new(&entry, COLUMNS), file.is_table));
+        questions.push(read.map_err(|cause| Skipped { source_name: format!("{path}, {place}"), cause })?);
+    }
+    Ok(questions)
+}
+
+fn question(record: &Record, is_table: bool) -> Result<Question, Cause> {
+    let question = record.text("question")?;
+    if question.is_empty() || !(is_table || record.has("articles")) {
+        return Err(Cause::Malformed("expected a `question` and its `articles`".to_owned()));
+    }
+    Ok(Question {
+        question,
+        articles: record.list("articles", &[',', ';', '|', '\n'])?.iter().map(|id| slug(id)).collect(),
+        phrases: record.list("phrases", &['|', '\n'])?,
+        language: record.text("language")?,
+    })
+}
+
+/// What a chat model made of a question.
+#[derive(Clone, Debug)]
+pub enum Generated {
+    Reply(Reply),
+    Rejected(Rejection),
+    /// It wrote `[agent]`.
+    Declined,
+    /// It wrote `[solved]`.
+    Solved,
+}
+
+/// What the bot did with a question.
+pub struct Trial {
+    pub question: Question,
+    /// The first three.
+    pub hits: Vec<Hit>,
+    /// `None` if no chat model was asked.
+    pub generated: Option<Generated>,
+}
+
+impl Trial {
+    fn is_answerable(&self) -> bool {
+        !self.question.articles.is_empty()
+    }
+
+    fn is_right(&self, hit: &Hit) -> bool {
+        self.question.articles.contains(&hit.article().id)
+    }
+
+    fn rank(&self) -> Option<usize> {
+        self.hits.iter().position(|hit| self.is_right(hit))
+    }
+
+    fn passes(&self, threshold: u32) -> bool {
+        self.hits.first().is_some_and(|best| best.percent() >= threshold)
+    }
+
+    /// Whether a generated reply cites a right article.
+    fn cites_rightly(&self) -> Option<bool> {
+        let Some(Generated::Reply(reply)) = &self.generated else { return None };
+        Some(reply.sources.iter().any(|hit| self.is_right(hit)))
+    }
+
+    /// Checks the generated reply, or else what a customer gets who picks the right article.
+    fn has_phrases(&self, threshold: u32) -> bool {
+        let text = match (&self.generated, self.rank().map(|rank| &self.hits[rank])) {
+            (Some(Generated::Reply(reply)), _) => reply.text.clone(),
+            (None | Some(Generated::Rejected(_)), Some(hit)) if self.passes(threshold) => {
+                hit.article().excerpt(hit.best_passage())
+            }
+            _ => String::new(),
+        };
+        self.question.phrases.iter().all(|phrase| text.to_lowercase().contains(&phrase.to_lowercase()))
+    }
+
+    fn miss(&self, threshold: u32) -> Option<String> {
+        let is_declined = matches!(self.generated, Some(Generated::Declined | Generated::Solved));
+        let cause = match &self.generated {
+            _ if !self.is_answerable() && (is_declined || !self.passes(threshold)) => return None,
+            _ if !self.is_answerable() => "not declined",
+            _ if self.rank().is_none() => "not in the top three",
+            _ if !self.passes(threshold) => "below the threshold",
+            Some(Generated::Rejected(why)) => return Some(why.to_string()),
+            _ if is_declined => "declined by the model",
+            _ if self.cites_rightly() == Some(false) => "wrong citation",
+            _ if !self.has_phrases(threshold) => "a phrase is missing",
+            _ => return None,
+        };
+        Some(cause.to_owned())
+    }
+}
+
+/// A count out of a total.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Share {
+    pub count: usize,
+    pub of: usize,
+    /// `None` if the total is 0.
+    pub percent: Option<f64>,
+}
+
+fn share(trials: &[Trial], applies: impl Fn(&Trial) -> bool, holds: impl Fn(&Trial) -> bool) -> Share {
+    let all: Vec<_> = trials.iter().filter(|trial| applies(trial)).collect();
+    let (count, of) = (all.iter().filter(|trial| holds(trial)).count(), all.len());
+    Share { count, of, percent: (of > 0).then(|| 100.0 * count as f64 / of as f64) }
+}
+
+impl fmt::Display for Share {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(&self.percent.map_or("-".to_owned(), |it| format!("{it:.1}% ({} of {})", self.count, self.of)))
+    }
+}
+
+/// The figures that depend on the threshold.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct AtThreshold {
+    pub threshold: u32,
+    /// The best score passes, and a right article is among the first three.
+    pub offered: Share,
+    /// A question without an article stays below the threshold.
+    pub declined: Share,
+}
+
+/// A question that was not handled as labelled.
+#[derive(Debug, Serialize)]
+pub struct Miss {
+    pub question: String,
+    pub cause: String,
+    pub expected: Vec<String>,
+    /// Ids and scores.
+    pub found: Vec<(String, u32)>,
+}
+
+/// The result of an evaluation.
+#[derive(Debug, Serialize)]
+pub struct Report {
+    /// `keywords` or `hybrid`.
+    pub method: &'static str,
+    pub first: Share,
+    pub top3: Share,
+    #[serde(flatten)]
+    pub active: AtThreshold,
+    pub phrases: Share,
+    /// This and the next two are shares of the questions that reached the chat model.
+    pub right_citations: Share,
+    pub wrong_citations: Share,
+    pub rejected_replies: Share,
+    pub thresholds: Vec<AtThreshold>,
+    pub misses: Vec<Miss>,
+}
+
+impl Report {
+    /// Sums up the trials.
+    #[must_use]
+    pub fn new(method: &'static str, threshold: u32, trials: &[Trial]) -> Self {
+        let at = |threshold| AtThreshold {
+            threshold,
+            offered: share(trials, Trial::is_answerable, |it| it.passes(threshold) && it.rank().is_some()),
+            declined: share(trials, |it| !it.is_answerable(), |it| !it.passes(threshold)),
+        };
+        let miss = |trial: &Trial| {
+            let (cause, Question { question, articles, .. }) =
+                (trial.miss(threshold)?, trial.question.clone());
+            let found = trial.hits.iter().map(|hit| (hit.article().id.clone(), hit.percent())).collect();
+            Some(Miss { question, cause, expected: articles, found })
+        };
+        let was_asked = |trial: &Trial| trial.generated.is_some();
+        Self {
+            method,
+            first: share(trials, Trial::is_answerable, |it| it.rank() == Some(0)),
+            top3: share(trials, Trial::is_answerable, |it| it.rank().is_some()),
+            active: at(threshold),
+            phrases: share(trials, |it| !it.question.phrases.is_empty(), |it| it.has_phrases(threshold)),
+            right_citations: share(trials, was_asked, |it| it.cites_rightly() == Some(true)),
+            wrong_citations: share(trials, was_asked, |it| it.cites_rightly() == Some(false)),
+            rejected_replies: share(trials, was_asked, |it| {
+                matches!(it.generated, Some(Generated::Rejected(_)))
+            }),
+            thresholds: (10..=85).step_by(5).map(at).collect(),
+            misses: trials.iter().filter_map(miss).collect(),
+        }
+    }
+}
+
+/// The figures come last, where a terminal shows them.
+impl fmt::Display for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for Miss { question, cause, expected, found } in &self.misses {
+            let found: Vec<_> = found.iter().map(|(id, score)| format!("{id} ({score})")).collect();
+            writeln!(f, "{cause}: {}", shorten(question))?;
+            writeln!(f, "  expected [{}], found [{}]", expected.join(", "), found.join(", "))?;
+        }
+        writeln!(f, "\nThreshold  {:<22}Declined", "Offered")?;
+        for AtThreshold { threshold, offered, declined } in &self.thresholds {
+            writeln!(f, "{threshold:<11}{offered:<22}{declined}")?;
+        }
+        writeln!(f, "\nMethod: {}, threshold {}", self.method, self.active.threshold)?;
+        let figures = [
+            ("First", self.first),
+            ("Top three", self.top3),
+            ("Offered", self.active.offered),
+            ("Declined", self.active.declined),
+            ("Phrases", self.phrases),
+            ("Right citations", self.right_citations),
+            ("Wrong citations", self.wrong_citations),
+            ("Rejected replies", self.rejected_replies),
+        ];
+        figures
+            .iter()
+            .filter(|(_, share)| share.of > 0)
+            .try_for_each(|(name, it)| writeln!(f, "{name:<18}{it}"))
+    }
+}

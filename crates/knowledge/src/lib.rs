@@ -1,0 +1,26 @@
+//! Holdfast's help articles: import, retrieval and the checks of generated answers. Pure: it knows neither the
+//! configuration, the store nor a model server.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `article`, `passages` | An article, its limits and its parts |
+//! | [`catalog`] | One version of all articles, and the changes that lead to the next |
+//! | [`html`], [`import`] | Read files |
+//! | [`index`], [`vectors`] | Rank articles by keywords and embeddings |
+//! | [`answer`], [`placeholders`] | Check what a chat model wrote |
+//! | [`texts`] | The bot's built-in messages |
+//! | [`eval`] | Measures retrieval and answers against labelled questions |
+
+pub mod answer;
+mod article;
+pub mod catalog;
+pub mod eval;
+pub mod html;
+pub mod import;
+pub mod index;
+mod passages;
+pub mod placeholders;
+pub mod texts;
+pub mod vectors;
+
+pub use article::{Article, ArticleError, Hash, language_tag};

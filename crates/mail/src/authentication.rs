@@ -1,0 +1,86 @@
+//! Reads the DMARC result from `Authentication-Results` (RFC 8601).
+
+/// The server whose results are believed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TrustedServer<'a> {
+    None,
+    Named(&'a str),
+    /// Exchange Online, which usually omits its name.
+    Microsoft,
+}
+
+/// Whether the domain of `From` has sent an email.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Dmarc {
+    Pass,
+    Fail,
+    Unknown,
+}
+
+/// One header.
+pub struct AuthenticationResults {
+    /// The name of the server that claims to have written it.
+    pub server: Option<String>,
+    /// Each DMARC result with its `header.from`.
+    results: Vec<(String, String)>,
+}
+
+impl AuthenticationResults {
+    pub(crate) fn parse(value: &str) -> Self {
+        let plain = without_comments(&value.to_ascii_lowercase());
+        let first = plain.split(';').next().filter(|clause| !clause.contains('='));
+        let results = plain.split(';').filter_map(|clause| {
+            let mut words = clause.split_whitespace();
+            let result = words.next()?.strip_prefix("dmarc=")?;
+            let domain = words.find_map(|word| word.strip_prefix("header.from=")).unwrap_or_default();
+            Some((result.to_owned(), domain.to_owned()))
+        });
+        let server = first.and_then(|clause| clause.split_whitespace().next());
+        Self { server: server.map(str::to_owned), results: results.collect() }
+    }
+
+    /// Whether it names the trusted server.
+    #[must_use]
+    pub fn is_from(&self, trusted: TrustedServer<'_>) -> bool {
+        let server = self.server.as_deref();
+        match trusted {
+            TrustedServer::None => false,
+            TrustedServer::Named(name) => server.is_some_and(|server| server.eq_ignore_ascii_case(name)),
+            TrustedServer::Microsoft => matches!(server, None | Some("mx.microsoft.com")),
+        }
+    }
+
+    /// A failure counts from any server, because forging one gains nothing.
+    pub(crate) fn dmarc(&self, trusted: TrustedServer<'_>, domain: &str) -> Dmarc {
+        let passes =
+            |(result, checked): &(String, String)| result == "pass" && checked.eq_ignore_ascii_case(domain);
+        if self.results.iter().any(|(result, _)| result == "fail") {
+            Dmarc::Fail
+        } else if self.is_from(trusted) && matches!(&self.results[..], [only] if passes(only)) {
+            Dmarc::Pass
+        } else {
+            Dmarc::Unknown
+        }
+    }
+}
+
+/// Drops comments, and the separators within quoted strings. Both can repeat what the sender wrote.
+fn without_comments(value: &str) -> String {
+    let (mut plain, mut depth, mut is_quoted) = (String::new(), 0_usize, false);
+    let mut chars = value.chars();
+    while let Some(c) = chars.next() {
+        match c {
+            '\\' => drop(chars.next()),
+            '"' if depth == 0 => is_quoted = !is_quoted,
+            _ if is_quoted => plain.push(if c.is_whitespace() || matches!(c, ';' | '=') { '_' } else { c }),
+            '(' => depth += 1,
+            ')' if depth > 0 => {
+                depth -= 1;
+                plain.push(' ');
+            }
+            _ if depth == 0 => plain.push(c),
+            _ => {}
+        }
+    }
+    plain
+}

@@ -1,0 +1,73 @@
+//! Recognizes email that no person has written.
+
+use crate::Headers;
+use crate::mime::{Head, Part};
+
+/// Headers that only vacation responders set.
+const VACATION_HEADERS: [&str; 4] = ["X-Autoreply", "X-Autorespond", "X-Autoresponder", "X-Vacation"];
+
+pattern!(DAEMON = r"(?i-u)^<?(mailer-daemon|mailer_daemon|postmaster)(@|>| |$)|<mailer-daemon>|<>");
+pattern!(ACTION = r"(?im-u)^action: *([a-z]+)");
+pattern!(STATUS = r"(?:^|[ :#(-])([45]\.[0-7]\.[0-9]{1,3})(?:$|[ \r\n),;])");
+pattern!(DELAY_SUBJECT = r"(?i-u)^(warning|delayed|delivery delayed)|notification[ :(]+delay");
+pattern!(DELAY_TEXT = r"(?i-u)warning (message )?only|only a (temporary|warning)|not need to re-?send");
+
+/// Who or what wrote an email.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Message,
+    /// A delivery has failed, with an enhanced status code such as `5.1.1`.
+    Bounce {
+        status: Option<String>,
+    },
+    /// Any other delivery report.
+    Delay,
+    /// An out-of-office reply or a read receipt.
+    AutomaticReply,
+    /// A newsletter or a notification.
+    Bulk,
+}
+
+pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> Kind {
+    let report = parts.iter().find(|part| part.mime.ends_with("delivery-status"));
+    let from = headers.from.as_ref().map_or_else(|| head.value("From"), |from| from.address.clone());
+    let (submitted, precedence) = (head.keyword("Auto-Submitted"), head.keyword("Precedence"));
+    if report.is_some() || head.has("X-Failed-Recipients") || DAEMON.is_match(&from) {
+        delivery_report(headers, &report.or(parts.first()).map(|part| part.excerpt()).unwrap_or_default())
+    } else if submitted == "auto-replied"
+        || precedence == "auto_reply"
+        || matches!(head.keyword("Return-Path").as_str(), "<>" | "<mailer-daemon>")
+        || head.keyword("X-Apple-Action") == "vacation"
+        || VACATION_HEADERS.iter().any(|name| head.has(name))
+        || head.has("X-MS-Exchange-Inbox-Rules-Loop") && headers.subject.starts_with("Automatic reply:")
+        || parts.iter().any(|part| part.mime == "message/disposition-notification")
+    {
+        Kind::AutomaticReply
+    } else if !matches!(submitted.as_str(), "" | "no")
+        || matches!(precedence.as_str(), "bulk" | "list" | "junk")
+        || head.has("List-Id")
+        || head.has("List-Unsubscribe")
+    {
+        Kind::Bulk
+    } else {
+        Kind::Message
+    }
+}
+
+fn delivery_report(headers: &Headers, text: &str) -> Kind {
+    let actions: Vec<String> = ACTION.captures_iter(text).map(|it| it[1].to_ascii_lowercase()).collect();
+    // The returned email follows the explanation, and may contain any words.
+    let explanation = text.split("\nReceived:").next().unwrap_or_default();
+    let has_failed = if actions.is_empty() {
+        !DELAY_SUBJECT.is_match(&headers.subject) && !DELAY_TEXT.is_match(explanation)
+    } else {
+        actions
+            .iter()
+            .any(|action| !matches!(action.as_str(), "delayed" | "delivered" | "relayed" | "expanded"))
+    };
+    if has_failed {
+        Kind::Bounce { status: STATUS.captures(text).map(|it| it[1].to_owned()) }
+    } else {
+        Kind::Delay
+    }
+}

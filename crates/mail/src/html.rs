@@ -1,0 +1,138 @@
+//! Converts HTML to plain text with link targets and `>` before quotes. It is not Markdown, whose escapes and
+//! emphasis marks would hide values from masking.
+
+use htmd::node::Node;
+
+use crate::Unreadable;
+use crate::body::TEXT_BYTES;
+
+const HIDDEN: [&str; 8] = ["head", "noscript", "script", "style", "title", "template", "svg", "iframe"];
+const PARAGRAPHS: [&str; 10] = ["p", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "table"];
+const BLOCKS: [&str; 13] = [
+    "div",
+    "tr",
+    "li",
+    "dt",
+    "dd",
+    "pre",
+    "hr",
+    "blockquote",
+    "section",
+    "article",
+    "header",
+    "footer",
+    "center",
+];
+/// The classes and ids of the containers in which mail programs put the previous email.
+const QUOTE_CONTAINERS: [&str; 3] = ["yahoo_quoted", "protonmail_quote", "zmail_extra"];
+
+enum Visit<'a> {
+    Enter(Node<'a>),
+    /// With the length of the text before the element.
+    Leave(Node<'a>, usize),
+}
+
+#[derive(Default)]
+struct Writer {
+    text: String,
+    /// The line breaks or the space that precede the next word.
+    breaks: usize,
+    has_space: bool,
+    quotes: usize,
+    preformatted: usize,
+}
+
+pub(crate) fn to_text(html: &str) -> Result<String, Unreadable> {
+    let tree = holdfast_knowledge::html::parse(html).map_err(|_| Unreadable::TooComplex)?;
+    let (mut writer, mut stack) = (Writer::default(), vec![Visit::Enter(tree.root())]);
+    while let Some(visit) = stack.pop().filter(|_| writer.text.len() < TEXT_BYTES) {
+        match visit {
+            Visit::Leave(node, start) => writer.leave(&node, start),
+            Visit::Enter(node) => {
+                stack.extend(node.next_sibling().map(Visit::Enter));
+                if !HIDDEN.contains(&node.tag_name().unwrap_or_default()) {
+                    writer.enter(&node);
+                    let child = node.first_child();
+                    stack.push(Visit::Leave(node, writer.text.len()));
+                    stack.extend(child.map(Visit::Enter));
+                }
+            }
+        }
+    }
+    Ok(writer.text)
+}
+
+impl Writer {
+    fn enter(&mut self, node: &Node<'_>) {
+        self.separate(node);
+        self.quotes += usize::from(is_quote(node));
+        match node.tag_name() {
+            Some("br") => self.breaks += 1,
+            Some("hr") => self.write("________"),
+            Some("li") => self.write("- "),
+            Some("td" | "th") => self.has_space = true,
+            Some("pre") => self.preformatted += 1,
+            // Some programs send an emoji as a picture.
+            Some("img") => node.attr("alt").iter().for_each(|alt| self.write(alt)),
+            Some(_) => {}
+            None => node.text().iter().for_each(|text| self.write(text)),
+        }
+    }
+
+    fn leave(&mut self, node: &Node<'_>, start: usize) {
+        if let (Some("a"), Some(href)) = (node.tag_name(), node.attr("href")) {
+            let is_link = ["http://", "https://", "mailto:"].iter().any(|scheme| href.starts_with(scheme));
+            let target = href.trim_start_matches("mailto:");
+            if is_link && !self.text[start..].contains(target.trim_end_matches('/')) {
+                self.write(&format!(" <{target}>"));
+            }
+        }
+        self.preformatted -= usize::from(node.tag_name() == Some("pre"));
+        self.quotes -= usize::from(is_quote(node));
+        self.separate(node);
+    }
+
+    fn separate(&mut self, node: &Node<'_>) {
+        let tag = node.tag_name().unwrap_or_default();
+        // Outlook makes each line a paragraph.
+        if BLOCKS.contains(&tag) || node.attr("class").is_some_and(|class| class == "MsoNormal") {
+            self.breaks = self.breaks.max(1);
+        } else if PARAGRAPHS.contains(&tag) {
+            self.breaks = 2;
+        }
+    }
+
+    fn write(&mut self, text: &str) {
+        self.breaks += usize::from(self.breaks > 0 && text == "\u{a0}");
+        for c in text.chars() {
+            if c == '\n' && self.preformatted > 0 {
+                self.breaks += 1;
+            } else if c.is_whitespace() && self.preformatted == 0 {
+                self.has_space = true;
+            } else if self.text.len() < TEXT_BYTES {
+                self.start_word();
+                self.text.push(c);
+            }
+        }
+    }
+
+    fn start_word(&mut self) {
+        if self.has_space && (self.breaks == 0 || self.text.ends_with("\n--")) {
+            self.text.push(' ');
+        }
+        if self.breaks > 0 {
+            self.text.extend(["\n".repeat(self.breaks.min(2)), "> ".repeat(self.quotes)]);
+        }
+        (self.breaks, self.has_space) = (0, false);
+    }
+}
+
+/// Gmail also indents new text with `blockquote`, but without a border.
+fn is_quote(node: &Node<'_>) -> bool {
+    let has = |name, value: &str| node.attr(name).is_some_and(|it| it.replace(' ', "").contains(value));
+    match node.tag_name() {
+        Some("blockquote") => !has("style", "border:none") || has("style", "border-left"),
+        Some("div") => QUOTE_CONTAINERS.iter().any(|name| has("class", name) || has("id", name)),
+        _ => false,
+    }
+}

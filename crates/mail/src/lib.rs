@@ -1,0 +1,99 @@
+//! Reads received email: its sender, kind, text and files. Pure, and bounded for any input.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `mime` | Splits an email into parts within the limits, and decodes them |
+//! | `headers`, `authentication` | Addresses, subject and threading; the DMARC result |
+//! | `classify` | Bounces, automatic replies and bulk mail |
+//! | `body`, `html` | The text and the files |
+//! | `quotes` | Which lines are new |
+//! | `token`, `secrets` | Reply tokens; removes our tokens from text |
+
+/// Declares a regular expression that is compiled on first use.
+macro_rules! pattern {
+    ($name:ident = $source:expr) => {
+        static $name: std::sync::LazyLock<regex::Regex> =
+            std::sync::LazyLock::new(|| regex::Regex::new($source).expect("the pattern is valid"));
+    };
+}
+
+mod authentication;
+mod body;
+mod classify;
+mod headers;
+mod html;
+mod mime;
+mod quotes;
+mod secrets;
+mod token;
+
+use aws_lc_rs::digest::{Context, SHA256};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+
+pub use self::authentication::{AuthenticationResults, Dmarc, TrustedServer};
+pub use self::body::{Attachment, Body, FileLocation};
+pub use self::classify::Kind;
+pub use self::headers::{Headers, Sender};
+pub use self::token::{ReplyToken, Thread, TokenKey};
+
+/// The largest email that is read.
+pub const EMAIL_BYTES: usize = 40 << 20;
+/// The largest header section of an email or a part.
+pub const HEADER_BYTES: usize = 256 << 10;
+
+/// A received email.
+pub struct Email {
+    /// A hash of `Message-ID`, `Date`, `Subject` and the body, which every copy of the email shares.
+    pub id: String,
+    pub headers: Headers,
+    pub kind: Kind,
+    /// What looks like a reply token: in the threading headers, or anywhere in a delivery report.
+    pub tokens: Vec<String>,
+    pub body: Result<Body, Unreadable>,
+}
+
+/// Why the body of an email was not read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Unreadable {
+    #[error("email over 40 MiB")]
+    TooLarge,
+    /// It has too many parts, levels, lines or headers.
+    #[error("email too complex")]
+    TooComplex,
+    #[error("malformed email")]
+    Malformed,
+}
+
+impl Email {
+    /// Reads an email of `size` bytes. If that exceeds [`EMAIL_BYTES`], `raw` need only be its start.
+    #[must_use]
+    pub fn read(raw: &[u8], size: usize) -> Self {
+        let (head, body_start) = mime::head(raw);
+        let headers = Headers::read(&head);
+        let root =
+            if size.max(raw.len()) > EMAIL_BYTES { Err(Unreadable::TooLarge) } else { mime::parse(raw) };
+        let leaves = root.as_ref().map(mime::Part::leaves).unwrap_or_default();
+        let kind = classify::classify(&head, &headers, &leaves);
+        let mut tokens = token::find(&format!("{} {}", head.text("In-Reply-To"), head.text("References")));
+        if matches!(kind, Kind::Bounce { .. } | Kind::Delay) {
+            tokens.extend(token::find(&String::from_utf8_lossy(&raw[..raw.len().min(HEADER_BYTES)])));
+            tokens.extend(leaves.iter().flat_map(|part| token::find(&part.excerpt())));
+        }
+        let [message_id, date, subject] = ["Message-ID", "Date", "Subject"].map(|name| head.value(name));
+        let content = raw[body_start.unwrap_or(0)..].trim_ascii_end();
+        let id = digest(&[message_id.as_bytes(), date.as_bytes(), subject.as_bytes(), content]);
+        let body = root.and_then(|root| Body::read(&root, &headers));
+        Self { id, headers, kind, tokens, body }
+    }
+}
+
+/// Message ids are derived from it, so it must never change.
+fn digest(parts: &[&[u8]]) -> String {
+    let mut context = Context::new(&SHA256);
+    for part in parts {
+        context.update(&(part.len() as u64).to_be_bytes());
+        context.update(part);
+    }
+    URL_SAFE_NO_PAD.encode(&context.finish().as_ref()[..18])
+}

@@ -1,0 +1,259 @@
+//! Splits an email into its MIME parts. `mail-parser` decodes the headers and character sets, but does not walk
+//! the parts: it limits neither their number nor their nesting, and a deeply nested email overflows the stack.
+
+use std::borrow::Cow;
+use std::io::BufRead as _;
+use std::ops::Range;
+
+use mail_parser::decoders::base64::base64_decode;
+use mail_parser::decoders::charsets::map::charset_decoder;
+use mail_parser::{HeaderForm, Message, MessageParser, MimeHeaders as _};
+
+use crate::{HEADER_BYTES, Unreadable};
+
+const DEPTH_MAX: usize = 16;
+const PARTS_MAX: usize = 500;
+/// Lines that are compared with a boundary, on all levels together.
+const LINES_MAX: usize = 3_000_000;
+/// Bytes of all header sections together.
+const ALL_HEADER_BYTES: usize = 4 * HEADER_BYTES;
+/// Bytes of a part that are searched for a status or a token.
+const EXCERPT_BYTES: usize = 64 << 10;
+
+/// The header section of an email or a part; `None` if it is empty.
+pub(crate) struct Head(pub(crate) Option<Message<'static>>);
+
+pub(crate) struct Part<'a> {
+    pub(crate) head: Head,
+    /// In lower case, without parameters.
+    pub(crate) mime: String,
+    /// Where `content` starts in the email.
+    pub(crate) offset: usize,
+    pub(crate) content: &'a [u8],
+    pub(crate) children: Vec<Part<'a>>,
+}
+
+/// A content transfer encoding.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Encoding {
+    Identity,
+    Base64,
+    QuotedPrintable,
+}
+
+struct Walk<'a> {
+    raw: &'a [u8],
+    parts: usize,
+    lines: usize,
+    header_bytes: usize,
+}
+
+pub(crate) fn parse(raw: &[u8]) -> Result<Part<'_>, Unreadable> {
+    Walk { raw, parts: 0, lines: 0, header_bytes: 0 }.part(0..raw.len(), 0)
+}
+
+/// The headers, and where the body starts unless they exceed the limit.
+pub(crate) fn head(raw: &[u8]) -> (Head, Option<usize>) {
+    let start = &raw[..raw.len().min(HEADER_BYTES)];
+    let blank = lines(start).find(|(_, line)| matches!(*line, b"\n" | b"\r\n"));
+    let body = blank.map(|(at, line)| at + line.len()).or((start.len() == raw.len()).then_some(raw.len()));
+    let section = [&start[..blank.map_or(start.len(), |(at, _)| at)], b"\r\n\r\n"].concat();
+    let parse = |bytes: &[u8]| Head(MessageParser::default().parse_headers(bytes).map(Message::into_owned));
+    let head = parse(&section);
+    if str::from_utf8(&section).is_ok() {
+        return (head, body);
+    }
+    // Some programs write headers in the character set of the body.
+    let charset = head.parameter("charset").filter(|name| !name.to_ascii_lowercase().starts_with("utf"));
+    (parse(decode_text(&section, charset).as_bytes()), body)
+}
+
+/// Each line with its offset and its line break.
+fn lines(bytes: &[u8]) -> impl Iterator<Item = (usize, &[u8])> {
+    let mut rest = bytes;
+    std::iter::from_fn(move || {
+        let at = bytes.len() - rest.len();
+        let length = rest.skip_until(b'\n').ok().filter(|length| *length > 0)?;
+        Some((at, &bytes[at..at + length]))
+    })
+}
+
+impl<'a> Walk<'a> {
+    fn part(&mut self, range: Range<usize>, depth: usize) -> Result<Part<'a>, Unreadable> {
+        let (head, body) = head(&self.raw[range.clone()]);
+        let offset = range.start + body.ok_or(Unreadable::TooComplex)?;
+        self.header_bytes += offset - range.start;
+        if depth > DEPTH_MAX || self.header_bytes > ALL_HEADER_BYTES {
+            return Err(Unreadable::TooComplex);
+        }
+        let (mime, mut children) = (head.mime(), Vec::new());
+        if mime.starts_with("multipart/") {
+            let boundary = head.parameter("boundary").ok_or(Unreadable::Malformed)?;
+            for child in self.split(offset..range.end, format!("--{}", boundary.trim_end()).as_bytes())? {
+                children.push(self.part(child, depth + 1)?);
+            }
+        }
+        Ok(Part { head, mime, offset, content: &self.raw[offset..range.end], children })
+    }
+
+    /// The ranges between the delimiters. The closing one may be missing.
+    fn split(&mut self, range: Range<usize>, delimiter: &[u8]) -> Result<Vec<Range<usize>>, Unreadable> {
+        let (mut ranges, mut open) = (Vec::new(), None);
+        for (at, line) in lines(&self.raw[range.clone()]) {
+            self.lines += 1;
+            if self.lines > LINES_MAX || self.parts > PARTS_MAX {
+                return Err(Unreadable::TooComplex);
+            }
+            let Some(suffix @ (b"" | b"--")) = line.strip_prefix(delimiter).map(<[u8]>::trim_ascii) else {
+                continue;
+            };
+            if let Some(start) = open.take() {
+                let content: &[u8] = &self.raw[start..range.start + at];
+                let content = content.strip_suffix(b"\n").unwrap_or(content);
+                ranges.push(start..start + content.strip_suffix(b"\r").unwrap_or(content).len());
+            }
+            if !suffix.is_empty() {
+                break;
+            }
+            self.parts += 1;
+            open = Some(range.start + at + line.len());
+        }
+        ranges.extend(open.map(|start| start..range.end));
+        if ranges.is_empty() { Err(Unreadable::Malformed) } else { Ok(ranges) }
+    }
+}
+
+impl Head {
+    /// The undecoded values of a header, from the top.
+    pub(crate) fn values(&self, name: &str) -> impl Iterator<Item = &str> {
+        let headers = self.0.iter().flat_map(Message::headers_raw);
+        headers.filter(move |(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value)
+    }
+
+    pub(crate) fn has(&self, name: &str) -> bool {
+        self.values(name).next().is_some()
+    }
+
+    /// The topmost value on one line; empty if there is none.
+    pub(crate) fn value(&self, name: &str) -> String {
+        self.values(name).next().unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+
+    /// The first word of that value, in lower case.
+    pub(crate) fn keyword(&self, name: &str) -> String {
+        self.value(name).split([' ', ';', '(']).next().unwrap_or_default().to_ascii_lowercase()
+    }
+
+    /// A value with its encoded words decoded, which some programs also use for long message ids.
+    pub(crate) fn text(&self, name: &'static str) -> String {
+        let mut values = self.0.iter().flat_map(|message| message.header_as(name, HeaderForm::Text));
+        values.find_map(|value| value.as_text().map(str::to_owned)).unwrap_or_default()
+    }
+
+    /// A parameter of `Content-Type`.
+    pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
+        self.0.as_ref()?.content_type()?.attribute(name)
+    }
+
+    pub(crate) fn file_name(&self) -> Option<&str> {
+        self.0.as_ref()?.attachment_name()
+    }
+
+    fn mime(&self) -> String {
+        let declared = self.0.as_ref().and_then(|message| message.content_type());
+        let mime = declared.and_then(|it| Some(format!("{}/{}", it.ctype(), it.subtype()?)));
+        mime.map_or_else(|| "text/plain".to_owned(), |mime| mime.to_ascii_lowercase())
+    }
+}
+
+impl Part<'_> {
+    /// The parts that have content, in order. An attached email is one of them.
+    pub(crate) fn leaves(&self) -> Vec<&Self> {
+        if self.children.is_empty() {
+            vec![self]
+        } else {
+            self.children.iter().flat_map(Self::leaves).collect()
+        }
+    }
+
+    pub(crate) fn encoding(&self) -> Encoding {
+        Encoding::named(&self.head.keyword("Content-Transfer-Encoding"))
+    }
+
+    /// The text in the first `limit` bytes of its content.
+    pub(crate) fn text(&self, limit: usize) -> Result<String, Unreadable> {
+        let bytes = self.encoding().decode(&self.content[..self.content.len().min(limit)])?;
+        Ok(decode_text(&bytes, self.head.parameter("charset")))
+    }
+
+    pub(crate) fn excerpt(&self) -> String {
+        self.text(EXCERPT_BYTES).unwrap_or_default()
+    }
+}
+
+impl Encoding {
+    pub(crate) fn named(name: &str) -> Self {
+        [Self::Base64, Self::QuotedPrintable]
+            .into_iter()
+            .find(|it| it.name() == name)
+            .unwrap_or(Self::Identity)
+    }
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Identity => "binary",
+            Self::Base64 => "base64",
+            Self::QuotedPrintable => "quoted-printable",
+        }
+    }
+
+    pub(crate) fn decode(self, bytes: &[u8]) -> Result<Cow<'_, [u8]>, Unreadable> {
+        match self {
+            Self::Identity => Ok(Cow::Borrowed(bytes)),
+            // Without padding, the decoder would drop the last bytes.
+            Self::Base64 => {
+                base64_decode(&[bytes, b"="].concat()).map(Cow::Owned).ok_or(Unreadable::Malformed)
+            }
+            Self::QuotedPrintable => Ok(Cow::Owned(quoted_printable(bytes))),
+        }
+    }
+}
+
+/// Unlike the library's decoder, it keeps an `=` that the sender did not escape, as is common in URLs.
+fn quoted_printable(bytes: &[u8]) -> Vec<u8> {
+    let mut pieces = bytes.split(|byte| *byte == b'=');
+    let mut decoded = pieces.next().unwrap_or_default().to_vec();
+    for piece in pieces {
+        let digit = |at: usize| char::from(*piece.get(at)?).to_digit(16);
+        let padding = piece.iter().take_while(|byte| b" \t\r".contains(byte)).count();
+        if let Some((high, low)) = digit(0).zip(digit(1)) {
+            decoded.push((high * 16 + low) as u8);
+            decoded.extend_from_slice(&piece[2..]);
+        } else if let Some(rest) = piece[padding..].strip_prefix(b"\n") {
+            decoded.extend_from_slice(rest);
+        } else {
+            decoded.push(b'=');
+            decoded.extend_from_slice(piece);
+        }
+    }
+    // The line break of a final soft break belongs to the boundary.
+    decoded.truncate(decoded.len() - usize::from(bytes.ends_with(b"=")));
+    decoded
+}
+
+/// Labels for ASCII, Latin-1 and UTF-8 are often wrong, so the bytes decide between UTF-8 and Windows-1252.
+fn decode_text(bytes: &[u8], charset: Option<&str>) -> String {
+    let label = charset.unwrap_or_default().trim().to_ascii_lowercase();
+    let is_vague =
+        matches!(label.as_str(), "" | "us-ascii" | "ascii" | "iso-8859-1" | "latin1" | "utf-8" | "utf8");
+    let declared = if is_vague { None } else { charset_decoder(label.as_bytes()) };
+    let guessed = || {
+        let errors = bytes.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count();
+        let sequences =
+            || bytes.utf8_chunks().flat_map(|it| it.valid().chars()).filter(|c| !c.is_ascii()).count();
+        charset_decoder(b"windows-1252").filter(|_| errors > 0 && errors > sequences())
+    };
+    declared
+        .or_else(guessed)
+        .map_or_else(|| String::from_utf8_lossy(bytes).into_owned(), |decode| decode(bytes))
+}

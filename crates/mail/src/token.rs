@@ -1,0 +1,89 @@
+//! The reply token in the `Message-ID` of each outgoing email. Customers keep their emails, so every later
+//! release must read this format.
+
+use aws_lc_rs::constant_time::verify_slices_are_equal;
+use aws_lc_rs::hmac;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+
+const PREFIX: &str = "hf.";
+/// Bytes of the recipient's keyed hash. It is part of the token, because a bounce may not name the recipient.
+const RECIPIENT_BYTES: usize = 5;
+const MAC_BYTES: usize = 12;
+/// Candidates that are taken from one text.
+const CANDIDATES_MAX: usize = 200;
+
+pattern!(CANDIDATE = r"hf\.[0-9A-Za-z_-]{56}");
+
+/// Where a reply belongs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Thread {
+    Verified = 0,
+    Unverified = 1,
+    /// The web conversation that sent a resume email.
+    Web = 2,
+}
+
+/// What an outgoing email was.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplyToken {
+    pub thread: Thread,
+    pub session: [u8; 16],
+    pub seq: u32,
+    /// Seconds since the Unix epoch.
+    pub issued: u32,
+}
+
+/// Signs and verifies the tokens of one channel.
+pub struct TokenKey(hmac::Key);
+
+pub(crate) fn find(text: &str) -> Vec<String> {
+    CANDIDATE.find_iter(text).take(CANDIDATES_MAX).map(|found| found.as_str().to_owned()).collect()
+}
+
+impl TokenKey {
+    /// Derives the key from the cluster's secret.
+    #[must_use]
+    pub fn new(secret: &[u8; 32], channel: &str) -> Self {
+        let label = format!("holdfast reply token v1 {channel}");
+        let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, secret), label.as_bytes());
+        Self(hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()))
+    }
+
+    /// The token as the part of a message id before the `@`.
+    #[must_use]
+    pub fn seal(&self, token: &ReplyToken, recipient: &str) -> String {
+        let (seq, issued) = (token.seq.to_be_bytes(), token.issued.to_be_bytes());
+        let mut bytes =
+            [&[token.thread as u8][..], &token.session, &seq, &issued, &self.hash(recipient)].concat();
+        let mac = hmac::sign(&self.0, &bytes);
+        bytes.extend_from_slice(&mac.as_ref()[..MAC_BYTES]);
+        format!("{PREFIX}{}", URL_SAFE_NO_PAD.encode(bytes))
+    }
+
+    /// The latest authentic token that was sent to `recipient`, or with `None` to anybody.
+    #[must_use]
+    pub fn latest(&self, candidates: &[String], recipient: Option<&str>) -> Option<ReplyToken> {
+        let valid = candidates.iter().filter_map(|candidate| self.open(candidate, recipient));
+        valid.max_by_key(|token| (token.issued, token.seq))
+    }
+
+    fn open(&self, text: &str, recipient: Option<&str>) -> Option<ReplyToken> {
+        let bytes = URL_SAFE_NO_PAD.decode(text.strip_prefix(PREFIX)?).ok()?;
+        let (signed, mac) = bytes.split_last_chunk::<MAC_BYTES>()?;
+        verify_slices_are_equal(&hmac::sign(&self.0, signed).as_ref()[..MAC_BYTES], mac).ok()?;
+        let (thread, rest) = signed.split_first()?;
+        let (session, rest) = rest.split_first_chunk()?;
+        let (seq, rest) = rest.split_first_chunk()?;
+        let (issued, hash) = rest.split_first_chunk()?;
+        let thread = *[Thread::Verified, Thread::Unverified, Thread::Web].get(usize::from(*thread))?;
+        let (seq, issued) = (u32::from_be_bytes(*seq), u32::from_be_bytes(*issued));
+        let token = ReplyToken { thread, session: *session, seq, issued };
+        recipient.is_none_or(|recipient| self.hash(recipient) == hash).then_some(token)
+    }
+
+    fn hash(&self, recipient: &str) -> Vec<u8> {
+        let input = format!("recipient {}", recipient.to_ascii_lowercase());
+        hmac::sign(&self.0, input.as_bytes()).as_ref()[..RECIPIENT_BYTES].to_vec()
+    }
+}

@@ -1,0 +1,87 @@
+//! Ids, authentication, tokens and automatic mail.
+
+use holdfast_mail::{Dmarc, Kind, ReplyToken, Thread, TokenKey, TrustedServer};
+
+use crate::email;
+
+#[test]
+fn the_id_ignores_the_route_and_tells_emails_with_one_message_id_apart() {
+    let id = |headers: &str, text| email(&format!("{headers}Message-ID: <1@example.com>\n"), text).id;
+    assert_eq!(id("", "Hello"), "9t2lYQwKAUr5TWCThHnXhzZK", "stored ids must never change");
+    assert_eq!(id("Received: by mx2\n", "Hello"), id("", "Hello"));
+    assert_ne!(id("", "Hello again"), id("", "Hello"));
+    assert_ne!(id("Subject: Other\n", "Hello"), id("", "Hello"));
+}
+
+#[test]
+fn only_the_topmost_result_of_the_trusted_server_authenticates() {
+    let named = TrustedServer::Named("mx.example");
+    for (value, trusted, expected) in [
+        ("MX.example 1; spf=pass;\n dmarc=pass (p=none; x) header.from=Example.com", named, Dmarc::Pass),
+        (
+            "spf=pass (ip);dmarc=pass action=none header.from=example.com;",
+            TrustedServer::Microsoft,
+            Dmarc::Pass,
+        ),
+        ("mx.example; PASS", TrustedServer::None, Dmarc::Unknown),
+        ("mx.example; PASS", TrustedServer::Microsoft, Dmarc::Unknown),
+        ("mx.example.other; PASS", named, Dmarc::Unknown),
+        ("PASS", named, Dmarc::Unknown),
+        ("mx.example; PASS.other", named, Dmarc::Unknown),
+        ("mx.example; spf=pass (a; PASS ) smtp.mailfrom=\"; PASS \"@other", named, Dmarc::Unknown),
+        ("mx.example; PASS; dmarc=none", named, Dmarc::Unknown),
+        ("mx.example; none\nAuthentication-Results: mx.example; PASS", named, Dmarc::Unknown),
+        ("mx.example; PASS\nFrom: bob@example.com", named, Dmarc::Fail),
+        ("mx.example; dmarc=fail header.from=example.com", TrustedServer::None, Dmarc::Fail),
+    ] {
+        let value = value.replace("PASS", "dmarc=pass header.from=example.com");
+        let headers = email(&format!("Authentication-Results: {value}\n"), "").headers;
+        assert_eq!(headers.dmarc(trusted), expected, "{value}");
+    }
+}
+
+#[test]
+fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
+    let key = TokenKey::new(&[7; 32], "mail");
+    let token = ReplyToken { thread: Thread::Unverified, session: [1; 16], seq: 9, issued: 1_800_000_000 };
+    let sealed = key.seal(&token, "Ann@example.com");
+    assert_eq!(
+        sealed, "hf.AQEBAQEBAQEBAQEBAQEBAQEAAAAJa0nSAL_lcIw9cCoeH0UUgmgqw73o",
+        "sent tokens must stay valid"
+    );
+    let older = key.seal(&ReplyToken { seq: 3, ..token }, "ann@example.com");
+    let found =
+        email(&format!("References: <{sealed}.ref@shop.example> <{older}@shop.example>\n"), "").tokens;
+    assert_eq!(key.latest(&found, Some("ann@example.com")), Some(token));
+    assert_eq!(key.latest(&found, Some("bob@example.com")), None);
+    assert_eq!(TokenKey::new(&[7; 32], "other").latest(&found, None), None);
+    assert_eq!(key.latest(&[sealed.replace("hf.AQ", "hf.AA")], None), None);
+    assert!(email("", &sealed).tokens.is_empty());
+    assert_eq!(key.latest(&email("X-Failed-Recipients: a@b\n", &sealed).tokens, None), Some(token));
+}
+
+#[test]
+fn automatic_mail_is_classified() {
+    let report = "Return-Path: <>\nContent-Type: message/delivery-status\n";
+    for (headers, text, expected) in [
+        (report, "Action: failed\nStatus: 5.1.1\n", Kind::Bounce { status: Some("5.1.1".into()) }),
+        (report, "Action: delayed\nStatus: 4.4.1\n", Kind::Delay),
+        ("X-Failed-Recipients: a@b\nSubject: Failed: Delayed parcel\n", "", Kind::Bounce { status: None }),
+        ("Auto-Submitted: Auto-Replied (vacation)\nPrecedence: bulk\n", "", Kind::AutomaticReply),
+        ("Return-Path: <>\n", "", Kind::AutomaticReply),
+        ("Auto-Submitted: auto-generated\n", "", Kind::Bulk),
+        ("List-Id: <news.example>\n", "", Kind::Bulk),
+        ("Auto-Submitted: no\nSubject: Undeliverable parcel\n", "Action: failed", Kind::Message),
+    ] {
+        assert_eq!(email(headers, text).kind, expected, "{headers}");
+    }
+}
+
+#[test]
+fn header_values_are_one_line() {
+    let encoded = "=?utf-8?q?a=0D=0ABcc:_b?=";
+    let headers =
+        email(&format!("Subject: {encoded}\nReply-To: {encoded} <c@d>\nMessage-ID: {encoded}\n"), "").headers;
+    assert_eq!([headers.subject, headers.reply_to.unwrap().name.unwrap()], ["a Bcc: b"; 2]);
+    assert_eq!(headers.message_id, None);
+}

@@ -1,0 +1,163 @@
+//! Where holds are stored. Below level 4 they are in the `state` row. From level 4 on, each placement and release
+//! is a numbered row, which overrides a hold of the same id in `state`.
+//!
+//! A writer stores the row and then counts it in `state`. The job reads `state` and then the rows, and commits
+//! a batch only if the count is unchanged. So either the job sees the hold, or the writer sees the batch.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use holdfast_core::contact::EntryId;
+use holdfast_core::store::journal::keys::number;
+use holdfast_core::store::reading;
+use holdfast_core::store::rows::{Swap, Table};
+use tokio::sync::Mutex;
+
+use crate::rows::{ATTEMPTS, HOLDS, Hold, HoldChange, State, decode, encode};
+use crate::{Privacy, PrivacyError, Result};
+
+/// The storage level of the numbered rows.
+const ROWS_LEVEL: u32 = 4;
+/// The most active holds in the `state` row.
+const INLINE_HOLDS_MAX: usize = 1_000;
+/// The most active holds. Every node keeps them in memory, and the API lists them in one response.
+const HOLDS_MAX: usize = 50_000;
+
+/// The rows of one store that were already read. Every use reads the newer ones, so it is never stale.
+#[derive(Clone, Default)]
+pub struct HoldCache {
+    known: Arc<Mutex<Known>>,
+    /// Concurrent writers on one node would only lose to each other.
+    writer: Arc<Mutex<()>>,
+}
+
+#[derive(Default)]
+struct Known {
+    /// The number of the last row.
+    revision: u64,
+    /// The last change of each hold, and its number.
+    changes: BTreeMap<EntryId, (u64, Option<Arc<Hold>>)>,
+    inline: Vec<Hold>,
+    active: ActiveHolds,
+}
+
+/// Oldest first.
+pub(crate) type ActiveHolds = Arc<Vec<Arc<Hold>>>;
+
+impl Known {
+    fn update(&mut self, inline: &[Hold], changes: Vec<(u64, HoldChange)>) {
+        if changes.is_empty() && self.inline == inline {
+            return;
+        }
+        for (revision, change) in changes {
+            if revision > self.revision {
+                self.revision = revision;
+                self.changes.insert(change.id, (revision, change.hold.map(Arc::new)));
+            }
+        }
+        let mut changed: Vec<_> = self.changes.values().collect();
+        changed.sort_unstable_by_key(|(revision, _)| *revision);
+        let older = inline.iter().filter(|hold| !self.changes.contains_key(&hold.id)).cloned().map(Arc::new);
+        self.active =
+            Arc::new(older.chain(changed.into_iter().filter_map(|(_, hold)| hold.clone())).collect());
+        self.inline = inline.to_vec();
+    }
+}
+
+fn key(revision: u64) -> Bytes {
+    Bytes::copy_from_slice(&revision.to_be_bytes())
+}
+
+impl HoldChange {
+    /// Whether it changes anything, given the active hold with its id and the number of all.
+    fn is_needed(&self, known: Option<&Hold>, count: usize, limit: usize) -> Result<bool> {
+        match (&self.hold, known) {
+            (Some(new), Some(old)) if (&new.target, &new.reference) == (&old.target, &old.reference) => {
+                Ok(false)
+            }
+            (Some(_), Some(_)) => Err(PrivacyError::KeyReused),
+            (Some(_), None) if count >= limit => Err(PrivacyError::TooMany { what: "legal holds", limit }),
+            (Some(_), None) | (None, Some(_)) => Ok(true),
+            (None, None) => Err(PrivacyError::NoHold),
+        }
+    }
+}
+
+impl Privacy {
+    /// Uses a cache that outlives this value. It must belong to the same store.
+    #[must_use]
+    pub fn with_cache(self, cache: &HoldCache) -> Self {
+        Self { cache: cache.clone(), ..self }
+    }
+
+    /// Reads the active holds.
+    pub(crate) async fn active_holds(&self) -> Result<ActiveHolds> {
+        let state = self.state().await?;
+        self.holds_after(&state).await
+    }
+
+    /// The same for a caller that has just read the `state` row.
+    pub(crate) async fn holds_after(&self, state: &State) -> Result<ActiveHolds> {
+        Ok(self.read_holds(state).await?.1)
+    }
+
+    /// Another node may have learned of the level first.
+    fn has_hold_rows(&self, state: &State) -> bool {
+        state.hold_changes > 0 || self.source.center().level >= ROWS_LEVEL
+    }
+
+    async fn read_holds(&self, state: &State) -> Result<(u64, ActiveHolds)> {
+        let mut changes = Vec::new();
+        if self.has_hold_rows(state) {
+            let from = key(self.cache.known.lock().await.revision + 1);
+            for row in reading::partition(&*self.source.rows(), Table::Privacy, HOLDS, from).await? {
+                changes.push((number(&row.clustering), decode::<HoldChange>(&row.value)?));
+            }
+        }
+        let mut known = self.cache.known.lock().await;
+        known.update(&state.holds, changes);
+        Ok((known.revision, known.active.clone()))
+    }
+
+    /// Places or releases a hold, and returns the `state` row as of that moment.
+    pub(crate) async fn change_hold(&self, change: &HoldChange) -> Result<State> {
+        let _turn = self.cache.writer.lock().await;
+        let seen = self.state().await?;
+        let has_rows = self.has_hold_rows(&seen);
+        if has_rows {
+            self.append_change(&seen, change).await?;
+        }
+        self.update_state(|state| {
+            let known = state.holds.iter().find(|hold| hold.id == change.id);
+            if has_rows {
+                state.hold_changes += 1;
+            } else if change.is_needed(known, state.holds.len(), INLINE_HOLDS_MAX)? {
+                state.holds.extend(change.hold.clone());
+            }
+            if change.hold.is_none() {
+                state.holds.retain(|hold| hold.id != change.id);
+                state.releases += 1;
+            }
+            Ok(())
+        })
+        .await
+    }
+
+    async fn append_change(&self, state: &State, change: &HoldChange) -> Result<()> {
+        for _ in 0..ATTEMPTS {
+            let (revision, active) = self.read_holds(state).await?;
+            let known = active.iter().find(|hold| hold.id == change.id).map(|hold| &**hold);
+            if !change.is_needed(known, active.len(), HOLDS_MAX)? {
+                return Ok(());
+            }
+            let next = (HOLDS, key(revision + 1));
+            if self.source.rows().compare_and_set(Table::Privacy, next, None, encode(change)).await?
+                == Swap::Won
+            {
+                return Ok(());
+            }
+        }
+        Err(PrivacyError::Unavailable("too many concurrent changes of holds".into()))
+    }
+}

@@ -1,0 +1,73 @@
+{{/* Runs `holdfast store restore` in place of the nodes. */}}
+{{- if (.Values.restore).enabled }}
+{{- $isCluster := eq .Values.store "cassandra" }}
+{{- $cassandra := dict "root" . "secretName" .Values.cassandra.secretName }}
+{{- $outbound := dict "root" . "extra" .Values }}
+{{- $folders := dict }}
+{{- if $isCluster }}{{ $folders = include "holdfast.folders.cassandra" $cassandra | fromYaml }}{{ end }}
+{{- with (.Values.decisionLog).secretName }}{{ $_ := set $folders "decision-log" . }}{{ end }}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ include "holdfast.name" . }}-restore
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+spec:
+  backoffLimit: 2
+  template:
+    metadata:
+      labels:
+        {{- include "holdfast.selector" . | nindent 8 }}
+        app.kubernetes.io/component: restore
+    spec:
+      {{- include "holdfast.pod" . | nindent 6 }}
+      {{- with include "holdfast.account" . }}
+      serviceAccountName: {{ . }}
+      {{- end }}
+      restartPolicy: Never
+      containers:
+        - name: restore
+          {{- include "holdfast.container" . | nindent 10 }}
+          args:
+            - store
+            - restore
+            {{- with .Values.restore.backupStarted }}
+            - --backup-started={{ . }}
+            {{- end }}
+            {{- if .Values.restore.withoutLog }}
+            - --without-log
+            {{- end }}
+          env:
+            {{- include "holdfast.env" (list "store.kind" .Values.store) | trim | nindent 12 }}
+            {{- include "holdfast.env" (list "store.directory" "/var/lib/holdfast") | trim | nindent 12 }}
+            {{- if $isCluster }}
+            {{- include "holdfast.env.cassandra" $cassandra | trim | nindent 12 }}
+            {{- end }}
+            {{- with include "holdfast.settings" (dict "path" "" "table" (pick .Values.settings "decision_log" "store") "without" "^$") | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- with include "holdfast.env.decisionLog" . | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- with include "holdfast.outbound.env" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
+          {{- with .Values.extraEnvFrom }}
+          envFrom: {{- toYaml . | nindent 12 }}
+          {{- end }}
+          resources: {{- toYaml .Values.nodes.resources | nindent 12 }}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/holdfast}
+            {{- if (.Values.decisionLog).existingClaim }}
+            - {name: decisions, mountPath: /var/lib/holdfast-decisions}
+            {{- end }}
+            {{- with include "holdfast.mounts" $folders | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- with include "holdfast.outbound.mounts" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
+      volumes:
+        - name: data
+          {{- if $isCluster }}
+          emptyDir: {}
+          {{- else }}
+          persistentVolumeClaim: {claimName: data-{{ include "holdfast.name" . }}-0}
+          {{- end }}
+        {{- with (.Values.decisionLog).existingClaim }}
+        - name: decisions
+          persistentVolumeClaim: {claimName: {{ . }}}
+        {{- end }}
+        {{- with include "holdfast.volumes" $folders | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- with include "holdfast.outbound.volumes" $outbound | trim }}{{ . | nindent 8 }}{{ end }}
+{{- end }}

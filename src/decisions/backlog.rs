@@ -1,0 +1,189 @@
+//! Finds the decisions that a restored store lacks: the entries without a receipt.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bytes::Bytes;
+use futures_util::future::try_join_all;
+
+use super::entry::{Decision, Name, RowChange, fingerprint, receipts_partition};
+use super::{LogError, StoreLog};
+use crate::store::reading;
+use crate::store::rows::{Batch, ReadError, Rows, Swap, Table};
+use crate::store::status::StoreStatus;
+use crate::types::Time;
+
+/// Milliseconds by which the clocks of two nodes may differ, as for the change feed.
+const CLOCK_SKEW: u64 = 90_000;
+/// Entries that are read, or receipts that are written, at once.
+const CHUNK: usize = 32;
+
+/// The log from shortly before the first decision that the store lacks.
+pub struct Backlog {
+    /// Oldest first.
+    entries: Vec<(Name, Decision)>,
+    missing: BTreeSet<Name>,
+    /// The receipts without an entry, of the newest day that has receipts.
+    unlogged: usize,
+}
+
+async fn receipts(rows: &dyn Rows, day: &str) -> Result<BTreeSet<Name>, ReadError> {
+    let found = reading::partition(rows, Table::Audit, receipts_partition(day), Bytes::new()).await?;
+    Ok(found.iter().filter_map(|row| Name::parse(std::str::from_utf8(&row.clustering).ok()?)).collect())
+}
+
+/// Whether the store lacks the newest decision that it has logged itself. Entries of restored copies do not
+/// count, so that a rehearsal cannot keep production from starting.
+pub async fn is_store_behind(
+    log: &StoreLog,
+    rows: &dyn Rows,
+    status: &StoreStatus,
+) -> Result<bool, LogError> {
+    let restored_at = status.restored_at.unwrap_or_default();
+    for day in log.days().await?.into_iter().rev() {
+        let names = log.names(&day).await?;
+        let newest = names.iter().filter(|name| name.restored_at == restored_at).max().copied();
+        if let Some(newest) = newest {
+            return Ok(!receipts(rows, &day).await?.contains(&newest));
+        }
+        if names.iter().any(|name| name.at < restored_at) {
+            break;
+        }
+    }
+    Ok(false)
+}
+
+impl Backlog {
+    /// Compares the entries since `from` with the store's receipts. Fails if any that it needs is damaged.
+    pub async fn read(log: &StoreLog, rows: &dyn Rows, from: Time) -> Result<Self, LogError> {
+        let (mut names, mut missing, mut unlogged) = (Vec::<Name>::new(), BTreeSet::<Name>::new(), 0);
+        for day in log.days().await? {
+            let mut logged: BTreeSet<Name> = log.names(&day).await?.into_iter().collect();
+            let stored = receipts(rows, &day).await?;
+            if !stored.is_empty() {
+                unlogged = stored.difference(&logged).count();
+            }
+            logged.retain(|name| name.at >= from);
+            missing.extend(logged.difference(&stored).copied());
+            names.extend(logged);
+        }
+        names.retain(|name| missing.first().is_some_and(|first| first.at.since(name.at) <= CLOCK_SKEW));
+        let mut entries = Vec::new();
+        for chunk in names.chunks(CHUNK) {
+            let reads: Vec<_> = chunk.iter().map(|name| log.get(*name)).collect();
+            let decisions = try_join_all(reads).await?;
+            entries.extend(chunk.iter().copied().zip(decisions));
+        }
+        Ok(Self { entries, missing, unlogged })
+    }
+
+    /// The decisions that the store may lack, oldest first.
+    #[must_use]
+    pub fn decisions(&self) -> Vec<&Decision> {
+        self.entries
+            .iter()
+            .filter(|(name, _)| self.missing.contains(name))
+            .map(|(_, decision)| decision)
+            .collect()
+    }
+
+    /// The time of the newest of them.
+    #[must_use]
+    pub fn newest(&self) -> Option<Time> {
+        self.missing.last().map(|name| name.at)
+    }
+
+    /// How many decisions of the backup's last day the log lacks. If any, it may lack later ones too.
+    #[must_use]
+    pub const fn unlogged(&self) -> usize {
+        self.unlogged
+    }
+
+    /// Gives each changed row its last value, and returns how many it wrote. No node may be running.
+    pub async fn restore_rows(&self, rows: &dyn Rows) -> Result<usize, LogError> {
+        let mut histories: BTreeMap<_, Vec<(Name, &RowChange)>> = BTreeMap::new();
+        for (name, decision) in &self.entries {
+            if let Decision::RowChanged { change } = decision {
+                histories
+                    .entry((change.table, &change.partition, &change.clustering))
+                    .or_default()
+                    .push((*name, change));
+            }
+        }
+        let mut written = 0;
+        for history in histories.values() {
+            let Some((_, last)) = last_change(history).filter(|(name, _)| self.missing.contains(name)) else {
+                continue;
+            };
+            let stored = last.stored(rows).await?;
+            if stored.as_ref() == Some(&last.value) {
+                continue;
+            }
+            if last.apply(rows, stored).await? != Swap::Won {
+                return Err(LogError::StoreInUse);
+            }
+            written += 1;
+        }
+        Ok(written)
+    }
+
+    /// Records that the store has all these decisions.
+    pub async fn store_receipts(&self, rows: &dyn Rows) -> Result<(), LogError> {
+        let receipts: Vec<_> = self.missing.iter().map(Name::receipt).collect();
+        for chunk in receipts.chunks(CHUNK) {
+            rows.write(Batch { mutations: chunk.to_vec() }).await?;
+        }
+        Ok(())
+    }
+}
+
+/// The last of one row's changes, which are sorted by time. Clocks cannot order those that are close together;
+/// among them, it is the one whose value was written more often than it was replaced.
+fn last_change<'a>(history: &[(Name, &'a RowChange)]) -> Option<(Name, &'a RowChange)> {
+    let newest = *history.last()?;
+    let close = &history[history.partition_point(|(name, _)| newest.0.at.since(name.at) > CLOCK_SKEW)..];
+    let (mut balance, mut has_insert) = (BTreeMap::<u64, i64>::new(), false);
+    for (_, change) in close {
+        match change.replaces {
+            Some(replaced) => *balance.entry(replaced).or_default() -= 1,
+            // Every retry logs an insert again.
+            None if has_insert => continue,
+            None => has_insert = true,
+        }
+        *balance.entry(fingerprint(&change.value)).or_default() += 1;
+    }
+    let remains =
+        |change: &RowChange| balance.get(&fingerprint(&change.value)).is_some_and(|count| *count > 0);
+    Some(close.iter().rfind(|(_, change)| remains(change)).copied().unwrap_or(newest))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::decisions::LoggedTable;
+
+    /// Each change is a time, the previous value and the new one.
+    fn last_value(changes: &[(u64, &str, &'static str)]) -> Bytes {
+        let change = |(at, old, new): &(u64, &str, &'static str)| {
+            let change = RowChange {
+                table: LoggedTable::Config,
+                partition: Bytes::new(),
+                clustering: Bytes::new(),
+                value: Bytes::from_static(new.as_bytes()),
+                replaces: (!old.is_empty()).then(|| fingerprint(old.as_bytes())),
+            };
+            (Name { at: Time(*at), restored_at: Time(0), random: 0 }, change)
+        };
+        let owned: Vec<_> = changes.iter().map(change).collect();
+        let history: Vec<_> = owned.iter().map(|(name, change)| (*name, change)).collect();
+        last_change(&history).expect("a change").1.value.clone()
+    }
+
+    #[test]
+    fn the_last_change_is_found_despite_clock_skew_repeated_values_and_gaps() {
+        assert_eq!(last_value(&[(1, "b", "c"), (2, "a", "b")]), "c");
+        assert_eq!(last_value(&[(1, "a", "b"), (2, "b", "a")]), "a");
+        assert_eq!(last_value(&[(1, "a", "b"), (2, "a", "b"), (3, "b", "a")]), "b");
+        assert_eq!(last_value(&[(1, "", "a"), (2, "a", "b"), (3, "", "a")]), "b");
+        assert_eq!(last_value(&[(1, "x", "y"), (200_000, "a", "b"), (200_001, "b", "a")]), "a");
+    }
+}

@@ -1,0 +1,156 @@
+//! A decision, its name and its receipt. All three are part of the storage format.
+
+use std::fmt;
+
+use bytes::Bytes;
+
+use crate::codec::{Decoded, Fields, Row, Store, Writer};
+use crate::session::event::{CharRange, TargetId, TargetKind};
+use crate::store::rows::{Mutation, Table};
+use crate::types::{Seq, SessionId, Time};
+
+const VERSION: u8 = 1;
+
+/// An entry of the log.
+#[rustfmt::skip]
+#[derive(Clone, PartialEq, Eq, Row)]
+#[store(tag = 1)]
+pub enum Decision {
+    /// A node has started. It shows that the log belongs to the store.
+    #[store(1)] Started { #[store(2)] node: String },
+    #[store(2)] RowChanged { #[store(3)] change: RowChange },
+    #[store(3)] Redacted { #[store(4)] redaction: Redaction },
+    /// A customer stopped a conversation's emails or push notifications.
+    #[store(4)]
+    Unsubscribed { #[store(5)] session: SessionId, #[store(6)] kind: TargetKind, #[store(7)] target: TargetId },
+}
+
+/// A successful compare-and-set.
+#[derive(Clone, PartialEq, Eq, Row)]
+pub struct RowChange {
+    #[store(1)]
+    pub table: LoggedTable,
+    #[store(2)]
+    pub partition: Bytes,
+    #[store(3)]
+    pub clustering: Bytes,
+    #[store(4)]
+    pub value: Bytes,
+    /// The fingerprint of the previous value; `None` if there was no row.
+    #[store(5)]
+    pub replaces: Option<u64>,
+}
+
+/// The tables that have decisions.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub enum LoggedTable {
+    #[store(1)] Config,
+    #[store(2)] ChannelAddresses,
+    #[store(3)] Privacy,
+}
+
+/// The redacted part of one event, without its text.
+#[derive(Clone, PartialEq, Eq, Row)]
+pub struct Redaction {
+    #[store(1)]
+    pub session: SessionId,
+    #[store(2)]
+    pub seq: Seq,
+    /// The event's time. After a restore, another event may have the same seq.
+    #[store(3)]
+    pub at: Time,
+    #[store(4)]
+    pub fields: Vec<String>,
+    #[store(5)]
+    pub ranges: Vec<CharRange>,
+}
+
+impl LoggedTable {
+    /// `None` if changes of this partition are not logged.
+    pub(super) fn of(table: Table, partition: &[u8]) -> Option<Self> {
+        let logged = [Self::Config, Self::ChannelAddresses, Self::Privacy]
+            .into_iter()
+            .find(|own| own.table() == table)?;
+        let has_decisions = match logged {
+            // A version of the knowledge base names articles, which are plain writes and would be missing.
+            Self::Config => !partition.strip_prefix(b"\xff").unwrap_or(partition).starts_with(b"knowledge"),
+            Self::ChannelAddresses => true,
+            Self::Privacy => holdfast_privacy::has_decisions(partition),
+        };
+        has_decisions.then_some(logged)
+    }
+
+    pub(super) const fn table(self) -> Table {
+        match self {
+            Self::Config => Table::Config,
+            Self::ChannelAddresses => Table::ChannelAddresses,
+            Self::Privacy => Table::Privacy,
+        }
+    }
+}
+
+pub(super) fn fingerprint(value: &[u8]) -> u64 {
+    xxhash_rust::xxh3::xxh3_64(value)
+}
+
+impl Decision {
+    /// The stored form, before encryption.
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let mut out = Vec::new();
+        Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(self));
+        out
+    }
+
+    /// Reads the stored form.
+    pub fn from_bytes(bytes: &[u8]) -> Decoded<Self> {
+        Fields::<Store>::read(VERSION, bytes)?.flatten()
+    }
+}
+
+/// The unique name of an entry. Names sort by time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Name {
+    pub at: Time,
+    /// When the writer's store was last restored, or 0. It distinguishes a store from its restored copies.
+    pub restored_at: Time,
+    pub random: u128,
+}
+
+impl fmt::Display for Name {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}-{}-{:032x}", self.at.0, self.restored_at.0, self.random)
+    }
+}
+
+impl Name {
+    /// `None` for any other file.
+    pub fn parse(text: &str) -> Option<Self> {
+        let (at, rest) = text.split_once('-')?;
+        let (restored_at, random) = rest.split_once('-')?;
+        let random = u128::from_str_radix(random, 16).ok()?;
+        Some(Self { at: Time(at.parse().ok()?), restored_at: Time(restored_at.parse().ok()?), random })
+    }
+
+    /// The UTC date, which names the entry's folder and its receipt's partition.
+    pub fn day(&self) -> String {
+        let instant = jiff::Timestamp::from_millisecond(self.at.0.cast_signed()).unwrap_or_default();
+        instant.strftime("%Y-%m-%d").to_string()
+    }
+
+    /// The row that says that the store has this decision. It is in `audit`, which a backup copies first.
+    pub fn receipt(&self) -> Mutation {
+        Mutation::Put {
+            table: Table::Audit,
+            partition: receipts_partition(&self.day()),
+            clustering: self.to_string().into(),
+            value: Bytes::from_static(&[VERSION]),
+            timestamp: 1,
+        }
+    }
+}
+
+pub(super) fn receipts_partition(day: &str) -> Bytes {
+    format!("decisions:{day}").into()
+}

@@ -1,0 +1,105 @@
+//! The log's objects: `PREFIX/STORE/DAY/NAME`, each written once. They are encrypted under the store's secret,
+//! because the configuration can contain credentials, and so that nobody else can add a decision.
+
+use std::sync::Arc;
+
+use aws_lc_rs::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
+use object_store::path::Path as Key;
+use object_store::{ObjectStore, ObjectStoreExt as _};
+
+use super::LogError;
+use super::entry::{Decision, Name};
+use crate::store::contacts::Hasher;
+
+/// Each cipher key encrypts one entry.
+const NONCE: [u8; 12] = [0; 12];
+/// The largest object that is read. It exceeds any row.
+const ENTRY_BYTES: u64 = 64 << 20;
+
+/// A directory or a bucket's prefix, which several stores may share.
+#[derive(Clone)]
+pub struct Location {
+    objects: Arc<dyn ObjectStore>,
+    prefix: String,
+}
+
+impl Location {
+    /// Makes no request.
+    #[must_use]
+    pub fn new(objects: Arc<dyn ObjectStore>, prefix: &str) -> Self {
+        Self { objects, prefix: prefix.to_owned() }
+    }
+
+    /// The log of the store with this secret.
+    #[must_use]
+    pub fn of_store(&self, secret: &[u8; 32]) -> StoreLog {
+        let hasher = Hasher::new(secret);
+        let prefix = format!("{}/{:032x}", self.prefix, hasher.hash("decision log", &[]));
+        StoreLog { root: Self::new(self.objects.clone(), &prefix), hasher }
+    }
+
+    /// The names of its folders, sorted.
+    pub async fn folders(&self) -> Result<Vec<String>, LogError> {
+        let listed = self.objects.list_with_delimiter(Some(&self.key(""))).await?;
+        let mut names: Vec<String> =
+            listed.common_prefixes.iter().filter_map(|folder| folder.filename().map(str::to_owned)).collect();
+        names.sort();
+        Ok(names)
+    }
+
+    fn key(&self, path: &str) -> Key {
+        Key::from(format!("{}/{path}", self.prefix))
+    }
+}
+
+/// The entries of one store.
+#[derive(Clone)]
+pub struct StoreLog {
+    root: Location,
+    hasher: Hasher,
+}
+
+impl StoreLog {
+    /// The days that have entries, oldest first.
+    pub async fn days(&self) -> Result<Vec<String>, LogError> {
+        self.root.folders().await
+    }
+
+    pub(super) async fn names(&self, day: &str) -> Result<Vec<Name>, LogError> {
+        let listed = self.root.objects.list_with_delimiter(Some(&self.root.key(day))).await?;
+        Ok(listed.objects.iter().filter_map(|object| Name::parse(object.location.filename()?)).collect())
+    }
+
+    pub(super) async fn put(&self, name: Name, mut content: Vec<u8>) -> Result<(), LogError> {
+        let sealed = self.cipher(name).seal_in_place_append_tag(
+            Nonce::assume_unique_for_key(NONCE),
+            Aad::empty(),
+            &mut content,
+        );
+        sealed.map_err(|_| LogError::Unavailable("an entry cannot be encrypted".into()))?;
+        self.root.objects.put(&self.key(name), content.into()).await?;
+        Ok(())
+    }
+
+    pub(super) async fn get(&self, name: Name) -> Result<Decision, LogError> {
+        let key = self.key(name);
+        let damaged = || LogError::Damaged(key.to_string());
+        let object = self.root.objects.get(&key).await?;
+        if object.meta.size > ENTRY_BYTES {
+            return Err(damaged());
+        }
+        let mut content = object.bytes().await?.to_vec();
+        let plain =
+            self.cipher(name).open_in_place(Nonce::assume_unique_for_key(NONCE), Aad::empty(), &mut content);
+        Decision::from_bytes(plain.map_err(|_| damaged())?).map_err(|_| damaged())
+    }
+
+    fn key(&self, name: Name) -> Key {
+        self.root.key(&format!("{}/{name}", name.day()))
+    }
+
+    fn cipher(&self, name: Name) -> LessSafeKey {
+        let key = self.hasher.hash("decision key", &[name.to_string().as_bytes()]).to_be_bytes();
+        LessSafeKey::new(UnboundKey::new(&AES_128_GCM, &key).expect("any 16 bytes are a key"))
+    }
+}

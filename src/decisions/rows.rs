@@ -1,0 +1,124 @@
+//! A store that logs its compare-and-set writes. Credentials, configuration, opt-outs, holds and erasure requests
+//! change in no other way, so their writers need not know of the log.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+
+use super::DecisionLog;
+use super::entry::{Decision, LoggedTable, RowChange, fingerprint};
+use super::writer::{RETRY, report_loss};
+use crate::runtime::oneshot;
+use crate::store::rows::{
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+};
+use crate::types::Time;
+
+/// The reads that try to resolve an unknown outcome: about an hour.
+const RESOLVE_ATTEMPTS: usize = 128;
+
+impl RowChange {
+    /// The value that the row has now.
+    pub(super) async fn stored(&self, rows: &dyn Rows) -> Result<Option<Bytes>, ReadError> {
+        let slice = Slice {
+            table: self.table.table(),
+            partition: self.partition.clone(),
+            from: self.clustering.clone(),
+            to: Some([&self.clustering[..], &[0]].concat().into()),
+            limit: 1,
+            bytes: usize::MAX,
+            reverse: false,
+        };
+        Ok(rows.read(slice).await?.rows.pop().map(|row| row.value))
+    }
+
+    pub(super) fn apply(
+        &self,
+        rows: &dyn Rows,
+        expected: Option<Bytes>,
+    ) -> Pending<Result<Swap, WriteError>> {
+        let key = (self.partition.clone(), self.clustering.clone());
+        rows.compare_and_set(self.table.table(), key, expected, self.value.clone())
+    }
+}
+
+impl DecisionLog {
+    /// Runs in a task of its own, so that a canceled request cannot leave a change unlogged.
+    async fn swap(
+        self,
+        change: RowChange,
+        expected: Option<Bytes>,
+        reply: oneshot::Sender<Result<Swap, WriteError>>,
+    ) {
+        let at = self.0.runtime.now();
+        let result = change.apply(&*self.0.rows, expected).await;
+        let is_stored = match &result {
+            Ok(Swap::Won) => true,
+            // The writer that inserted it may have died before it logged it.
+            Ok(Swap::Lost(found)) => change.replaces.is_none() && found.as_ref() == Some(&change.value),
+            Err(_) => false,
+        };
+        if is_stored {
+            self.record_at(at, &Decision::RowChanged { change }).await;
+        } else if matches!(result, Err(WriteError::Unknown(_))) {
+            self.0.runtime.spawn(Box::pin(self.clone().resolve(at, change)));
+        }
+        drop(reply.send(result));
+    }
+
+    /// A retry that finds the change in place writes nothing, so it is logged here.
+    async fn resolve(self, at: Time, change: RowChange) {
+        let mut pause = Duration::ZERO;
+        for _ in 0..RESOLVE_ATTEMPTS {
+            pause = (pause * 2).clamp(RETRY.0, RETRY.1);
+            self.0.runtime.sleep(pause).await;
+            let Ok(stored) = change.stored(&*self.0.rows).await else { continue };
+            if stored.as_ref() == Some(&change.value) {
+                self.record_at(at, &Decision::RowChanged { change }).await;
+            }
+            return;
+        }
+        report_loss("the outcome of a write is unknown");
+    }
+}
+
+impl Rows for DecisionLog {
+    fn admits(&self) -> Option<Refused> {
+        self.0.rows.admits()
+    }
+
+    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+        self.0.rows.write(batch)
+    }
+
+    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.0.rows.read(slice)
+    }
+
+    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+        self.0.rows.check_fence(of)
+    }
+
+    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+        self.0.rows.fence(of)
+    }
+
+    fn compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> Pending<Result<Swap, WriteError>> {
+        let Some(logged) = LoggedTable::of(table, &key.0).filter(|_| self.is_active()) else {
+            return self.0.rows.compare_and_set(table, key, expected, value);
+        };
+        let replaces = expected.as_deref().map(fingerprint);
+        let change = RowChange { table: logged, partition: key.0, clustering: key.1, value, replaces };
+        let (reply, result) = oneshot::channel();
+        self.0.runtime.spawn(Box::pin(self.clone().swap(change, expected, reply)));
+        Box::pin(async move {
+            result.await.unwrap_or_else(|_| Err(WriteError::Unknown("the node is stopping".into())))
+        })
+    }
+}

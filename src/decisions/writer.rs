@@ -1,0 +1,151 @@
+//! Writes entries. A caller waits briefly for its entry, but never fails because of the log: an outage of the
+//! bucket must not block a revocation or an opt-out.
+
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::sync::{Arc, OnceLock, Weak};
+use std::time::Duration;
+
+use super::entry::{Decision, Name};
+use super::{Location, LogError, StoreLog};
+use crate::metrics;
+use crate::runtime::{Runtime, oneshot, watch};
+use crate::shard::api::StaffRouter;
+use crate::store::rows::{Batch, Rows};
+use crate::store::status::{self, StatusCell};
+use crate::types::Time;
+
+/// How long a caller waits for its entry.
+const WAIT: Duration = Duration::from_secs(1);
+/// The first and the longest pause between attempts.
+pub(super) const RETRY: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(30));
+/// The most bytes of unwritten entries, and the least that one of them counts for.
+const PENDING_BYTES: usize = 128 << 20;
+const ENTRY_WEIGHT: usize = 4 << 10;
+
+/// A node's handle to the log.
+#[derive(Clone)]
+pub struct DecisionLog(pub(super) Arc<Shared>);
+
+pub(super) struct Shared {
+    pub rows: Arc<dyn Rows>,
+    pub runtime: Arc<dyn Runtime>,
+    location: Location,
+    node: OnceLock<Node>,
+    pending_bytes: watch::Sender<usize>,
+    /// While it is set, callers do not wait.
+    is_slow: AtomicBool,
+}
+
+/// What is known once the shards have started.
+struct Node {
+    router: Weak<dyn StaffRouter>,
+    status: StatusCell,
+    log: StoreLog,
+}
+
+impl DecisionLog {
+    /// It writes nothing before [`Self::connect`].
+    #[must_use]
+    pub fn new(location: Location, rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
+        let (pending_bytes, is_slow) = (watch::Sender::new(0), AtomicBool::new(false));
+        Self(Arc::new(Shared { rows, runtime, location, node: OnceLock::new(), pending_bytes, is_slow }))
+    }
+
+    /// Starts logging, and returns the log of the router's store.
+    pub fn connect(&self, router: &Arc<dyn StaffRouter>) -> StoreLog {
+        let (status, log) = (router.journals().status(), self.0.location.of_store(&router.secret()));
+        self.0.node.get_or_init(|| Node { router: Arc::downgrade(router), status, log }).log.clone()
+    }
+
+    /// Whether it is connected, and the store has the level of receipts.
+    #[must_use]
+    pub fn is_active(&self) -> bool {
+        let router = self.0.node.get().and_then(|node| node.router.upgrade());
+        router.is_some_and(|router| router.center().level >= status::LEVEL)
+    }
+
+    /// Logs a decision that the store already has.
+    pub async fn record(&self, decision: &Decision) {
+        self.record_at(self.0.runtime.now(), decision).await;
+    }
+
+    /// Like [`Self::record`], without waiting.
+    pub fn record_later(&self, decision: &Decision) {
+        drop(self.enqueue(self.0.runtime.now(), decision));
+    }
+
+    pub(super) async fn record_at(&self, at: Time, decision: &Decision) {
+        let Some(written) = self.enqueue(at, decision).filter(|_| !self.0.is_slow.load(Relaxed)) else {
+            return;
+        };
+        tokio::select! {
+            _ = written => {}
+            () = self.0.runtime.sleep(WAIT) => self.0.is_slow.store(true, Relaxed),
+        }
+    }
+
+    /// Gives unwritten entries a last chance before the node stops.
+    pub async fn flush(&self) {
+        let mut pending = self.0.pending_bytes.subscribe();
+        let written = async move { pending.wait_for(|bytes| *bytes == 0).await.is_ok() };
+        tokio::select! {
+            _ = written => {}
+            () = self.0.runtime.sleep(WAIT) => report_loss("the node is stopping"),
+        }
+    }
+
+    fn enqueue(&self, at: Time, decision: &Decision) -> Option<oneshot::Receiver<()>> {
+        let node = self.0.node.get().filter(|_| self.is_active())?;
+        if *self.0.pending_bytes.borrow() >= PENDING_BYTES {
+            report_loss("too many entries are waiting");
+            return None;
+        }
+        let restored_at = node.status.get().restored_at.unwrap_or_default();
+        let name = Name { at, restored_at, random: self.0.runtime.random() };
+        let (shared, log, content) = (self.0.clone(), node.log.clone(), decision.to_bytes());
+        let (weight, (done, written)) = (content.len().max(ENTRY_WEIGHT), oneshot::channel());
+        shared.pending_bytes.send_modify(|bytes| *bytes += weight);
+        metrics::restore().decisions_pending.inc();
+        self.0.runtime.spawn(Box::pin(async move {
+            shared.write(&log, name, &content).await;
+            shared.pending_bytes.send_modify(|bytes| *bytes -= weight);
+            metrics::restore().decisions_pending.dec();
+            // The caller may have stopped waiting.
+            let _ = done.send(());
+        }));
+        Some(written)
+    }
+}
+
+impl Shared {
+    async fn write(&self, log: &StoreLog, name: Name, content: &[u8]) {
+        let (mut pause, mut has_receipt) = (RETRY.0, false);
+        while let Err(error) = self.attempt(log, (name, content), &mut has_receipt).await {
+            if pause == RETRY.0 {
+                tracing::warn!(%error, "a decision is not logged yet; retrying");
+            }
+            self.runtime.sleep(pause).await;
+            pause = (pause * 2).min(RETRY.1);
+        }
+        self.is_slow.store(false, Relaxed);
+    }
+
+    /// The receipt goes first, so that only a restore leaves an entry without one.
+    async fn attempt(
+        &self,
+        log: &StoreLog,
+        (name, content): (Name, &[u8]),
+        has_receipt: &mut bool,
+    ) -> Result<(), LogError> {
+        if !*has_receipt {
+            self.rows.write(Batch { mutations: vec![name.receipt()] }).await?;
+            *has_receipt = true;
+        }
+        log.put(name, content.to_vec()).await
+    }
+}
+
+pub(super) fn report_loss(why: &str) {
+    metrics::restore().decisions_dropped.inc();
+    tracing::error!(why, "the decision log may be incomplete; take a new backup");
+}

@@ -1,0 +1,100 @@
+//! The rules of the second factor: time-based codes (RFC 6238) and recovery codes. Pure; the caller stores the
+//! changed row before it acts on a result.
+
+use aws_lc_rs::constant_time::verify_slices_are_equal;
+use totp_rs::{Builder, Secret};
+
+use super::password::readable;
+use crate::center::version::text_hash;
+use crate::json::errors::{Code, Problem};
+use crate::limits::Failures;
+use crate::runtime::Runtime;
+use crate::shard::account_security::AccountSecurity;
+use crate::types::Time;
+
+/// Wrong codes for one account, on all nodes together.
+const WRONG_CODES: Failures = Failures { at_once: 5, each_ms: 300_000 };
+const RECOVERY_CODES: usize = 10;
+/// 160 bits, and their length in Base32.
+const SECRET_BYTES: usize = 20;
+const SECRET_CHARS: usize = 32;
+/// Characters of a typed code that are read.
+const CODE_CHARS: usize = 64;
+
+/// A secret for an authenticator app, in Base32.
+pub fn new_secret(runtime: &dyn Runtime) -> String {
+    let bytes = [runtime.random().to_be_bytes(), runtime.random().to_be_bytes()].concat();
+    Secret::from(&bytes[..SECRET_BYTES]).to_base32()
+}
+
+/// A set of recovery codes, each with 100 random bits.
+pub fn new_recovery_codes(runtime: &dyn Runtime) -> Vec<String> {
+    (0..RECOVERY_CODES).map(|_| readable(runtime.random())).collect()
+}
+
+/// The time step of a code from the app, if it is the current one or next to it.
+pub fn time_step(secret: &str, code: &str, now: Time) -> Option<u64> {
+    if secret.len() != SECRET_CHARS {
+        return None;
+    }
+    let totp = Builder::new().with_secret(Secret::try_from_base32(secret).ok()?).build().ok()?;
+    totp.check(&normalize(code), now.0 / 1_000)
+}
+
+/// Whether this is the account's secret.
+pub fn has_secret(row: &AccountSecurity, secret: &str) -> bool {
+    row.secret.as_ref().is_some_and(|own| verify_slices_are_equal(own.as_bytes(), secret.as_bytes()).is_ok())
+}
+
+/// Uses up a code from the app or a recovery code, or counts a wrong one. An account without a second factor
+/// needs none.
+pub fn consume(row: &mut AccountSecurity, code: Option<&str>, now: Time) -> Result<(), Problem> {
+    let Some(secret) = &row.secret else { return Ok(()) };
+    let code = code.ok_or(Code::SecondFactorRequired)?;
+    let if_wrong = count(row.guesses_until, WRONG_CODES, now)?;
+    let hash = recovery_hash(code);
+    if let Some(step) = time_step(secret, code, now).filter(|step| *step > row.last_step) {
+        row.last_step = step;
+    } else if row.recovery_codes.contains(&hash) {
+        row.recovery_codes.retain(|unused| *unused != hash);
+        row.touch(now);
+    } else {
+        row.guesses_until = if_wrong;
+        return Err(Code::WrongCode.into());
+    }
+    row.guesses_until = Time(0);
+    Ok(())
+}
+
+/// Replaces all recovery codes.
+pub fn set_recovery_codes(row: &mut AccountSecurity, codes: &[String], now: Time) {
+    row.recovery_codes = codes.iter().map(|code| recovery_hash(code)).collect();
+    row.touch(now);
+}
+
+/// Removes the second factor.
+pub fn remove(row: &mut AccountSecurity, now: Time) {
+    (row.secret, row.last_step, row.guesses_until) = (None, 0, Time(0));
+    set_recovery_codes(row, &[], now);
+}
+
+/// Counts one event against a stored rate limit, and returns the new value of `until`.
+pub fn count(until: Time, limit: Failures, now: Time) -> Result<Time, Problem> {
+    match until.since(now.plus((limit.at_once - 1) * limit.each_ms)) {
+        0 => Ok(until.max(now).plus(limit.each_ms)),
+        wait => Err(Problem::retry_after(Code::TooManyAttempts, wait)),
+    }
+}
+
+fn recovery_hash(code: &str) -> String {
+    text_hash(&normalize(code))
+}
+
+/// Codes are shown in groups, and may be typed with or without the separators.
+fn normalize(code: &str) -> String {
+    code.chars()
+        .take(CODE_CHARS)
+        .filter(char::is_ascii_alphanumeric)
+        .map(|c| c.to_ascii_lowercase())
+        .collect()
+}

@@ -1,0 +1,199 @@
+//! The views of the inbox. Each shows what the board, the workbins, the follow-ups or the record list show to the
+//! same caller.
+
+use futures_util::future::try_join_all;
+
+use super::{Caller, Permission};
+use crate::agent::event::Stage;
+use crate::edge::staff::contacts::errors::unavailable;
+use crate::json::errors::{Code, Problem};
+use crate::session::{Head, RecordState};
+use crate::shard::api::overview::{SessionFilter, SessionOverview};
+use crate::shard::api::parking::Paging;
+use crate::shard::api::{RecordPage, RecordQuery};
+use crate::types::{AgentId, SessionId, Time, WorkbinId};
+
+/// The most workbins that one page merges.
+const WORKBINS_MAX: usize = 256;
+
+/// A list of the inbox.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum InboxView {
+    Mine,
+    Waiting,
+    Parked,
+    FollowUp,
+    All,
+}
+
+/// A conversation in the inbox.
+pub struct InboxRow {
+    pub head: Head,
+    /// Absent if it is parked, dormant or closed.
+    pub live: Option<SessionOverview>,
+    /// Whether the caller may read it. Otherwise the head has neither attributes nor tags.
+    pub is_readable: bool,
+}
+
+/// A page of a view.
+#[derive(Default)]
+pub struct InboxRows {
+    pub rows: Vec<InboxRow>,
+    pub cursor: Option<String>,
+    /// Whether a node did not respond, or workbins were omitted.
+    pub is_partial: bool,
+}
+
+impl From<RecordPage> for InboxRows {
+    fn from(page: RecordPage) -> Self {
+        let rows = page.heads.into_iter().map(|(_, head)| InboxRow { head, live: None, is_readable: true });
+        Self { rows: rows.collect(), cursor: page.cursor, is_partial: false }
+    }
+}
+
+impl Caller {
+    /// A page of a view. With `agent`, a supervisor gets a colleague's `Mine` or `All`.
+    pub async fn inbox_page(
+        &self,
+        view: InboxView,
+        agent: Option<AgentId>,
+        paging: Paging,
+    ) -> Result<InboxRows, Problem> {
+        let rights = self.rights();
+        rights.require(Permission::ListRecords)?;
+        let own = rights.limited_to(Permission::ListRecords)?.cloned();
+        if own.is_some() && agent.is_some() && agent != own {
+            return Err(Problem::field(Code::NotAllowed, "agent", "Agents can see only their own inbox."));
+        }
+        self.audit_list("inbox");
+        match view {
+            InboxView::Mine => self.work_of(agent.or_else(|| rights.account().cloned()), paging).await,
+            InboxView::Waiting => self.waiting(paging).await,
+            InboxView::Parked => self.parked(paging).await,
+            InboxView::FollowUp => {
+                self.require_follow_ups()?;
+                Ok(self.router.follow_ups(self.who.units.clone(), paging).await?.into())
+            }
+            InboxView::All => {
+                let Paging { limit, cursor } = paging;
+                let query = RecordQuery { agent: own.or(agent), limit, cursor, ..RecordQuery::default() };
+                let page = self.router.records(rights.principal(Permission::ListRecords), query).await?;
+                Ok(self.with_live_state(page.into()).await)
+            }
+        }
+    }
+
+    /// An agent's workbin. The first page starts with all conversations that they hold.
+    async fn work_of(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
+        let center = self.shared.center();
+        let Some(agent) = agent.filter(|agent| center.agents.contains_key(agent)) else {
+            return Ok(InboxRows::default());
+        };
+        let mut held: Vec<SessionId> = Vec::new();
+        if paging.cursor.is_none() {
+            let summary = self.router.agent(agent.clone()).await?;
+            held.extend(summary.held.values().filter(|it| it.stage == Stage::Engaged).map(|it| it.session));
+        }
+        let workbins = if center.level >= 3 { vec![WorkbinId::Agent(agent)] } else { Vec::new() };
+        let parked = self.router.workbins(workbins, self.who.units.clone(), paging);
+        let (heads, page) = tokio::join!(self.heads(held), parked);
+        let (mut heads, page) = (heads?, page?);
+        heads.retain(|(id, _)| page.heads.iter().all(|(parked, _)| parked != id));
+        heads.sort_by_key(|(_, head)| head.started);
+        heads.extend(page.heads);
+        Ok(self.with_live_state(RecordPage { heads, cursor: page.cursor }.into()).await)
+    }
+
+    /// An agent sees the queues from which they may pull.
+    async fn waiting(&self, paging: Paging) -> Result<InboxRows, Problem> {
+        let (center, rights) = (self.shared.center(), self.rights());
+        let units = self.who.units.clone();
+        let mut filter = SessionFilter { limit: paging.limit + 1, units, ..SessionFilter::default() };
+        (filter.after_time, filter.after_session) =
+            paging.cursor.as_deref().map(position).transpose()?.unzip();
+        if let Some(agent) = rights.limited_to(Permission::SeeAgents)? {
+            filter.queues =
+                center.queues.keys().filter(|queue| center.allows_pull(agent, queue)).cloned().collect();
+            if filter.queues.is_empty() {
+                return Ok(InboxRows::default());
+            }
+        }
+        let mut found = self.router.live_sessions(filter).await;
+        let has_more = found.sessions.len() > paging.limit;
+        found.sessions.truncate(paging.limit);
+        let last = found.sessions.last().filter(|_| has_more);
+        let cursor = last.and_then(|line| Some(format!("{}.{}", line.waits?.0, line.id)));
+        let sessions: Vec<SessionId> = found.sessions.iter().map(|line| line.id).collect();
+        let mut rows = Vec::new();
+        for (id, mut head) in self.heads(sessions).await? {
+            let is_readable = rights.covers_record(Permission::ReadConversation, &head);
+            if !is_readable {
+                head.contact.clear();
+                head.tags.clear();
+            }
+            let live = found.sessions.iter().find(|line| line.id == id).cloned();
+            rows.push(InboxRow { head, live, is_readable });
+        }
+        Ok(InboxRows { rows, cursor, is_partial: !found.silent.is_empty() })
+    }
+
+    async fn parked(&self, paging: Paging) -> Result<InboxRows, Problem> {
+        let center = self.shared.center();
+        if center.level < 3 {
+            return Ok(InboxRows::default());
+        }
+        let mut workbins = self.orphaned_workbins().await?;
+        let mut open = Vec::new();
+        for (name, workbin) in &center.workbins {
+            open.extend(self.may_open_group(&workbin.unit).then(|| WorkbinId::Group(name.clone())));
+        }
+        for (id, agent) in &center.agents {
+            open.extend(self.may_open_personal(id, agent).then(|| WorkbinId::Agent(id.clone())));
+        }
+        workbins.retain(|orphan| !open.contains(orphan));
+        workbins.extend_from_slice(&open);
+        let is_partial = workbins.len() > WORKBINS_MAX;
+        workbins.truncate(WORKBINS_MAX);
+        let mut page = self.router.workbins(workbins, self.who.units.clone(), paging).await?;
+        // An agent who has moved to another unit keeps their workbin there to themselves.
+        page.heads.retain(|(_, head)| {
+            let workbin = head.parking.as_ref().and_then(|parking| parking.workbin.as_ref());
+            workbin.is_some_and(|workbin| open.contains(workbin) || !center.has_workbin(workbin, &head.unit))
+        });
+        Ok(InboxRows { is_partial, ..InboxRows::from(page) })
+    }
+
+    /// The heads of those conversations that are in the caller's units.
+    async fn heads(&self, sessions: Vec<SessionId>) -> Result<Vec<(SessionId, Head)>, Problem> {
+        let reader = self.router.contacts();
+        let reads: Vec<_> = sessions.into_iter().map(|session| reader.head(session)).collect();
+        let heads = try_join_all(reads).await.map_err(unavailable)?.into_iter().flatten();
+        Ok(heads.filter(|head| self.who.units.contains(&head.unit)).map(|head| (head.id, head)).collect())
+    }
+
+    /// A head does not show who has the conversation, or whether it is waiting.
+    async fn with_live_state(&self, mut page: InboxRows) -> InboxRows {
+        let sessions: Vec<SessionId> = page
+            .rows
+            .iter()
+            .filter(|row| row.head.state != RecordState::Closed)
+            .map(|row| row.head.id)
+            .collect();
+        if sessions.is_empty() {
+            return page;
+        }
+        let filter = SessionFilter { limit: sessions.len(), sessions, ..SessionFilter::default() };
+        let found = self.router.live_sessions(filter).await;
+        for row in &mut page.rows {
+            row.live = found.sessions.iter().find(|line| line.id == row.head.id).cloned();
+        }
+        InboxRows { is_partial: !found.silent.is_empty(), ..page }
+    }
+}
+
+/// The start of a wait and its conversation, from a cursor of [`InboxView::Waiting`].
+fn position(cursor: &str) -> Result<(Time, SessionId), Problem> {
+    let parsed =
+        cursor.split_once('.').and_then(|(at, id)| Some((Time(at.parse().ok()?), SessionId::parse(id)?)));
+    parsed.ok_or_else(|| Problem::malformed("cursor", "`cursor` must be that of the previous page."))
+}

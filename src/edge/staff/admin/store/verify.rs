@@ -1,0 +1,172 @@
+//! Checks that every listed conversation can be read, and that nothing remains of the erased ones.
+
+use std::sync::Arc;
+
+use axum::Json;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use futures_util::future::try_join_all;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::edge::auth::Staff;
+use crate::edge::http::Body;
+use crate::edge::policy::AdminAccess;
+use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::staff::admin::{require_level, unavailable};
+use crate::json::errors::Problem;
+use crate::shard::api::background::erasure::Eraser;
+use crate::shard::api::background::{JournalSource, SourceError};
+use crate::store::changes::{List, ListWalk, Subject};
+use crate::store::erasure;
+use crate::types::{JournalId, SessionId, Time};
+
+/// Conversations per request, and how many of them are read at once.
+const PAGE: usize = 128;
+const CONCURRENCY: usize = 8;
+
+pub(super) fn routes() -> Routes {
+    handlers![verify_store]
+}
+
+/// One step of a verification.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct StoreVerification {
+    /// The `cursor` of the previous page.
+    pub cursor: Option<String>,
+    /// Whether to delete the rows and files that remain of erased conversations.
+    #[serde(default)]
+    pub repair: bool,
+}
+
+/// The result for one page of conversations, newest first.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub(crate) struct VerifiedPage {
+    pub conversations: Vec<VerifiedConversation>,
+    /// Absent on the last page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub cursor: Option<String>,
+}
+
+/// The result for one conversation.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub(crate) struct VerifiedConversation {
+    pub session: String,
+    pub condition: StoredCondition,
+    /// What is wrong; otherwise empty.
+    pub detail: String,
+}
+
+/// The condition of a stored conversation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum StoredCondition {
+    Intact,
+    Erased,
+    /// It began while a restored backup was being taken, which has only a fragment of it.
+    AfterBackup,
+    /// Rows of an erased conversation were found and deleted.
+    Repaired,
+    /// Rows of an erased conversation were found.
+    Remnants,
+    Damaged,
+}
+
+/// Verify one page of conversations
+#[utoipa::path(post, path = "/v1/admin/store/verifications", tag = "admin", request_body = StoreVerification,
+    responses((status = 200, body = VerifiedPage), (status = 409, description = "level_too_low"),
+        (status = 422, description = "malformed_field")))]
+async fn verify_store(
+    shared: SharedState,
+    router: AdminAccess,
+    caller: Staff,
+    Body(body): Body<StoreVerification>,
+) -> Result<Json<VerifiedPage>, Problem> {
+    require_level(&shared.center())?;
+    let verifier = Verifier { source: router.journals(), eraser: router.eraser(), repairs: body.repair };
+    let Some(cursor) = body.cursor else {
+        let page = verifier.page(ListWalk::all(List::Records, shared.runtime.now()));
+        let action = if body.repair { "store_repair" } else { "store_verify" };
+        return shared.audit_change(caller.event(action), page).await.map(Json);
+    };
+    let walk = URL_SAFE_NO_PAD.decode(cursor).ok().and_then(|bytes| ListWalk::from_bytes(&bytes).ok());
+    // A position in the far future would make the request read millions of empty months.
+    let start = ListWalk::all(List::Records, shared.runtime.now()).reached();
+    let walk = walk.filter(|walk| walk.reached() <= start);
+    let walk =
+        walk.ok_or_else(|| Problem::malformed("cursor", "`cursor` must be that of the previous page."))?;
+    verifier.page(walk).await.map(Json)
+}
+
+struct Verifier {
+    source: Arc<dyn JournalSource>,
+    eraser: Arc<dyn Eraser>,
+    repairs: bool,
+}
+
+impl Verifier {
+    async fn page(&self, mut walk: ListWalk) -> Result<VerifiedPage, Problem> {
+        let listed = walk.next(&*self.source.rows(), PAGE).await.map_err(unavailable)?;
+        let mut conversations = Vec::new();
+        for chunk in listed.chunks(CONCURRENCY) {
+            let mut checks = Vec::new();
+            for entry in chunk {
+                if let Subject::Journal(JournalId::Session(session)) = &entry.subject {
+                    checks.push(self.check(*session, entry.at));
+                }
+            }
+            conversations.extend(try_join_all(checks).await?);
+        }
+        let cursor = (!walk.is_finished()).then(|| URL_SAFE_NO_PAD.encode(walk.to_bytes()));
+        Ok(VerifiedPage { conversations, cursor })
+    }
+
+    async fn check(&self, session: SessionId, started: Time) -> Result<VerifiedConversation, Problem> {
+        let (condition, detail) = match self.read(session).await {
+            Ok(()) => (StoredCondition::Intact, String::new()),
+            Err(SourceError::Unavailable(error)) => return Err(unavailable(error)),
+            Err(SourceError::Unreadable(error)) => self.explain(session, started, error).await?,
+        };
+        Ok(VerifiedConversation { session: session.to_string(), condition, detail })
+    }
+
+    async fn read(&self, session: SessionId) -> Result<(), SourceError> {
+        let scan = self.source.scan(session).await?;
+        let scan = scan.ok_or_else(|| SourceError::Unreadable("it is listed, but has no events".into()))?;
+        let mut pages = scan.pages();
+        while pages.next().await?.is_some() {}
+        Ok(())
+    }
+
+    /// Why a conversation cannot be read.
+    async fn explain(
+        &self,
+        session: SessionId,
+        started: Time,
+        error: String,
+    ) -> Result<(StoredCondition, String), Problem> {
+        let id = JournalId::Session(session);
+        if erasure::marker(&*self.source.rows(), &id).await.map_err(unavailable)?.is_none() {
+            let is_lost =
+                self.source.status().get().lost.iter().any(|lost| (lost.from..lost.to).contains(&started));
+            return Ok((
+                if is_lost { StoredCondition::AfterBackup } else { StoredCondition::Damaged },
+                error,
+            ));
+        }
+        let tables = self.eraser.remnants(id.clone()).await.map_err(unavailable)?;
+        if tables.is_empty() {
+            return Ok((StoredCondition::Erased, String::new()));
+        }
+        let names: Vec<&str> =
+            tables.into_iter().map(|table| crate::cassandra::statements::columns(table).0).collect();
+        let detail = format!("it is erased, but rows remained in {}", names.join(", "));
+        if !self.repairs {
+            return Ok((StoredCondition::Remnants, detail));
+        }
+        self.eraser.erase(id).await?;
+        Ok((StoredCondition::Repaired, detail))
+    }
+}

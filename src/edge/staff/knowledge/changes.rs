@@ -1,0 +1,310 @@
+//! Changes articles. Each request makes one new version, or none.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::{FromRequestParts, Path};
+use axum::http::header;
+use axum::http::request::Parts;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use holdfast_knowledge::Article;
+use holdfast_knowledge::catalog::{Catalog, Change};
+use holdfast_knowledge::import::{self, ImportError, Imported, Importer, Skipped};
+use serde::{Deserialize, Serialize};
+use tokio::sync::Semaphore;
+use utoipa::ToSchema;
+
+use super::articles::{ArticleContent, catalog, readable};
+use super::problem;
+use crate::edge::ApiState;
+use crate::edge::http::Body;
+use crate::edge::policy::{ArticleEditor, Caller};
+use crate::edge::resource::{Routes, handlers};
+use crate::edge::staff::admin::{DryRun, LargeBody};
+use crate::json::errors::{Code, Problem};
+use crate::outbound::knowledge::LEVEL;
+
+/// The largest import: its files in Base64, and their names.
+const IMPORT_BYTES: usize = import::BYTES_MAX / 3 * 4 + (1 << 20);
+/// The imports that a node parses at once.
+static IMPORTS: Semaphore = Semaphore::const_new(2);
+
+pub(super) fn routes() -> Routes {
+    handlers![put_article, delete_article, import_articles, restore_articles]
+}
+
+pub(super) fn ops_routes() -> Routes {
+    handlers![import_all_articles]
+}
+
+/// What a request has changed, or would change.
+#[derive(Serialize, ToSchema)]
+struct ArticleChanges {
+    /// The active version after the request.
+    version: u64,
+    changes: Vec<ArticleChange>,
+    skipped: Vec<SkippedArticle>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct ArticleChange {
+    id: String,
+    title: String,
+    change: ArticleChangeKind,
+    /// The fields that differ in a changed article.
+    fields: Vec<String>,
+}
+
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum ArticleChangeKind {
+    Added,
+    Changed,
+    Removed,
+}
+
+/// A file or entry that was not imported.
+#[derive(Serialize, ToSchema)]
+struct SkippedArticle {
+    source: String,
+    cause: String,
+    /// False for drafts and for files such as images.
+    error: bool,
+}
+
+/// A permitted change of the active version. It is checked before the body is read.
+struct Edit {
+    shared: Arc<ApiState>,
+    caller: Caller,
+    editor: ArticleEditor,
+    base: Arc<Catalog>,
+    is_dry_run: bool,
+}
+
+impl FromRequestParts<Arc<ApiState>> for Edit {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
+        let caller = Caller::from_request_parts(parts, shared).await?;
+        let editor = caller.article_editor()?;
+        let DryRun(is_dry_run) = DryRun::from_request_parts(parts, shared).await?;
+        if shared.center().level < LEVEL {
+            let detail =
+                "Articles require storage level 4. Add a `[knowledge]` section to the configuration.";
+            return Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() });
+        }
+        let base = catalog(&editor, None).await?;
+        let expected = parts.headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
+        match expected.map(|text| text.trim_matches('"')) {
+            None if !is_dry_run => Err(Code::IfMatchRequired.into()),
+            Some(version) if version != "*" && version != base.version.to_string() => {
+                Err(Code::VersionConflict.into())
+            }
+            None | Some(_) => Ok(Self { shared: shared.clone(), caller, editor, base, is_dry_run }),
+        }
+    }
+}
+
+/// The articles that a change removes.
+enum Removal {
+    Nothing,
+    One(String),
+    /// All that the caller may change and the request lacks.
+    Others,
+}
+
+impl Edit {
+    async fn apply(self, articles: Vec<Article>, removal: Removal) -> Result<ArticleChanges, Problem> {
+        let (base, editor) = (self.base.clone(), self.editor.clone());
+        let removes = move |article: &Article| match &removal {
+            Removal::Nothing => false,
+            Removal::One(id) => article.id == *id,
+            Removal::Others => editor.may_change(article),
+        };
+        let next = self.shared.blocking(move || base.with(articles, removes)).await?;
+        let next = next.map_err(|error| unchanged(Code::TooLarge, "articles", &error))?;
+        let changes: Vec<ArticleChange> = self
+            .base
+            .changes(&next)
+            .into_iter()
+            .map(|change| self.check(change))
+            .collect::<Result<_, _>>()?;
+        let mut version = self.base.version;
+        if !self.is_dry_run && !changes.is_empty() {
+            let event = self.caller.event("articles_change").detail(format!("on version {version}"));
+            let commit = self.editor.knowledge.commit(&self.base, next, self.caller.name());
+            self.shared.audit_change(event, async { commit.await.map_err(problem) }).await?;
+            version += 1;
+        }
+        Ok(ArticleChanges { version, changes, skipped: Vec::new() })
+    }
+
+    fn check(&self, change: Change<'_>) -> Result<ArticleChange, Problem> {
+        let ([old, new], center) = (change.sides(), self.shared.center());
+        let (id, title) = (new.id.clone(), new.title.clone());
+        if !self.editor.may_change(old) || !self.editor.may_change(new) {
+            let why = format!("the article `{id}` does not belong only to your units; ask an admin");
+            return Err(unchanged(Code::NotAllowed, "units", &why));
+        }
+        let (kind, known_units) = match change {
+            Change::Added(_) => (ArticleChangeKind::Added, Vec::new()),
+            Change::Changed { .. } => (ArticleChangeKind::Changed, old.units.clone()),
+            Change::Removed(_) => (ArticleChangeKind::Removed, old.units.clone()),
+        };
+        if let Some(unit) =
+            new.units.iter().find(|it| !center.units.contains_key(*it) && !known_units.contains(*it))
+        {
+            let why = format!("the article `{id}` names the unit `{unit}`, which does not exist");
+            return Err(unchanged(Code::Malformed, "units", &why));
+        }
+        Ok(ArticleChange {
+            id,
+            title,
+            change: kind,
+            fields: change.fields().into_iter().map(String::from).collect(),
+        })
+    }
+}
+
+fn unchanged(code: Code, field: &'static str, why: &dyn std::fmt::Display) -> Problem {
+    Problem::field(code, field, format!("Nothing was changed: {why}"))
+}
+
+/// Add or replace an article
+///
+/// `If-Match` is the version of the knowledge base that the change is based on, 0 for the first, or `*` for any.
+/// Supervisors may change articles that belong only to their units.
+#[utoipa::path(put, path = "/v1/knowledge/articles/{article}", tag = "knowledge", request_body = ArticleContent,
+    params(("article" = String, Path), ("If-Match" = String, Header)),
+    responses((status = 200, body = ArticleChanges), (status = 412, description = "version_conflict"),
+        (status = 422, description = "malformed_field")))]
+async fn put_article(
+    edit: Edit,
+    Path(id): Path<String>,
+    Body(content): Body<ArticleContent>,
+) -> Result<Json<ArticleChanges>, Problem> {
+    let article =
+        content.with_id(id.clone()).validated().map_err(|it| unchanged(Code::Malformed, it.field, &it))?;
+    if article.id != id {
+        let why = format!("the id must be lower-case words joined by hyphens, such as `{}`", article.id);
+        return Err(unchanged(Code::Malformed, "id", &why));
+    }
+    edit.apply(vec![article], Removal::Nothing).await.map(Json)
+}
+
+/// Remove an article
+///
+/// It remains in earlier versions.
+#[utoipa::path(delete, path = "/v1/knowledge/articles/{article}", tag = "knowledge",
+    params(("article" = String, Path), ("If-Match" = String, Header)),
+    responses((status = 200, body = ArticleChanges), (status = 404, description = "not_found"),
+        (status = 412, description = "version_conflict")))]
+async fn delete_article(edit: Edit, Path(id): Path<String>) -> Result<Json<ArticleChanges>, Problem> {
+    readable(&edit.editor, &edit.base, &id)?;
+    edit.apply(Vec::new(), Removal::One(id)).await.map(Json)
+}
+
+/// The version to restore.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct ArticleRestore {
+    version: u64,
+}
+
+/// Restore an earlier version of the articles
+///
+/// It covers the articles that the caller may change, and makes a new version. `dry_run` only lists the changes,
+/// and needs no `If-Match`.
+#[utoipa::path(post, path = "/v1/knowledge/restore", tag = "knowledge", request_body = ArticleRestore,
+    params(("dry_run" = Option<bool>, Query), ("If-Match" = Option<String>, Header)),
+    responses((status = 200, body = ArticleChanges), (status = 404, description = "not_found"),
+        (status = 412, description = "version_conflict")))]
+async fn restore_articles(
+    edit: Edit,
+    Body(body): Body<ArticleRestore>,
+) -> Result<Json<ArticleChanges>, Problem> {
+    let earlier = catalog(&edit.editor, Some(body.version)).await?;
+    let articles = earlier.articles().filter(|article| edit.editor.may_change(article)).cloned().collect();
+    edit.apply(articles, Removal::Others).await.map(Json)
+}
+
+/// Files of up to 24 MiB in total.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct ArticleImport {
+    files: Vec<ArticleFile>,
+    /// Where the files are published. It resolves relative links.
+    base_url: Option<String>,
+    /// The units of the articles that name none.
+    #[serde(default)]
+    units: Vec<String>,
+    /// Removes the articles that the files lack. The request fails if anything in them is unreadable.
+    #[serde(default)]
+    prune: bool,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct ArticleFile {
+    /// The path within the imported folder. Its extension selects the format.
+    name: String,
+    /// The bytes in Base64.
+    content: String,
+}
+
+impl ArticleImport {
+    fn read(self) -> Result<Imported, ImportError> {
+        let mut importer = Importer::new(self.base_url.as_deref(), self.units)?;
+        for ArticleFile { name, content } in self.files {
+            let invalid = |_| std::io::Error::other("`content` must be Base64");
+            importer.add(&name, || STANDARD.decode(content).map_err(invalid));
+        }
+        importer.finish(self.prune)
+    }
+}
+
+/// Import articles
+///
+/// Reads Markdown, HTML, spreadsheets, JSON Lines, and pages of the Zendesk and Intercom article APIs. All
+/// readable articles become one new version. `dry_run` only lists the changes, and needs no `If-Match`.
+#[utoipa::path(post, path = "/v1/knowledge/import", tag = "knowledge", request_body = ArticleImport,
+    params(("dry_run" = Option<bool>, Query), ("If-Match" = Option<String>, Header)),
+    responses((status = 200, body = ArticleChanges), (status = 412, description = "version_conflict"),
+        (status = 413, description = "too_large"), (status = 422, description = "malformed_field")))]
+async fn import_articles(
+    edit: Edit,
+    LargeBody(body): LargeBody<ArticleImport, IMPORT_BYTES>,
+) -> Result<Json<ArticleChanges>, Problem> {
+    let permit = IMPORTS.try_acquire().map_err(|_| Code::Busy)?;
+    let removal = if body.prune { Removal::Others } else { Removal::Nothing };
+    let (read, _permit) = edit.shared.blocking(move || (body.read(), permit)).await?;
+    let Imported { articles, skipped } = read.map_err(|error| match error {
+        ImportError::BaseUrl => unchanged(Code::Malformed, "base_url", &error),
+        ImportError::TooLarge => unchanged(Code::TooLarge, "files", &error),
+        ImportError::Empty(_) | ImportError::Unreadable(_) | ImportError::Incomplete(_) => {
+            unchanged(Code::Malformed, "files", &error)
+        }
+    })?;
+    let changes = edit.apply(articles, removal).await?;
+    let describe = |it: Skipped| SkippedArticle {
+        error: it.is_error(),
+        cause: it.cause.to_string(),
+        source: it.source_name,
+    };
+    Ok(Json(ArticleChanges { skipped: skipped.into_iter().map(describe).collect(), ..changes }))
+}
+
+/// Import articles for any unit
+///
+/// As `POST /v1/knowledge/import` on the staff listener.
+#[utoipa::path(post, path = "/v1/admin/knowledge/import", tag = "admin", request_body = ArticleImport,
+    params(("dry_run" = Option<bool>, Query), ("If-Match" = Option<String>, Header)),
+    responses((status = 200, body = ArticleChanges), (status = 412, description = "version_conflict"),
+        (status = 413, description = "too_large"), (status = 422, description = "malformed_field")))]
+async fn import_all_articles(
+    edit: Edit,
+    body: LargeBody<ArticleImport, IMPORT_BYTES>,
+) -> Result<Json<ArticleChanges>, Problem> {
+    import_articles(edit, body).await
+}

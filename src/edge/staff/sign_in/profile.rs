@@ -1,0 +1,148 @@
+//! The state of an account, and its language.
+
+use axum::Json;
+use axum::extract::Path;
+use axum::http::StatusCode;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::center::{Agent, Center};
+use crate::edge::http::Body;
+use crate::edge::policy::{Caller, Roster};
+use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::json::errors::{Code, Problem};
+use crate::shard::account_security::{AccountSecurity, LEVEL};
+use crate::types::AgentId;
+
+pub(super) fn routes() -> Routes {
+    handlers![show_own_account, set_language]
+}
+
+pub(super) fn admin_routes() -> Routes {
+    handlers![show_account]
+}
+
+/// A language of the staff pages.
+#[derive(Clone, Copy, Default, Deserialize, Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum StaffLanguage {
+    #[default]
+    En,
+    De,
+}
+
+impl StaffLanguage {
+    const fn code(self) -> &'static str {
+        match self {
+            Self::En => "en",
+            Self::De => "de",
+        }
+    }
+
+    pub(super) fn of(row: &AccountSecurity) -> Option<Self> {
+        [Self::En, Self::De].into_iter().find(|language| row.language.as_deref() == Some(language.code()))
+    }
+}
+
+/// The password of an account.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum PasswordState {
+    /// The account signs in only through an identity provider.
+    None,
+    /// The agent was invited or given a temporary password, and has not chosen one yet.
+    Temporary,
+    Set,
+}
+
+/// How an account signs in.
+#[derive(Serialize, ToSchema)]
+struct StaffAccount {
+    /// Where invitations and password resets are sent.
+    #[schema(required)]
+    email: Option<String>,
+    /// Null if the browser decides.
+    #[schema(required)]
+    language: Option<StaffLanguage>,
+    password: PasswordState,
+    /// Whether the account has an authenticator app.
+    second_factor: bool,
+    /// Whether the configuration requires one.
+    second_factor_required: bool,
+    /// The number of unused recovery codes.
+    recovery_codes: usize,
+}
+
+/// Show the caller's account
+#[utoipa::path(get, path = "/v1/agents/me/account", tag = "agents", responses((status = 200, body = StaffAccount)))]
+async fn show_own_account(roster: Roster, caller: Caller) -> Result<Json<StaffAccount>, Problem> {
+    let (agent, _) = caller.agent()?;
+    describe(&roster, &agent.0).await
+}
+
+/// Show an agent's account
+#[utoipa::path(get, path = "/v1/admin/agents/{agent}/account", tag = "admin",
+    responses((status = 200, body = StaffAccount), (status = 404, description = "not_found")))]
+async fn show_account(roster: Roster, Path(name): Path<String>) -> Result<Json<StaffAccount>, Problem> {
+    roster.look_for_center().await;
+    describe(&roster, &name).await
+}
+
+async fn describe(roster: &Roster, name: &str) -> Result<Json<StaffAccount>, Problem> {
+    let center = roster.center();
+    let (agent, known) = find_agent(&center, name)?;
+    let row = roster.security(agent).await?;
+    Ok(Json(StaffAccount {
+        email: known.email_address(agent).map(str::to_owned),
+        language: StaffLanguage::of(&row),
+        password: match (center.takes_password(known), known.must_change_password()) {
+            (false, _) => PasswordState::None,
+            (true, true) => PasswordState::Temporary,
+            (true, false) => PasswordState::Set,
+        },
+        second_factor: row.secret.is_some(),
+        second_factor_required: center.requires_second_factor(known),
+        recovery_codes: row.recovery_codes.len(),
+    }))
+}
+
+/// A language preference.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct LanguagePreference {
+    /// Null lets the browser decide.
+    language: Option<StaffLanguage>,
+}
+
+/// Set the language of the caller's pages and emails
+///
+/// Requires storage level 4.
+#[utoipa::path(put, path = "/v1/agents/me/language", tag = "agents", request_body = LanguagePreference,
+    responses((status = 204), (status = 409, description = "level_too_low")))]
+async fn set_language(
+    shared: SharedState,
+    roster: Roster,
+    caller: Caller,
+    Body(body): Body<LanguagePreference>,
+) -> Result<StatusCode, Problem> {
+    let (agent, _) = caller.agent()?;
+    require_level(&shared.center())?;
+    let code = body.language.map(StaffLanguage::code);
+    roster.update_security(agent, |row| row.language = code.map(str::to_owned)).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// The agent that a path names.
+pub(crate) fn find_agent<'a>(center: &'a Center, name: &str) -> Result<(&'a AgentId, &'a Agent), Problem> {
+    let unknown = || Problem::field(Code::NotFound, "agent", "There is no agent with this sign-in name.");
+    center.agent(name).ok_or_else(unknown)
+}
+
+/// Nodes of an earlier release would ignore a second factor.
+pub(super) fn require_level(center: &Center) -> Result<(), Problem> {
+    if center.level >= LEVEL {
+        return Ok(());
+    }
+    let detail = "This requires storage level 4. Add a `[storage]` section to the configuration.";
+    Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
+}

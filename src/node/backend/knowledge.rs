@@ -1,0 +1,31 @@
+//! Starts a node's knowledge base, and fills the demo's.
+
+use std::sync::Arc;
+
+use holdfast_knowledge::catalog::Catalog;
+use holdfast_knowledge::import::Importer;
+
+use crate::outbound::Outbound;
+use crate::outbound::knowledge::embeddings::EmbeddingJob;
+use crate::outbound::knowledge::{self, Knowledge};
+use crate::shard::api::StaffRouter;
+
+const DEMO_ARTICLES: &str = include_str!("../../../config/demo-articles.jsonl");
+
+pub(super) fn start(router: &dyn StaffRouter, outbound: &Outbound) -> Arc<Knowledge> {
+    let knowledge = Knowledge::start(outbound, router.journals());
+    router.maintain(Arc::new(EmbeddingJob(Arc::downgrade(&knowledge))));
+    knowledge
+}
+
+/// Stores the first version, unless another node was faster. A busy store is no reason to stop.
+pub(super) async fn fill_demo(router: &dyn StaffRouter) -> anyhow::Result<()> {
+    let (mut importer, empty) = (Importer::default(), Catalog::default());
+    importer.add("demo-articles.jsonl", || Ok(DEMO_ARTICLES.into()));
+    let first = empty.with(importer.finish(true)?.articles, |_| false)?;
+    match knowledge::store_version(&*router.journals(), &empty, &first, "demo".to_owned()).await {
+        Ok(()) | Err(knowledge::Error::Conflict) => {}
+        Err(error) => tracing::warn!(%error, "cannot store the demo's articles"),
+    }
+    Ok(())
+}

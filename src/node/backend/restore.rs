@@ -1,0 +1,265 @@
+//! Opens the decision log, and finishes a restore before the node serves clients.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+
+use anyhow::{Context as _, anyhow, bail};
+use holdfast_audit::{Class, Event, Outcome};
+use holdfast_privacy::api::ErasureStatus;
+use holdfast_privacy::{Privacy, PrivacyError};
+
+use crate::contact::EntryId;
+use crate::decisions::{Backlog, Decision, DecisionLog, Location, LoggedTable, StoreLog, is_store_behind};
+use crate::edge::ApiState;
+use crate::edge::staff::repeat_redaction;
+use crate::files::backend::{Bucket, open_bucket, open_directory};
+use crate::json::errors::{Code, Problem};
+use crate::metrics;
+use crate::node::config::{ExportAt, Settings};
+use crate::node::lifecycle::Lifecycle;
+use crate::outbound::Outbound;
+use crate::runtime::Runtime;
+use crate::session::event::{Actor, RemoveDeliveryTarget, TargetRemoval};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::background::{Lease, MaintenanceJob};
+use crate::shard::api::{Principal, RequestError, StaffRouter, Wait};
+use crate::shard::generation;
+use crate::store::rows::Rows;
+use crate::store::status::{Phase, StatusCell, StoreStatus};
+use crate::types::SessionId;
+
+/// How long a starting node tries to compare the store with the log.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
+const POLL: Duration = Duration::from_millis(100);
+/// The pause of the job while it is idle, and after a failure.
+const PAUSE: Duration = Duration::from_secs(2);
+/// The erasure requests that are repeated at once.
+const WINDOW: usize = 100;
+/// The polls after which a failing request is left to an admin, who needs the API to resolve it.
+const FAILING_POLLS: u32 = 600;
+
+/// The configured location. A directory is created, and a bucket is not contacted yet.
+pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Location>> {
+    Ok(match settings.decision_log.at() {
+        None => None,
+        Some(ExportAt::Directory(path)) => {
+            let cannot = || format!("cannot use {} (decision_log.url)", path.display());
+            Some(Location::new(open_directory(path).with_context(cannot)?.0, ""))
+        }
+        Some(ExportAt::Bucket { name, prefix }) => {
+            let (endpoint, region) =
+                (settings.decision_log.endpoint.clone(), settings.decision_log.region.clone());
+            let bucket =
+                Bucket { name: name.to_owned(), endpoint, region, key: settings.decision_log_bucket_key() };
+            Some(Location::new(
+                open_bucket(&bucket).context("cannot use the bucket of decision_log.url")?,
+                prefix,
+            ))
+        }
+    })
+}
+
+/// The store that the node must use, and its log. Fails if the store is a backup that was not prepared.
+pub(super) async fn logged(
+    settings: &Settings,
+    runtime: &Arc<dyn Runtime>,
+    rows: Arc<dyn Rows>,
+) -> anyhow::Result<(Arc<dyn Rows>, Option<DecisionLog>)> {
+    let Some(location) = location(settings)? else { return Ok((rows, None)) };
+    let checked = tokio::select! {
+        checked = is_unprepared(&location, &*rows) => checked,
+        () = runtime.sleep(CHECK_TIMEOUT) => Err(anyhow!("timed out")),
+    };
+    match checked {
+        Ok(true) => bail!(
+            "the store is older than its decision log, so it was restored from a backup; run `holdfast store \
+             restore` before you start a node (docs/runbook/backup.md#restore)"
+        ),
+        Ok(false) => {}
+        Err(error) => {
+            tracing::warn!(%error, "cannot compare the store with the decision log; starting anyway")
+        }
+    }
+    let log = DecisionLog::new(location, rows, runtime.clone());
+    let rows: Arc<dyn Rows> = Arc::new(log.clone());
+    Ok((rows, Some(log)))
+}
+
+async fn is_unprepared(location: &Location, rows: &dyn Rows) -> anyhow::Result<bool> {
+    let Some(cluster) = generation::stored(rows).await? else { return Ok(false) };
+    let status = StoreStatus::read(rows).await?;
+    Ok(is_store_behind(&location.of_store(&cluster.secret), rows, &status).await?)
+}
+
+/// Starts logging, and registers the job that replays the log.
+pub(super) fn connect(
+    log: Option<DecisionLog>,
+    shared: &Arc<ApiState>,
+    router: &Arc<dyn StaffRouter>,
+    outbound: &Outbound,
+) {
+    let Some(log) = log else { return };
+    outbound.log_to(&log);
+    shared.decisions.get_or_init(|| log.clone());
+    let job = ReplayJob {
+        log: log.connect(router),
+        shared: Arc::downgrade(shared),
+        router: Arc::downgrade(router),
+    };
+    router.maintain(Arc::new(job));
+}
+
+/// Completes when no logged decision is left to replay.
+pub(super) async fn finish(
+    node: &str,
+    (status, log): (StatusCell, Option<DecisionLog>),
+    runtime: &dyn Runtime,
+    life: &Lifecycle,
+) -> anyhow::Result<()> {
+    let scraped = status.clone();
+    metrics::before_scrape(move || copy_metrics(&scraped.get()));
+    while status.get().phase == Phase::Replaying {
+        if log.is_none() {
+            bail!("a restore is waiting for its decisions to be replayed; set decision_log.url");
+        }
+        life.wait_for(Some("replaying the decision log after a restore".into()));
+        runtime.sleep(POLL).await;
+    }
+    life.wait_for(None);
+    if status.get().is_held() {
+        tracing::warn!("after a restore, deliveries and retention wait for `holdfast store release`");
+    }
+    match log {
+        Some(log) if log.is_active() => log.record(&Decision::Started { node: node.to_owned() }).await,
+        Some(_) => tracing::warn!("the decision log is not written until the store has level 4"),
+        None => {}
+    }
+    Ok(())
+}
+
+fn copy_metrics(status: &StoreStatus) {
+    metrics::restore().restore_held.set(status.is_held().into());
+    for (task, at) in [("backup", status.backed_up_at), ("repair", status.repaired_at)] {
+        let seconds = at.unwrap_or_default().0 / 1_000;
+        metrics::restore().maintained_at.with_label_values(&[task]).set(seconds.cast_signed());
+    }
+}
+
+/// Repeats the decisions that need a conversation's owner. Every step is idempotent.
+#[derive(Clone)]
+struct ReplayJob {
+    log: StoreLog,
+    shared: Weak<ApiState>,
+    router: Weak<dyn StaffRouter>,
+}
+
+impl MaintenanceJob for ReplayJob {
+    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+        let job = self.clone();
+        Box::pin(async move {
+            let (Some(shared), Some(router)) = (job.shared.upgrade(), job.router.upgrade()) else { return };
+            let replay = Replay { status: router.journals().status(), shared, router };
+            loop {
+                if replay.status.get().phase == Phase::Replaying
+                    && let Err(error) = replay.run(&job.log).await
+                {
+                    tracing::warn!(%error, "the replay of the decision log failed; retrying");
+                }
+                replay.shared.runtime.sleep(PAUSE).await;
+            }
+        })
+    }
+}
+
+struct Replay {
+    status: StatusCell,
+    shared: Arc<ApiState>,
+    router: Arc<dyn StaffRouter>,
+}
+
+impl Replay {
+    async fn run(&self, log: &StoreLog) -> anyhow::Result<()> {
+        let rows = self.router.journals().rows();
+        let backlog = Backlog::read(log, &*rows, self.status.get().replay_from).await?;
+        let mut requests = BTreeSet::<EntryId>::new();
+        for decision in backlog.decisions() {
+            match decision {
+                Decision::RowChanged { change } if change.table == LoggedTable::Privacy => {
+                    requests.extend(holdfast_privacy::request_of(&change.partition));
+                }
+                Decision::Started { .. } | Decision::RowChanged { .. } => {}
+                Decision::Redacted { redaction } => {
+                    settle(redaction.session, repeat_redaction(&self.shared, &self.router, redaction).await)?;
+                }
+                Decision::Unsubscribed { session, kind, target } => {
+                    let why = TargetRemoval::Requested;
+                    let removal = RemoveDeliveryTarget { kind: *kind, id: Some(*target), device: None, why };
+                    settle(*session, self.unsubscribe(*session, removal).await)?;
+                }
+            }
+        }
+        let (privacy, requests) = (self.shared.privacy(&*self.router), Vec::from_iter(requests));
+        for window in requests.chunks(WINDOW) {
+            self.erase(&privacy, window).await?;
+        }
+        backlog.store_receipts(&*rows).await?;
+        let advance = |status: &mut StoreStatus| {
+            if status.phase == Phase::Replaying {
+                status.phase = Phase::Held;
+            }
+        };
+        let count = backlog.decisions().len();
+        let event = Event::new("system", "restore_replay").detail(format!("{count} decisions"));
+        self.shared.audit_entry(Class::Change, &event, Outcome::Done);
+        self.status.update(&*rows, self.shared.runtime.now(), advance).await?;
+        tracing::info!(count, "replayed the decision log");
+        Ok(())
+    }
+
+    async fn unsubscribe(&self, session: SessionId, removal: RemoveDeliveryTarget) -> Result<(), Problem> {
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let act = Act::RemoveDeliveryTarget(removal);
+        let request = ActRequest { by: Actor::System, id: self.shared.draw_id(), after: None, act };
+        match self.router.ask(who, session, request).await {
+            // A conversation that has ended, or that the backup lacks, notifies nobody.
+            Ok(_) | Err(RequestError::Refused(_)) => Ok(()),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    async fn erase(&self, privacy: &Privacy, requests: &[EntryId]) -> Result<(), PrivacyError> {
+        let mut started = Vec::new();
+        for id in requests {
+            if privacy.repeat_erasure(*id).await? {
+                started.push(id.to_string());
+            }
+        }
+        let mut failing_polls = 0;
+        while let Some(id) = started.last() {
+            let erasure = privacy.erasure(id).await?;
+            if erasure.status != ErasureStatus::Running {
+                started.pop();
+            } else if let Some(error) = erasure.last_error.as_ref().filter(|_| failing_polls >= FAILING_POLLS)
+            {
+                tracing::error!(%error, "a repeated erasure keeps failing; its data is readable until it succeeds");
+                started.pop();
+            } else {
+                failing_polls += u32::from(erasure.last_error.is_some());
+                self.shared.runtime.sleep(POLL).await;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Fails if a retry may succeed. One damaged conversation must not block the whole restore.
+fn settle(session: SessionId, result: Result<(), Problem>) -> anyhow::Result<()> {
+    let Err(problem) = result else { return Ok(()) };
+    let status = problem.code.spec().status;
+    if problem.code != Code::Quarantined && (status >= 500 || status == 429) {
+        bail!("conversation {session}: {}", problem.detail);
+    }
+    tracing::error!(%session, error = %problem.detail, "a logged decision cannot be repeated");
+    Ok(())
+}

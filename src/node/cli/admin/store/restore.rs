@@ -1,0 +1,119 @@
+//! `holdfast store restore`: prepares a restored backup while no node is running.
+
+use anyhow::{Context as _, bail, ensure};
+use clap::Args;
+
+use super::Local;
+use crate::cassandra::{connect, schema};
+use crate::decisions::{Backlog, Location};
+use crate::edge::auth::token::random_secret;
+use crate::json::time;
+use crate::node::backend::cassandra::options;
+use crate::node::backend::restore::location;
+use crate::node::cli::Wrong;
+use crate::node::cli::schema::store;
+use crate::node::config::StoreKind;
+use crate::node::exit::Exit;
+use crate::runtime::Real;
+use crate::shard::{generation, stored_level};
+use crate::store::rows::Rows;
+use crate::store::rows::embedded::{self, Options};
+use crate::store::status::{self, LostPeriod, StatusCell, StoreStatus};
+use crate::types::Time;
+
+/// Options of `store restore`.
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Run it with the nodes' settings, after the backup is in place and before any node starts. It writes back what
+the decision log has recorded since the backup, signs out all staff, and suspends deliveries and retention until
+`holdfast store release`. If it is interrupted, run it again. See docs/runbook/backup.md.")]
+pub struct Restore {
+    /// When a Cassandra backup began, so that `verify` does not report later conversations as damaged
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    backup_started: Option<Time>,
+    /// Abandon all decisions since the backup: erased data, old passwords and removed keys return
+    #[arg(long)]
+    without_log: bool,
+    #[command(flatten)]
+    local: Local,
+}
+
+fn parse_time(text: &str) -> Result<Time, String> {
+    time::parse(text.trim()).ok_or_else(|| "expected a time such as 2027-01-31T02:00:00Z".to_owned())
+}
+
+impl Restore {
+    pub(super) async fn run(self) -> anyhow::Result<Exit> {
+        let settings = self.local.settings()?;
+        let location = if self.without_log { None } else { location(&settings)? };
+        if location.is_none() && !self.without_log {
+            return Err(Wrong(
+                "decision_log.url is not set; set it as on the nodes, or pass --without-log".into(),
+            )
+            .into());
+        }
+        match settings.store.kind {
+            StoreKind::Embedded => {
+                let directory = &settings.store.directory;
+                ensure!(
+                    directory.is_dir(),
+                    "{} does not exist; put the backup there first",
+                    directory.display()
+                );
+                let rows = embedded::open(Options::new(directory))?;
+                let result = self.prepare(&*rows, location).await;
+                rows.close();
+                result?;
+            }
+            StoreKind::Cassandra => {
+                let options = options(&settings);
+                let schema = schema::status(&connect::upkeep(&options).await?, &options.keyspace).await?;
+                ensure!(schema.is_usable(), "keyspace {}: {schema}", options.keyspace);
+                let rows = store(options).await;
+                let founded = self.prepare(&*rows, location).await?;
+                generation::abandon(&*rows, founded).await?;
+            }
+        }
+        println!(
+            "All staff are signed out. Start the nodes, then run `holdfast store verify` and `holdfast store release`."
+        );
+        Ok(Exit::Stopped)
+    }
+
+    /// Returns the backup's generation.
+    async fn prepare(&self, rows: &dyn Rows, location: Option<Location>) -> anyhow::Result<u32> {
+        let cluster = generation::stored(rows).await?.context("the store is empty; load the backup first")?;
+        if stored_level(rows).await? < status::LEVEL {
+            bail!("the backup is below storage level 4; see docs/runbook/backup.md#without-a-decision-log");
+        }
+        if let Some(location) = &location {
+            let log = location.of_store(&cluster.secret);
+            if log.days().await?.is_empty() {
+                bail!(
+                    "the decision log has no entry of this store; check decision_log.url, or pass --without-log"
+                );
+            }
+            let backlog = Backlog::read(&log, rows, StoreStatus::read(rows).await?.replay_from).await?;
+            print_summary(&backlog, backlog.restore_rows(rows).await?);
+        }
+        let (now, has_log) = (Real::start().now(), location.is_some());
+        let lost = LostPeriod { from: self.backup_started.unwrap_or(now), to: now };
+        let begin = move |status: &mut StoreStatus| status.begin_restore(random_secret(), lost, has_log);
+        StatusCell::default().update(rows, now, begin).await?;
+        Ok(cluster.fenced_below)
+    }
+}
+
+fn print_summary(backlog: &Backlog, written: usize) {
+    println!("Log entries since the backup: {}; rows written back: {written}", backlog.decisions().len());
+    if let Some(newest) = backlog.newest() {
+        println!("Newest entry: {}", String::from_utf8_lossy(&time::Moment(newest).text()));
+    }
+    if backlog.unlogged() > 0 {
+        eprintln!(
+            "warning: the log lacks {} entries from before the backup, and may lack later ones; check that all \
+             nodes wrote to this location",
+            backlog.unlogged()
+        );
+    }
+}

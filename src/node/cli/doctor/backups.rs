@@ -1,0 +1,89 @@
+//! Whether a backup could be restored safely: the decision log, and the age of the last backup and repair.
+
+use std::path::Path;
+use std::time::Duration;
+
+use scylla::client::session::Session;
+
+use crate::cassandra::preflight::Finding;
+use crate::cassandra::statements::columns;
+use crate::node::backend::restore::location;
+use crate::node::config::{ExportAt, Settings};
+use crate::runtime::Real;
+use crate::store::rows::Table;
+use crate::store::status::{self, StoreStatus};
+use crate::types::Time;
+
+const PAGE: &str = "docs/runbook/backup.md";
+const LIST_TIMEOUT: Duration = Duration::from_secs(5);
+const HOUR: u64 = 3_600_000;
+/// The defaults of the alerts, in hours.
+const BACKUP_AGE: u64 = 48;
+const REPAIR_AGE: u64 = 8 * 24;
+
+pub(super) async fn decision_log(settings: &Settings) -> Finding {
+    let finding = match check_log(settings).await {
+        Ok(()) => Finding::ok("decision_log", "it is outside the store and has entries"),
+        Err(problem) => Finding::warn("decision_log", problem),
+    };
+    finding.on_page(PAGE)
+}
+
+async fn check_log(settings: &Settings) -> Result<(), String> {
+    let empty = "it has no entries yet; running nodes write them from storage level 4 on";
+    let resolved =
+        |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_default();
+    if let Some(ExportAt::Directory(path)) = settings.decision_log.at() {
+        if resolved(path).starts_with(resolved(&settings.store.directory)) {
+            return Err("it is inside store.directory, which a restore replaces".into());
+        }
+        if !path.exists() {
+            return Err(empty.into());
+        }
+    }
+    let location = location(settings).map_err(|error| format!("{error:#}"))?.ok_or(
+        "decision_log.url is not set, so a restore would undo erasures, redactions, opt-outs and password changes",
+    )?;
+    let runtime = Real::start();
+    let folders = tokio::select! {
+        folders = location.folders() => folders.map_err(|error| error.to_string())?,
+        () = runtime.sleep(LIST_TIMEOUT) => return Err("its location does not respond".into()),
+    };
+    if folders.is_empty() { Err(empty.into()) } else { Ok(()) }
+}
+
+/// There are no findings if the store cannot be read, which other checks report.
+pub(super) async fn of_cassandra(session: &Session, keyspace: &str) -> Vec<Finding> {
+    let Some(status) = read_status(session, keyspace).await else { return Vec::new() };
+    let now = Real::start().now();
+    let mut findings = vec![
+        age(("backup_age", "backup"), status.backed_up_at, now, BACKUP_AGE),
+        age(("repair_age", "repair"), status.repaired_at, now, REPAIR_AGE),
+    ];
+    if status.is_held() {
+        findings.push(Finding::warn("restore", "deliveries and retention wait for `holdfast store release`"));
+    }
+    findings.into_iter().map(|finding| finding.on_page(PAGE)).collect()
+}
+
+async fn read_status(session: &Session, keyspace: &str) -> Option<StoreStatus> {
+    let (table, partition, _) = columns(Table::Config);
+    let query = format!("SELECT body FROM {keyspace}.{table} WHERE {partition} = ?");
+    let found =
+        session.query_unpaged(query, (status::PARTITION.to_vec(),)).await.ok()?.into_rows_result().ok()?;
+    match found.maybe_first_row::<(Vec<u8>,)>().ok()? {
+        Some((value,)) => StoreStatus::from_bytes(&value).ok(),
+        None => Some(StoreStatus::default()),
+    }
+}
+
+fn age((code, task): (&'static str, &str), at: Option<Time>, now: Time, max_hours: u64) -> Finding {
+    let Some(hours) = at.map(|at| now.since(at) / HOUR) else {
+        return Finding::warn(
+            code,
+            format!("no {task} is recorded; run `holdfast store record {task}` after each"),
+        );
+    };
+    let message = format!("the last {task} was recorded {hours} h ago");
+    if hours < max_hours { Finding::ok(code, message) } else { Finding::warn(code, message) }
+}

@@ -1,0 +1,141 @@
+//! `holdfast flow test`: conversations that were written down are played against the configuration, before it is used. Starts no server.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use anyhow::Context as _;
+use clap::Subcommand;
+
+use super::super::exit::Exit;
+use super::Wrong;
+use crate::center::Center;
+use crate::scenes::play;
+use crate::scenes::scene::{self, Line, Scene, What};
+use crate::text::encoding;
+
+/// Subcommands of `flow`.
+#[derive(Debug, Subcommand)]
+pub enum Flow {
+    /// Run scripted conversations (scenes) against the flows. Exits with 1 if a scene does not match.
+    #[command(after_help = "\
+A scene lists actions and, after `>`, the expected events:
+
+  scene  A customer leaves an address at night
+  begin  service=support at=2026-12-24T23:10 customer=Cora
+         > Service: Where may we write to you tomorrow?
+  0:20     Cora: cora@example.com
+         > closed flow
+
+Write the actions and let --write add the expected events. See docs/guides/flows.md for the syntax.")]
+    Test {
+        /// Contact center files; together they are the whole configuration
+        #[arg(value_name = "FILES", required = true)]
+        files: Vec<PathBuf>,
+        /// A file of scenes, or a directory of files `*.scene`
+        #[arg(long, value_name = "PATH", required = true)]
+        scenes: Vec<PathBuf>,
+        /// Rewrite the scene files with the actual events
+        #[arg(long)]
+        write: bool,
+    },
+}
+
+/// Does what was asked.
+///
+/// # Errors
+/// What cannot be read, with its line.
+pub fn run(command: Flow) -> anyhow::Result<Exit> {
+    let Flow::Test { files, scenes, write } = command;
+    let (mut center, _) = super::center::read(&files).map_err(|findings| Wrong(findings.join("\n")))?;
+    center.level = crate::center::level::NEWEST;
+    let (mut reached, mut differ, mut played) = (BTreeSet::new(), 0, 0);
+    for file in found(&scenes)? {
+        let bytes = std::fs::read(&file).with_context(|| file.display().to_string())?;
+        let text = encoding::text(&bytes)
+            .map_err(|why| Wrong(format!("{}:{}: {}", file.display(), why.line, why.problem)))?;
+        let mut all = scene::read(&text).map_err(|why| Wrong(format!("{}:{why}", file.display())))?;
+        for scene in &mut all {
+            let done =
+                play::play(&center, scene).map_err(|why| Wrong(format!("{}:{why}", file.display())))?;
+            reached.extend(done.steps);
+            played += 1;
+            if write {
+                scene.lines = done.lines;
+            } else if let Some(difference) = difference(scene, &done.lines) {
+                differ += 1;
+                println!("{}: {}\n{difference}", file.display(), scene.title);
+            }
+        }
+        if write {
+            let new = scene::write(&all);
+            if new != text {
+                std::fs::write(&file, new).with_context(|| file.display().to_string())?;
+                println!("wrote {}", file.display());
+            }
+        }
+    }
+    let missed = missed(&center, &reached);
+    println!("{played} scenes, {differ} differ; steps not covered: {}", missed.len());
+    missed.iter().for_each(|(flow, step)| println!("  {flow}.{step}"));
+    Ok(if differ == 0 { Exit::Stopped } else { Exit::Failed })
+}
+
+/// The files of scenes, directories opened.
+fn found(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
+    for path in paths {
+        if !path.is_dir() {
+            files.push(path.clone());
+            continue;
+        }
+        let is_scene = |file: &PathBuf| file.extension().is_some_and(|ending| ending == "scene");
+        let entries = std::fs::read_dir(path).with_context(|| path.display().to_string())?;
+        let mut within: Vec<PathBuf> =
+            entries.filter_map(Result::ok).map(|entry| entry.path()).filter(is_scene).collect();
+        within.sort();
+        files.extend(within);
+    }
+    if files.is_empty() {
+        let all: Vec<_> = paths.iter().map(|path| Path::display(path).to_string()).collect();
+        return Err(Wrong(format!("{}: no *.scene files found", all.join(", "))).into());
+    }
+    Ok(files)
+}
+
+fn missed(center: &Center, reached: &BTreeSet<(String, String)>) -> Vec<(String, String)> {
+    let steps = center
+        .flows
+        .iter()
+        .flat_map(|(name, flow)| flow.steps.iter().map(move |step| (name.clone(), step.name.clone())));
+    steps.filter(|step| !reached.contains(step)).collect()
+}
+
+/// The first line at which a scene and what happened part, in words.
+fn difference(scene: &Scene, is: &[Line]) -> Option<String> {
+    let (mut at, mut times) = (0, Vec::new());
+    for line in &scene.lines {
+        at = line.at.unwrap_or(at);
+        times.push(at);
+    }
+    let wanted = scene.lines.iter().zip(times);
+    let mut found = is.iter();
+    for (line, at) in wanted {
+        let next = found.next();
+        let same = next.is_some_and(|next| next.what == line.what && next.at == Some(at));
+        if !same {
+            let is = next.map_or_else(|| "nothing more".to_owned(), shown);
+            let wants = shown(&Line { at: Some(at), ..line.clone() });
+            return Some(format!("  line {}: expected {wants}\n  but got {is}", line.number));
+        }
+    }
+    found.next().map(|more| format!("  unexpected after the last line: {}", shown(more)))
+}
+
+fn shown(line: &Line) -> String {
+    let seconds = line.at.unwrap_or_default() / 1_000;
+    let (sign, what) = match &line.what {
+        What::Given(what) => ("", what),
+        What::Seen(what) => ("> ", what),
+    };
+    format!("{}:{:02} {sign}{what}", seconds / 60, seconds % 60)
+}

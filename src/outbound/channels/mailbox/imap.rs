@@ -1,0 +1,201 @@
+//! The IMAP commands that a channel uses. The library's `fetch` and `search` ignore the final status, so a
+//! failure would look like a missing email; these check it.
+
+use std::ops::Range;
+use std::sync::Arc;
+use std::time::Duration;
+
+use async_imap::Session;
+use async_imap::imap_proto::{AttributeValue, Capability, MailboxDatum, Response, ResponseCode, Status};
+use holdfast_channels::{ErrorClass, Reason};
+use jiff::Timestamp;
+
+use super::connect::{Stream, lost, sign_in, unavailable};
+use crate::center::messaging::Mailbox;
+use crate::outbound::Shared;
+use crate::types::Time;
+
+const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(30);
+/// Enough for the largest email at 3 Mbit/s.
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(120);
+
+/// A connection that is signed in.
+pub(in crate::outbound::channels) struct Connection {
+    session: Session<Stream>,
+    shared: Arc<Shared>,
+    /// In upper case.
+    capabilities: Vec<String>,
+}
+
+/// An email in the selected folder.
+#[derive(Clone, Copy)]
+pub(super) struct Listed {
+    pub(super) uid: u32,
+    pub(super) arrived: Time,
+    pub(super) size: usize,
+}
+
+/// Whether the server rejected a command, after which the connection remains usable.
+pub(super) fn is_rejection(error: &Reason) -> bool {
+    error.code.is_some()
+}
+
+impl Connection {
+    pub(super) async fn open(shared: Arc<Shared>, mailbox: &Mailbox) -> Result<Self, Reason> {
+        let session =
+            shared.timeout(SIGN_IN_TIMEOUT, sign_in(&shared, mailbox)).await.ok_or_else(timed_out)??;
+        let mut connection = Self { session, shared, capabilities: Vec::new() };
+        connection.capabilities = connection.query("CAPABILITY", capabilities).await?.concat();
+        Ok(connection)
+    }
+
+    /// Creates the processed and the review folder, unless they exist.
+    pub(super) async fn create_folders(&mut self, mailbox: &Mailbox) -> Result<(), Reason> {
+        for folder in [&mailbox.processed_folder, &mailbox.review_folder] {
+            match self.run(&format!("STATUS \"{folder}\" (UIDVALIDITY)")).await {
+                Err(error) if is_rejection(&error) => {
+                    self.run(&format!("CREATE \"{folder}\"")).await?;
+                    // Many mail programs show only subscribed folders.
+                    self.run(&format!("SUBSCRIBE \"{folder}\"")).await?;
+                }
+                result => result?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the folder's `UIDVALIDITY`.
+    pub(super) async fn select(&mut self, folder: &str) -> Result<u32, Reason> {
+        Ok(self.query(&format!("SELECT \"{folder}\""), validity).await?.pop().unwrap_or(0))
+    }
+
+    /// The UIDs that match, oldest first.
+    pub(super) async fn search(&mut self, criteria: &str) -> Result<Vec<u32>, Reason> {
+        let mut uids = self.query(&format!("UID SEARCH UNDELETED {criteria}"), found).await?.concat();
+        uids.sort_unstable();
+        Ok(uids)
+    }
+
+    /// Those of the emails that still exist, oldest first.
+    pub(super) async fn list(&mut self, uids: &[u32]) -> Result<Vec<Listed>, Reason> {
+        let mut emails =
+            self.query(&format!("UID FETCH {} (INTERNALDATE RFC822.SIZE)", set(uids)), listed).await?;
+        emails.sort_by_key(|email| email.uid);
+        Ok(emails)
+    }
+
+    /// These bytes of an email, as far as it has them; `None` if it is gone.
+    pub(super) async fn fetch(&mut self, uid: u32, bytes: Range<usize>) -> Result<Option<Vec<u8>>, Reason> {
+        let command = format!("UID FETCH {uid} (BODY.PEEK[]<{}.{}>)", bytes.start, bytes.len());
+        Ok(self.query(&command, content).await?.pop())
+    }
+
+    pub(super) async fn move_to(&mut self, uids: &[u32], folder: &str) -> Result<(), Reason> {
+        if self.supports("MOVE") {
+            return self.run(&format!("UID MOVE {} \"{folder}\"", set(uids))).await;
+        }
+        self.run(&format!("UID COPY {} \"{folder}\"", set(uids))).await?;
+        self.delete(uids).await
+    }
+
+    /// Without UIDPLUS they are only flagged, because `EXPUNGE` would also remove what others have flagged.
+    pub(super) async fn delete(&mut self, uids: &[u32]) -> Result<(), Reason> {
+        self.run(&format!("UID STORE {} +FLAGS.SILENT (\\Deleted)", set(uids))).await?;
+        if self.supports("UIDPLUS") {
+            self.run(&format!("UID EXPUNGE {}", set(uids))).await?;
+        }
+        Ok(())
+    }
+
+    /// Adds an email that counts as read and as decades old.
+    pub(super) async fn append_old(&mut self, folder: &str, email: &str) -> Result<(), Reason> {
+        let (flags, date) = (Some("(\\Seen)"), Some("\"01-Jan-1990 00:00:00 +0000\""));
+        let appending = self.session.append(folder.to_owned(), flags, date, email.to_owned());
+        let result = self.shared.timeout(COMMAND_TIMEOUT, appending).await.ok_or_else(timed_out)?;
+        result.map_err(|_| rejection("APPEND"))
+    }
+
+    fn supports(&self, capability: &str) -> bool {
+        self.capabilities.iter().any(|known| known == capability)
+    }
+
+    async fn run(&mut self, command: &str) -> Result<(), Reason> {
+        self.query(command, |_| None::<()>).await.map(drop)
+    }
+
+    /// Runs a command, and returns what `read` finds in its responses.
+    async fn query<T>(
+        &mut self,
+        command: &str,
+        read: fn(&Response<'_>) -> Option<T>,
+    ) -> Result<Vec<T>, Reason> {
+        let session = &mut self.session;
+        let exchange = async move {
+            let id = session.run_command(command.to_owned()).await.map_err(lost)?;
+            let mut values = Vec::new();
+            while let Some(response) = session.read_response().await.map_err(lost)? {
+                match response.parsed() {
+                    Response::Done { tag, status: Status::Ok, .. } if *tag == id => return Ok(values),
+                    Response::Done { .. } => return Err(rejection(command)),
+                    other => values.extend(read(other)),
+                }
+            }
+            Err(unavailable("it closed the connection"))
+        };
+        self.shared.timeout(COMMAND_TIMEOUT, exchange).await.ok_or_else(timed_out)?
+    }
+}
+
+pub(super) fn timed_out() -> Reason {
+    unavailable("it did not respond in time")
+}
+
+fn rejection(command: &str) -> Reason {
+    Reason::new(ErrorClass::Transient, "The IMAP server rejected a command.")
+        .code(command.trim_start_matches("UID ").split(' ').next().unwrap_or_default())
+        .fix("Check the mailbox's quota and permissions, and `folder`, `processed_folder` and `review_folder`. \
+              Some servers require names such as INBOX.Processed.")
+}
+
+fn set(uids: &[u32]) -> String {
+    uids.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
+}
+
+fn capabilities(response: &Response<'_>) -> Option<Vec<String>> {
+    let Response::Capabilities(all) = response else { return None };
+    let names = all.iter().filter_map(|it| if let Capability::Atom(name) = it { Some(name) } else { None });
+    Some(names.map(|name| name.to_ascii_uppercase()).collect())
+}
+
+fn validity(response: &Response<'_>) -> Option<u32> {
+    let Response::Data { outcome, .. } = response else { return None };
+    if let Some(ResponseCode::UidValidity(value)) = &outcome.code { Some(*value) } else { None }
+}
+
+fn found(response: &Response<'_>) -> Option<Vec<u32>> {
+    if let Response::MailboxData(MailboxDatum::Search(uids)) = response { Some(uids.clone()) } else { None }
+}
+
+fn listed(response: &Response<'_>) -> Option<Listed> {
+    let Response::Fetch(_, attributes) = response else { return None };
+    let (mut uid, mut date, mut size) = (None, None, 0);
+    for attribute in attributes {
+        match attribute {
+            AttributeValue::Uid(value) => uid = Some(*value),
+            AttributeValue::InternalDate(text) => {
+                date = Timestamp::strptime("%d-%b-%Y %H:%M:%S %z", text.trim()).ok()
+            }
+            AttributeValue::Rfc822Size(value) => size = *value as usize,
+            _ => {}
+        }
+    }
+    Some(Listed { uid: uid?, arrived: Time(u64::try_from(date?.as_millisecond()).unwrap_or(0)), size })
+}
+
+fn content(response: &Response<'_>) -> Option<Vec<u8>> {
+    let Response::Fetch(_, attributes) = response else { return None };
+    attributes.iter().find_map(|attribute| match attribute {
+        AttributeValue::BodySection { data: Some(data), .. } => Some(data.to_vec()),
+        _ => None,
+    })
+}

@@ -1,0 +1,152 @@
+//! Channels of the kind `email`. The inbox is the queue: one node stores each email and then moves it.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `connect`, `imap` | The IMAP connection and its commands |
+//! | `reader` | Polls one mailbox |
+//! | `receive` | Decides where an email belongs, and converts it |
+//! | `download` | Fetches an attachment |
+//! | `send` | Collects the content of a reply |
+//! | `check` | The connection test |
+
+mod check;
+mod connect;
+mod download;
+mod imap;
+mod reader;
+mod receive;
+mod send;
+
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+
+use futures_util::future::{join_all, pending};
+use holdfast_channels::{
+    Capabilities, ChannelAdapter, Context, ConversationInfo, ErrorClass, FileRule, InboundBatch,
+    InvalidSignature, Job, Provider, RawRequest, Reason, Response, Setup, Step, Unit,
+};
+use holdfast_mail::TrustedServer;
+
+pub(super) use self::imap::Connection;
+use self::reader::Reader;
+use super::Channels;
+use crate::center::Center;
+use crate::center::messaging::Mailbox;
+use crate::outbound::Shared;
+use crate::runtime::oneshot;
+use crate::session::email::CONTENT_BYTES;
+use crate::session::event::CHANNEL_TEXT_BYTES;
+use crate::shard::api::Wait;
+use crate::shard::api::background::{Lease, MaintenanceJob};
+
+/// How often the readers are compared with the configuration, whose secret files change without a new version.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
+
+/// A mailbox's address as an adapter. It has no webhooks and no HTTP jobs.
+pub(super) struct Adapter(pub(super) String);
+
+impl ChannelAdapter for Adapter {
+    fn account(&self) -> &str {
+        &self.0
+    }
+
+    fn provider(&self) -> Provider {
+        Provider::default()
+    }
+
+    fn setup(&self, _: &Context) -> Setup {
+        Setup::default()
+    }
+
+    fn parse_webhook(&self, _: &Context, _: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
+        Err(InvalidSignature)
+    }
+
+    fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
+        capabilities()
+    }
+
+    fn next_step(&self, _: &Context, _: &Job, _: &[Response]) -> Step {
+        Step::unsupported("webhooks or HTTP requests")
+    }
+}
+
+fn capabilities() -> Capabilities {
+    let files = vec![FileRule::new(&["*"], CONTENT_BYTES.into(), 0)];
+    Capabilities { files, ..Capabilities::text_only(CHANNEL_TEXT_BYTES, Unit::Bytes) }
+}
+
+struct Polling(Weak<Channels>);
+
+impl MaintenanceJob for Polling {
+    /// It needs no fence, because two readers at once are harmless.
+    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+        let channels = self.0.upgrade();
+        Box::pin(async move {
+            let Some(channels) = channels else { return };
+            loop {
+                let mailboxes = configured(&channels.router.center());
+                tokio::select! {
+                    () = channels.read_mailboxes(&mailboxes) => {}
+                    () = channels.mailboxes_changed(&mailboxes) => {}
+                }
+            }
+        })
+    }
+}
+
+impl Channels {
+    /// The job that reads all mailboxes.
+    pub(crate) fn mailbox_job(&self) -> Arc<dyn MaintenanceJob> {
+        Arc::new(Polling(self.own.clone()))
+    }
+
+    /// Never returns.
+    async fn read_mailboxes(&self, mailboxes: &[(String, Mailbox)]) {
+        let mut readers = Vec::new();
+        for (name, mailbox) in mailboxes {
+            readers.push(Reader::new(self, name, mailbox).run());
+        }
+        join_all(readers).await;
+        pending::<()>().await;
+    }
+
+    async fn mailboxes_changed(&self, known: &[(String, Mailbox)]) {
+        loop {
+            let center = self.router.center();
+            if configured(&center) != known {
+                return;
+            }
+            self.timeout(REFRESH_INTERVAL, self.router.renewed(center.version)).await;
+        }
+    }
+
+    fn shared(&self) -> Result<Arc<Shared>, Reason> {
+        let stopping = || Reason::new(ErrorClass::Transient, "The node is stopping.");
+        self.outbound.get().and_then(Weak::upgrade).ok_or_else(stopping)
+    }
+
+    /// Parses or decodes outside the async threads; `None` after a panic.
+    async fn blocking<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
+        let (done, result) = oneshot::channel();
+        self.runtime.beside(Box::new(move || drop(done.send(work()))));
+        result.await.ok()
+    }
+}
+
+/// The email channels whose secrets this node can read.
+fn configured(center: &Center) -> Vec<(String, Mailbox)> {
+    center
+        .channels
+        .iter()
+        .filter_map(|(name, channel)| Some((name.clone(), channel.mailbox()?.clone())))
+        .collect()
+}
+
+fn trusted_server(mailbox: &Mailbox) -> TrustedServer<'_> {
+    match &mailbox.authentication_server {
+        Some(name) => TrustedServer::Named(name),
+        None if mailbox.microsoft_authentication => TrustedServer::Microsoft,
+        None => TrustedServer::None,
+    }
+}

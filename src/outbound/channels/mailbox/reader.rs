@@ -1,0 +1,298 @@
+//! Polls one mailbox. It holds one email in memory at a time. Everything that it remembers may be lost, because an
+//! email that is read again is a duplicate.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use holdfast_channels::{ErrorClass, Reason};
+use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
+use jiff::Timestamp;
+
+use super::connect::unavailable;
+use super::imap::{Connection, Listed, is_rejection};
+use super::receive::{Arrival, Intake, Review};
+use crate::center::messaging::Mailbox;
+use crate::metrics;
+use crate::outbound::channels::activity::report_disconnected;
+use crate::outbound::channels::{Channels, Topic, system};
+use crate::session::event::{Actor, CHANNEL_FILES, Redirect};
+use crate::session::input::{Act, ActRequest};
+use crate::session::{Refusal, email};
+use crate::shard::api::RequestError;
+use crate::shard::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind};
+use crate::types::{MessageId, SessionId, Time};
+
+/// Emails that are listed, and then moved, with one command.
+const BATCH: usize = 100;
+/// Failed fetches after which an email no longer delays the others, and the polls between its further attempts.
+const FETCH_ATTEMPTS: u32 = 3;
+const RETRY_POLLS: u32 = 30;
+/// Polls that are left out after a rejected login, so that the provider does not lock the account.
+const LOGIN_BACKOFF: u32 = 6;
+/// How often, and at which interval, an email checks for room among its conversation's pending attachments.
+const ROOM_CHECKS: (usize, Duration) = (50, Duration::from_millis(100));
+const DAY: u64 = 86_400_000;
+
+/// What is known about an email in the inbox.
+enum Progress {
+    /// It arrived before `since`.
+    Old,
+    Waiting {
+        failed_fetches: u32,
+    },
+    /// It is stored, and must stay until its attachments are.
+    Downloading {
+        session: SessionId,
+        sender: Vec<String>,
+        files: usize,
+    },
+    /// It only needs to be moved.
+    Done {
+        needs_review: bool,
+    },
+}
+
+pub(super) struct Reader<'a> {
+    channels: &'a Channels,
+    name: &'a str,
+    mailbox: &'a Mailbox,
+    validity: u32,
+    /// By UID, with the time of arrival.
+    emails: BTreeMap<u32, (Time, Progress)>,
+    /// The senders with an email that was not stored in this poll. Their later ones must not overtake it.
+    delayed: BTreeSet<Vec<String>>,
+    polls: u32,
+    /// The health that was last reported.
+    is_failing: Option<bool>,
+}
+
+impl<'a> Reader<'a> {
+    pub(super) fn new(channels: &'a Channels, name: &'a str, mailbox: &'a Mailbox) -> Self {
+        let (emails, delayed) = (BTreeMap::new(), BTreeSet::new());
+        Self { channels, name, mailbox, validity: 0, emails, delayed, polls: 0, is_failing: None }
+    }
+
+    /// Never returns.
+    pub(super) async fn run(mut self) {
+        let interval = Duration::from_millis(self.mailbox.poll_every);
+        let mut kept = None;
+        loop {
+            let was_connected = kept.is_some();
+            let result = self.poll(kept.take()).await;
+            self.report_oldest();
+            // Servers end a connection when its token expires, so only the failure of a new one counts.
+            if result.is_err() && was_connected {
+                continue;
+            }
+            self.report_health(result.as_ref().err());
+            let is_rejected = result.as_ref().is_err_and(|error| error.class == ErrorClass::AuthExpired);
+            kept = result.ok();
+            self.channels.runtime.sleep(if is_rejected { interval * LOGIN_BACKOFF } else { interval }).await;
+        }
+    }
+
+    async fn poll(&mut self, kept: Option<Connection>) -> Result<Connection, Reason> {
+        let mut imap = if let Some(imap) = kept {
+            imap
+        } else {
+            let mut imap = Connection::open(self.channels.shared()?, self.mailbox).await?;
+            imap.create_folders(self.mailbox).await?;
+            imap
+        };
+        let validity = imap.select(&self.mailbox.folder).await?;
+        let uids = imap.search(&since(self.mailbox.starts_at())).await?;
+        for batch in self.begin_poll(validity, uids).chunks(BATCH) {
+            for listed in imap.list(batch).await? {
+                self.read(&mut imap, listed).await?;
+            }
+            self.report_oldest();
+            match self.move_finished(&mut imap).await {
+                // A full folder must not stop the reading. The last attempt reports it.
+                Err(error) if is_rejection(&error) => {}
+                result => result?,
+            }
+        }
+        self.move_finished(&mut imap).await?;
+        Ok(imap)
+    }
+
+    /// Forgets the emails that have left the inbox, and returns those to read.
+    fn begin_poll(&mut self, validity: u32, mut uids: Vec<u32>) -> Vec<u32> {
+        let is_same_folder = std::mem::replace(&mut self.validity, validity) == validity;
+        self.emails.retain(|uid, _| is_same_folder && uids.binary_search(uid).is_ok());
+        self.delayed.clear();
+        self.polls = (self.polls + 1) % RETRY_POLLS;
+        uids.retain(|uid| match self.emails.get(uid).map(|(_, progress)| progress) {
+            None => true,
+            Some(Progress::Waiting { failed_fetches }) => *failed_fetches < FETCH_ATTEMPTS || self.polls == 0,
+            Some(Progress::Old | Progress::Downloading { .. } | Progress::Done { .. }) => false,
+        });
+        uids
+    }
+
+    async fn read(&mut self, imap: &mut Connection, listed: Listed) -> Result<(), Reason> {
+        let Listed { uid, arrived, size } = listed;
+        if arrived < self.mailbox.starts_at() {
+            self.emails.insert(uid, (arrived, Progress::Old));
+            return Ok(());
+        }
+        let entry = self.emails.entry(uid).or_insert((arrived, Progress::Waiting { failed_fetches: 0 }));
+        if let (_, Progress::Waiting { failed_fetches }) = entry {
+            *failed_fetches = failed_fetches.saturating_add(1);
+        }
+        let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
+        let raw =
+            imap.fetch(uid, 0..wanted).await?.ok_or_else(|| unavailable("it did not return an email"))?;
+        let email = self.channels.blocking(move || Email::read(&raw, size)).await;
+        let (center, secret) = (self.channels.router.center(), self.channels.router.secret());
+        let (channel, mailbox, validity) = (self.name, self.mailbox, self.validity);
+        let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
+        let intake = email.map_or_else(|| Review::Malformed.into(), |email| arrival.intake(&email));
+        let progress = self.store(intake).await;
+        self.emails.insert(uid, (arrived, progress));
+        Ok(())
+    }
+
+    async fn store(&mut self, intake: Intake) -> Progress {
+        let Intake { event, review, test_phrase } = intake;
+        let Some(event) = event else { return self.finish(review) };
+        let (sender, is_bounce) = (event.addresses.clone(), matches!(event.kind, InboundKind::Receipt(_)));
+        let files = if let InboundKind::Message(message) = &event.kind { message.files.len() } else { 0 };
+        let Some(acknowledged) = self.submit(event, files).await else {
+            // A bounce has no sender, and needs no order.
+            self.delayed.extend((!is_bounce).then_some(sender));
+            return Progress::Waiting { failed_fetches: 0 };
+        };
+        if let (Acknowledged::Stored(Some(session)), false) = (acknowledged, is_bounce) {
+            self.channels.activity.note(self.name, Topic::Received);
+            test_phrase
+                .iter()
+                .for_each(|phrase| self.channels.activity.note_test(self.name, phrase, session));
+        }
+        match acknowledged {
+            Acknowledged::Stored(Some(session)) | Acknowledged::Duplicate(session) if files > 0 => {
+                Progress::Downloading { session, sender, files }
+            }
+            Acknowledged::Dropped(DropReason::Rejected) => self.finish(Some(Review::Rejected)),
+            Acknowledged::Dropped(DropReason::Unmatched) if is_bounce => {
+                self.finish(Some(Review::UnknownBounce))
+            }
+            Acknowledged::Stored(_) | Acknowledged::Duplicate(_) | Acknowledged::Dropped(_) => {
+                self.finish(review)
+            }
+        }
+    }
+
+    /// `None` if it must be submitted again in the next poll.
+    async fn submit(&mut self, event: InboundEvent, files: usize) -> Option<Acknowledged> {
+        if self.delayed.contains(&event.addresses) {
+            return None;
+        }
+        for _ in 0..ROOM_CHECKS.0 {
+            // A conversation fails the attachments that exceed its limit of pending ones.
+            if files == 0 || self.pending_files(&event.addresses) <= CHANNEL_FILES.saturating_sub(files) {
+                return self.channels.router.receive(self.name, event).await.ok();
+            }
+            self.channels.runtime.sleep(ROOM_CHECKS.1).await;
+            self.check_downloads().await;
+        }
+        None
+    }
+
+    fn pending_files(&self, of: &[String]) -> usize {
+        let counts = self.emails.values().map(|(_, progress)| match progress {
+            Progress::Downloading { sender, files, .. } if sender.as_slice() == of => *files,
+            _ => 0,
+        });
+        counts.sum()
+    }
+
+    fn finish(&self, review: Option<Review>) -> Progress {
+        if let Some(reason) = review {
+            metrics::messaging().count_email_review(self.name, reason.label());
+            tracing::warn!(
+                outside = self.name,
+                error = reason.label(),
+                "moving an email to the review folder"
+            );
+        }
+        Progress::Done { needs_review: review.is_some() }
+    }
+
+    /// Asks each conversation once whether its attachments are settled.
+    async fn check_downloads(&mut self) {
+        let mut settled = BTreeMap::new();
+        for (_, progress) in self.emails.values_mut() {
+            let Progress::Downloading { session, .. } = *progress else { continue };
+            let is_settled = match settled.get(&session).copied() {
+                Some(is_settled) => is_settled,
+                None => has_settled(self.channels, self.name, session).await,
+            };
+            settled.insert(session, is_settled);
+            if is_settled {
+                *progress = Progress::Done { needs_review: false };
+            }
+        }
+    }
+
+    async fn move_finished(&mut self, imap: &mut Connection) -> Result<(), Reason> {
+        self.check_downloads().await;
+        let mailbox = self.mailbox;
+        for (is_review, folder) in [(false, &mailbox.processed_folder), (true, &mailbox.review_folder)] {
+            for batch in self.finished(is_review).chunks(BATCH) {
+                imap.move_to(batch, folder).await?;
+                self.emails.retain(|uid, _| batch.binary_search(uid).is_err());
+            }
+        }
+        Ok(())
+    }
+
+    fn finished(&self, is_review: bool) -> Vec<u32> {
+        let is_done =
+            |it: &Progress| matches!(it, Progress::Done { needs_review } if *needs_review == is_review);
+        self.emails.iter().filter(|(_, (_, progress))| is_done(progress)).map(|(uid, _)| *uid).collect()
+    }
+
+    fn report_oldest(&self) {
+        let waiting = self.emails.values().filter(|(_, progress)| !matches!(progress, Progress::Old));
+        let oldest = waiting.map(|(arrived, _)| arrived.0 / 1_000).min();
+        metrics::messaging().set_oldest_email(self.name, oldest.unwrap_or(0));
+    }
+
+    fn report_health(&mut self, fault: Option<&Reason>) {
+        let has_changed = self.is_failing.replace(fault.is_some()) != Some(fault.is_some());
+        report_disconnected(self.name, fault.is_some());
+        if has_changed || fault.is_some() {
+            self.channels.activity.note_mailbox(self.name, fault);
+        }
+        match fault {
+            _ if !has_changed => {}
+            Some(reason) => tracing::warn!(outside = self.name, error = %reason, "cannot read the mailbox"),
+            None => tracing::info!(outside = self.name, "reading the mailbox"),
+        }
+    }
+}
+
+impl Drop for Reader<'_> {
+    /// Another node may read the mailbox from now on.
+    fn drop(&mut self) {
+        report_disconnected(self.name, false);
+        metrics::messaging().set_oldest_email(self.name, 0);
+    }
+}
+
+async fn has_settled(channels: &Channels, name: &str, session: SessionId) -> bool {
+    let act = Act::ReceiveChannelEvent(Box::new(email::download_probe(name)));
+    let request = ActRequest { by: Actor::System, id: MessageId("downloads".into()), after: None, act };
+    match channels.router.ask(system(), session, request).await {
+        Err(RequestError::Refused(Refusal::Redirect(redirect))) => *redirect != Redirect::Sending,
+        Err(RequestError::Refused(Refusal::NoMessage | Refusal::NoSession)) => true,
+        Ok(_) | Err(_) => false,
+    }
+}
+
+/// A search compares days in the server's time zone, so it starts a day earlier.
+fn since(start: Time) -> String {
+    let day = Timestamp::from_millisecond(start.0.saturating_sub(DAY).cast_signed()).unwrap_or_default();
+    day.strftime("SINCE %d-%b-%Y").to_string()
+}

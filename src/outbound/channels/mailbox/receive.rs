@@ -1,0 +1,231 @@
+//! Decides whose email it is and which thread it joins, and converts it into an event. No I/O.
+
+use std::collections::BTreeMap;
+
+use holdfast_mail::{Body, Dmarc, Email, Kind, ReplyToken, Sender, Thread, TokenKey, Unreadable};
+
+use super::imap::Listed;
+use super::{download, trusted_server};
+use crate::center::Center;
+use crate::center::messaging::Mailbox;
+use crate::contact::ChannelAddress;
+use crate::outbound::channels::is_test_phrase;
+use crate::outbound::email::{ascii_address, is_bad_address};
+use crate::session::email as keys;
+use crate::session::event::{CHANNEL_FILES, DeliveryReason, ReceiptStatus};
+use crate::shard::api::messaging::inbound::{
+    CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
+};
+use crate::text::email::unwrapped;
+use crate::types::{Seq, SessionId};
+
+/// Seconds for which a reply to a resume email continues its web conversation.
+const RESUME_WITHIN: u64 = 7 * 24 * 3_600;
+
+/// Where and when an email arrived.
+pub(super) struct Arrival<'a> {
+    pub(super) center: &'a Center,
+    pub(super) channel: &'a str,
+    pub(super) mailbox: &'a Mailbox,
+    pub(super) secret: [u8; 32],
+    pub(super) validity: u32,
+    pub(super) listed: Listed,
+}
+
+/// What to do with an email.
+#[derive(Default)]
+pub(super) struct Intake {
+    pub(super) event: Option<InboundEvent>,
+    pub(super) review: Option<Review>,
+    pub(super) test_phrase: Option<String>,
+}
+
+/// Why an email goes to the review folder.
+#[derive(Clone, Copy)]
+pub(super) enum Review {
+    TooLarge,
+    TooComplex,
+    Malformed,
+    NoSender,
+    OwnAddress,
+    UnknownBounce,
+    Rejected,
+}
+
+impl Review {
+    pub(super) const fn label(self) -> &'static str {
+        match self {
+            Self::TooLarge => "too_large",
+            Self::TooComplex => "too_complex",
+            Self::Malformed => "malformed",
+            Self::NoSender => "no_sender",
+            Self::OwnAddress => "own_address",
+            Self::UnknownBounce => "unknown_bounce",
+            Self::Rejected => "rejected",
+        }
+    }
+}
+
+impl From<Review> for Intake {
+    fn from(reason: Review) -> Self {
+        Self { review: Some(reason), ..Self::default() }
+    }
+}
+
+/// Who wrote an email, and how far that is proven.
+struct Origin<'a> {
+    sender: &'a Sender,
+    is_verified: bool,
+    /// The value of the fact [`keys::KIND`].
+    kind: &'static str,
+    token: Option<ReplyToken>,
+}
+
+impl Arrival<'_> {
+    pub(super) fn intake(&self, email: &Email) -> Intake {
+        let key = TokenKey::new(&self.secret, self.channel);
+        match (&email.kind, self.origin(email, &key)) {
+            (_, Some(origin)) if self.is_own(&origin.sender.address) => Review::OwnAddress.into(),
+            (Kind::Bounce { .. } | Kind::Delay, _) => match key.latest(&email.tokens, None) {
+                Some(token) => Intake { event: self.bounce(email, token), ..Intake::default() },
+                None => Review::UnknownBounce.into(),
+            },
+            (Kind::Message | Kind::AutomaticReply | Kind::Bulk, Some(origin)) => self.message(email, &origin),
+            (Kind::Message | Kind::AutomaticReply | Kind::Bulk, None) => Review::NoSender.into(),
+        }
+    }
+
+    fn origin<'e>(&self, email: &'e Email, key: &TokenKey) -> Option<Origin<'e>> {
+        let (from, dmarc) = (email.headers.from.as_ref()?, email.headers.dmarc(trusted_server(self.mailbox)));
+        let is_form = self.mailbox.forms.iter().any(|form| is_same(form, &from.address));
+        let kind = match email.kind {
+            Kind::Message if dmarc != Dmarc::Fail => keys::PERSONAL,
+            Kind::AutomaticReply if !is_form => keys::AUTOMATIC_REPLY,
+            _ => keys::UNATTENDED,
+        };
+        if let Some(sender) = email.headers.reply_to.as_ref().filter(|_| is_form && dmarc == Dmarc::Pass) {
+            return Some(Origin { sender, is_verified: false, kind, token: None });
+        }
+        let token =
+            key.latest(&email.tokens, Some(&ascii_address(&from.address))).filter(|_| dmarc != Dmarc::Fail);
+        let is_verified = match token.map(|token| token.thread) {
+            Some(Thread::Verified) => true,
+            Some(Thread::Unverified) => false,
+            Some(Thread::Web) | None => dmarc == Dmarc::Pass,
+        };
+        Some(Origin { sender: from, is_verified, kind, token })
+    }
+
+    fn is_own(&self, address: &str) -> bool {
+        let channels = self.center.configured_channels().filter_map(|(_, channel)| channel.mailbox());
+        let mut senders = channels.map(|mailbox| &mailbox.mail).chain(self.center.mail.as_ref());
+        senders.any(|mail| is_same(unwrapped(&mail.from), address))
+    }
+
+    fn event(&self, email: &Email, kind: InboundKind) -> InboundEvent {
+        InboundEvent {
+            addresses: Vec::new(),
+            provider_id: email.id.clone(),
+            sent_at: Some(self.listed.arrived),
+            nick: None,
+            facts: BTreeMap::new(),
+            data: BTreeMap::new(),
+            kind,
+        }
+    }
+
+    /// `None` for a delay.
+    fn bounce(&self, email: &Email, token: ReplyToken) -> Option<InboundEvent> {
+        let Kind::Bounce { status } = &email.kind else { return None };
+        let is_unreachable = status.as_deref().is_some_and(is_bad_address);
+        let receipt = InboundReceipt {
+            status: ReceiptStatus::Failed,
+            target: None,
+            correlation: Some(CorrelationId {
+                session: SessionId(token.session),
+                seq: Seq(token.seq.into()),
+                part: 0,
+            }),
+            watermark: None,
+            reason: Some(if is_unreachable { DeliveryReason::Unreachable } else { DeliveryReason::Rejected }),
+            code: status.clone(),
+            retries: 0,
+        };
+        let facts = present([(keys::RESUMES, (token.thread == Thread::Web).then(String::new))]);
+        Some(InboundEvent { facts, ..self.event(email, InboundKind::Receipt(receipt)) })
+    }
+
+    fn message(&self, email: &Email, origin: &Origin<'_>) -> Intake {
+        let (headers, address) = (&email.headers, ascii_address(&origin.sender.address));
+        let content = match &email.body {
+            Ok(body) => self.content(email, body, origin),
+            Err(why) => InboundKind::Unsupported(why.to_string()),
+        };
+        // A single recipient is the mailbox, perhaps under an alias.
+        let recipients =
+            headers.to.iter().filter(|_| headers.to.len() > 1 || headers.cc.iter().any(|it| self.is_own(it)));
+        let others = recipients.chain(&headers.cc).filter(|it| !self.is_own(it) && !is_same(it, &address));
+        let others = others.map(String::as_str).collect::<Vec<_>>().join(", ");
+        let event = InboundEvent {
+            addresses: vec![ChannelAddress::of_email(&address, origin.is_verified)],
+            nick: origin.sender.name.clone().or(Some(address)),
+            facts: self.facts(email, origin),
+            data: present([(keys::SUBJECT, Some(headers.subject.clone())), (keys::CC, Some(others))]),
+            ..self.event(email, content)
+        };
+        let review = email.body.as_ref().err().map(|why| match why {
+            Unreadable::TooLarge => Review::TooLarge,
+            Unreadable::TooComplex => Review::TooComplex,
+            Unreadable::Malformed => Review::Malformed,
+        });
+        let first_line = email.body.as_ref().ok().and_then(|body| body.text.lines().next());
+        let test_phrase =
+            first_line.into_iter().chain([headers.subject.as_str()]).find(|it| is_test_phrase(it));
+        Intake { event: Some(event), review, test_phrase: test_phrase.map(str::to_owned) }
+    }
+
+    fn content(&self, email: &Email, body: &Body, origin: &Origin<'_>) -> InboundKind {
+        let subject = &email.headers.subject;
+        if origin.kind == keys::AUTOMATIC_REPLY {
+            let text = format!(
+                "Automatic reply: {}\n\n{}",
+                subject.trim_start_matches("Automatic reply: "),
+                body.text
+            );
+            return InboundKind::Message(InboundMessage { text, ..InboundMessage::default() });
+        }
+        let files: Vec<_> =
+            body.files.iter().map(|file| download::media(self, &email.headers, file)).collect();
+        let is_empty = body.text.is_empty() && files.is_empty();
+        if is_empty && subject.is_empty() {
+            return InboundKind::Unsupported("empty email".to_owned());
+        }
+        let text = if is_empty { subject.clone() } else { body.text.clone() };
+        InboundKind::Message(InboundMessage { text, files, reply_to: None })
+    }
+
+    fn facts(&self, email: &Email, origin: &Origin<'_>) -> BTreeMap<String, String> {
+        let web = origin.token.filter(|token| token.thread == Thread::Web);
+        let is_recent =
+            web.is_some_and(|it| self.listed.arrived.0 / 1_000 <= u64::from(it.issued) + RESUME_WITHIN);
+        // A last line stands for the files above the limit, and must not be folded.
+        let body = email.body.as_ref().ok().filter(|body| body.files.len() <= CHANNEL_FILES);
+        present([
+            (keys::KIND, Some(origin.kind.to_owned())),
+            (keys::MESSAGE_ID, Some(email.headers.message_id.clone().unwrap_or_default())),
+            (keys::REFERENCES, Some(email.headers.references.join(" "))),
+            (keys::NEW_LINES, body.and_then(|body| body.new_lines.as_ref()).map(keys::write_range)),
+            (keys::WEB_SESSION, web.map(|token| SessionId(token.session).to_string())),
+            (keys::RESUMES, (is_recent && origin.kind != keys::UNATTENDED).then(String::new)),
+        ])
+    }
+}
+
+fn is_same(one: &str, other: &str) -> bool {
+    ascii_address(one).eq_ignore_ascii_case(&ascii_address(other))
+}
+
+/// The entries that have a value.
+pub(super) fn present<const N: usize>(entries: [(&str, Option<String>); N]) -> BTreeMap<String, String> {
+    entries.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect()
+}

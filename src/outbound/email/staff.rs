@@ -1,0 +1,27 @@
+//! Emails to staff about their account.
+
+use std::time::Duration;
+
+use crate::outbound::{Context, Failure, Outbound};
+use crate::session::outbound::{Email, OutboundRequest};
+use crate::shard::api::outbound::Request;
+use crate::types::SessionId;
+
+impl Outbound {
+    /// Sends an email that belongs to no conversation, and retries for up to `within`.
+    pub(crate) async fn email_staff(&self, email: Email, within: Duration) -> Result<(), Failure> {
+        let request = Request {
+            id: format!("account.{:032x}", self.0.runtime.random()),
+            session: SessionId([0; 16]),
+            service: String::new(),
+            within,
+            what: OutboundRequest::Email(Box::new(email.clone())),
+        };
+        let destination = self.0.destination(&request.what);
+        let context = Context { shared: &self.0, destination: &destination, request: &request };
+        super::send(&context, &email).await.map(drop).inspect_err(|failure| {
+            context.record_health(Err(failure));
+            tracing::warn!(outside = destination.name, error = %failure, "cannot send an account email");
+        })
+    }
+}

@@ -1,0 +1,83 @@
+//! Finds the markers with which a language model ends its step. A marker counts when it stands alone or ends
+//! the reply. In a sentence, a question or a link it is ordinary text.
+
+use crate::text::matching::search_key;
+
+/// The names of the markers, which are also the step's results. If a reply has both, the first wins.
+const RESULTS: [&str; 2] = ["agent", "solved"];
+const OPENING: [char; 4] = ['[', '［', '【', '〔'];
+const CLOSING: [char; 4] = [']', '］', '】', '〕'];
+/// Characters that may enclose a marker.
+const ENCLOSURES: [(char, char); 9] = [
+    ('*', '*'),
+    ('_', '_'),
+    ('`', '`'),
+    ('~', '~'),
+    ('"', '"'),
+    ('\'', '\''),
+    ('“', '”'),
+    ('(', ')'),
+    ('「', '」'),
+];
+/// What stands between a marker's brackets, escapes and emphasis included.
+const NAME_BYTES_MAX: usize = 32;
+const MARKERS_PER_LINE_MAX: usize = 4;
+
+/// The reply without its markers, and the result that they ask for.
+pub fn take(reply: &str) -> (String, Option<&'static str>) {
+    let (mut found, mut lines) = (Vec::new(), Vec::new());
+    let mut reply = reply.trim();
+    if let Some((rest, result)) = leading(reply) {
+        found.push(result);
+        reply = rest;
+    }
+    for line in reply.lines().rev() {
+        let (rest, results) = without_trailing(line);
+        if results.is_empty() || !(lines.is_empty() || rest.is_empty()) {
+            lines.extend((!lines.is_empty() || !line.trim().is_empty()).then(|| line.to_owned()));
+            continue;
+        }
+        found.extend(results);
+        let rest = rest.trim_end_matches([' ', ',', '-', '–', '—']);
+        lines.extend((!rest.is_empty()).then(|| rest.to_owned()));
+    }
+    lines.reverse();
+    (lines.join("\n"), RESULTS.into_iter().find(|result| found.contains(result)))
+}
+
+/// A marker that stands alone before the first sentence: `[agent] One moment.`
+fn leading(reply: &str) -> Option<(&str, &'static str)> {
+    let (first, rest) = reply.split_once(' ')?;
+    let (before, result) = trailing(first)?;
+    (before.is_empty() && rest.starts_with(char::is_uppercase)).then_some((rest, result))
+}
+
+fn without_trailing(line: &str) -> (String, Vec<&'static str>) {
+    let (mut rest, mut results) = (line.to_owned(), Vec::new());
+    while results.len() < MARKERS_PER_LINE_MAX
+        && let Some((before, result)) = trailing(&rest)
+    {
+        rest = before;
+        results.push(result);
+    }
+    (rest, results)
+}
+
+/// The text before a marker that only punctuation follows, and the marker's result.
+fn trailing(line: &str) -> Option<(String, &'static str)> {
+    let (marked, tail) = line.rsplit_once(CLOSING)?;
+    if tail.starts_with('(') || tail.contains(|c: char| c.is_alphanumeric() || "?？؟".contains(c)) {
+        return None;
+    }
+    let (before, name) = marked.rsplit_once(OPENING).filter(|(_, name)| name.len() <= NAME_BYTES_MAX)?;
+    let name = search_key(name);
+    let result = RESULTS.into_iter().find(|result| *result == name)?;
+    let before = before.trim_end_matches(|c: char| c == '\\' || OPENING.contains(&c));
+    let opening: Vec<char> =
+        ENCLOSURES.iter().filter(|(_, close)| tail.contains(*close)).map(|(open, _)| *open).collect();
+    let text = before.trim_end_matches(opening.as_slice());
+    // In `**Bye [solved]**` the emphasis belongs to the text.
+    let emphasis: String = tail.chars().filter(|c| matches!(c, '*' | '_')).collect();
+    let is_open = text.len() == before.len() && text.contains(&emphasis);
+    Some((format!("{}{}", text.trim_end(), if is_open { emphasis.as_str() } else { "" }), result))
+}

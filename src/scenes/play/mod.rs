@@ -1,0 +1,453 @@
+//! Plays a scene: the real machine of a conversation, with the configuration as it is, against a clock that jumps. Agents and queues answer as
+//! the scene says. Never opens a socket or a file.
+
+mod agents;
+mod contact;
+pub mod trial;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::civil::DateTime;
+use jiff::tz::TimeZone;
+
+use self::contact::Contact;
+use super::scene::{Line, Scene, What as Written, flat, stamp, unfold};
+use crate::center::Center;
+use crate::json::enums::{ConsultEndJson, DeadlineKindJson, UnparkReasonJson};
+use crate::masking::Masks;
+use crate::session::event::{
+    Actor, CloseWhy, Event, EventKind, LeaveReason, Notice, SessionInit, StepState, TagScope,
+};
+use crate::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
+use crate::session::outbound::OutboundRequest;
+use crate::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
+use crate::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
+
+/// Wake-ups between two lines; past it something goes round in circles.
+const WAKES_MAX: usize = 10_000;
+
+/// What was seen, and when, in milliseconds from the beginning.
+pub type Seen = (u64, String);
+
+/// What came of a scene.
+pub struct Played {
+    /// Its lines, with what was seen where the scene has its own.
+    pub lines: Vec<Line>,
+    /// The steps that were entered, by flow and name.
+    pub steps: BTreeSet<(String, String)>,
+}
+
+/// How the scene says that queues are.
+#[derive(Debug, Default)]
+struct World(BTreeMap<String, (u32, bool)>);
+
+impl Queues for World {
+    fn queue(&self, name: &str) -> (u32, bool) {
+        self.0.get(name).copied().unwrap_or((0, true))
+    }
+}
+
+struct Play<'a> {
+    center: &'a Center,
+    service: String,
+    session: Session,
+    presence: Presence,
+    world: World,
+    masks: Masks,
+    began: Time,
+    now: Time,
+    asked: u32,
+    nicks: BTreeMap<PartyId, String>,
+    seen: Vec<Seen>,
+    steps: BTreeSet<(String, String)>,
+    /// What is asked of a system outside, once that was shown.
+    asked_outside: Option<OutboundId>,
+    contact: Contact,
+    events: Vec<Event>,
+    template_errors: BTreeSet<String>,
+}
+
+/// Plays a scene to its last line.
+///
+/// # Errors
+/// A line that cannot be done, with its number.
+pub fn play(center: &Center, scene: &Scene) -> Result<Played, String> {
+    let at_line = |number: usize| move |why: String| format!("{number}: {why}");
+    let mut play = Play::begin(center, scene).map_err(at_line(scene.number))?;
+    let mut lines = Vec::new();
+    for line in &scene.lines {
+        match (&line.what, line.at) {
+            (Written::Given(what), Some(at)) => {
+                if play.began.plus(at) > play.now && !play.is_answer(what) {
+                    play.skip_turns().map_err(at_line(line.number))?;
+                }
+                play.pass(at);
+                play.show(&mut lines, line.number);
+                lines.push(line.clone());
+                play.act(what).map_err(at_line(line.number))?;
+            }
+            (Written::Seen(_), Some(at)) => {
+                if play.began.plus(at) > play.now {
+                    play.skip_turns().map_err(at_line(line.number))?;
+                }
+                play.pass(at);
+            }
+            _ => {}
+        }
+    }
+    let last = scene.lines.last().map_or(scene.number, |line| line.number);
+    play.show(&mut lines, last);
+    Ok(Played { lines, steps: play.steps })
+}
+
+impl<'a> Play<'a> {
+    fn begin(center: &'a Center, scene: &Scene) -> Result<Self, String> {
+        let service = scene.with("service").ok_or("`begin` requires service=NAME")?;
+        let found = center.services.get(service).ok_or_else(|| format!("there is no service `{service}`"))?;
+        let zone = found.hours.as_ref().and_then(|hours| center.hours.get(hours)).map(|hours| &hours.zone);
+        let zone = zone.and_then(|zone| TimeZone::get(zone).ok()).unwrap_or(TimeZone::UTC);
+        let at = scene.with("at").unwrap_or("2026-06-03T12:00");
+        let at: DateTime = at.parse().map_err(|_| format!("expected at=2026-12-24T23:10, not `{at}`"))?;
+        let at = at.to_zoned(zone).map_err(|why| why.to_string())?.timestamp().as_millisecond();
+        let began = Time(at.unsigned_abs());
+        let mut play = Self {
+            center,
+            service: service.to_owned(),
+            session: Session::new(SessionId([7; 16])),
+            presence: Presence::opened(began),
+            world: World::default(),
+            masks: center.masks_of(found),
+            began,
+            now: began,
+            asked: 0,
+            nicks: BTreeMap::new(),
+            seen: Vec::new(),
+            steps: BTreeSet::new(),
+            asked_outside: None,
+            events: Vec::new(),
+            template_errors: BTreeSet::new(),
+            contact: Contact::at_begin(center, scene)?,
+        };
+        let under = |space: &str| {
+            let of = |(key, value): &(String, String)| {
+                let (found, name) = key.split_once('.')?;
+                (found == space).then(|| (name.to_owned(), value.clone()))
+            };
+            scene.begin.iter().filter_map(of).collect::<BTreeMap<_, _>>()
+        };
+        for (queue, how) in under("queue") {
+            play.queue(&queue, &how)?;
+        }
+        let data = ["customer", "staff", "system"].into_iter().flat_map(|space| {
+            under(space).into_iter().map(move |(key, value)| (format!("{space}.{key}"), value))
+        });
+        let birth = SessionInit {
+            service: service.to_owned(),
+            unit: found.unit.clone(),
+            config: center.version,
+            contact: under("contact"),
+            identity: scene.with("identity").map(str::to_owned),
+            creator: Actor::System,
+            data: data.collect(),
+            reopened: None,
+            channel: None,
+        };
+        let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
+        play.ask(Actor::System, Act::Create { birth: Box::new(birth), customer, text: None })?;
+        Ok(play)
+    }
+
+    /// `5` wait in a queue, or `nobody` is signed in for it.
+    fn queue(&mut self, queue: &str, how: &str) -> Result<(), String> {
+        if !self.center.queues.contains_key(queue) {
+            return Err(format!("there is no queue `{queue}`"));
+        }
+        let now = match how {
+            "nobody" => (0, false),
+            waiting => (waiting.parse().map_err(|_| format!("expected queue.{queue}=5 or =nobody"))?, true),
+        };
+        self.world.0.insert(queue.to_owned(), now);
+        Ok(())
+    }
+
+    fn rules(&self) -> DecisionContext<'_> {
+        let service = &self.center.services[&self.service];
+        let hours = service.hours.as_ref().and_then(|name| self.center.hours.get(name));
+        let (waiting, staffed) = self.world.queue(&service.queue);
+        DecisionContext {
+            service,
+            queue: &self.center.queues[&service.queue],
+            open: hours.is_none_or(|hours| hours.is_open(self.now)),
+            closed_at: Time(0),
+            staffed,
+            waiting,
+            center: self.center,
+            queues: &self.world,
+            masks: &self.masks,
+        }
+    }
+
+    /// Lets time pass, with every wake-up at its time.
+    fn pass(&mut self, until: u64) {
+        let until = self.began.plus(until);
+        for _ in 0..WAKES_MAX {
+            let wake = self.session.next_wake(&self.presence, &self.rules());
+            let Some(at) = wake.filter(|at| *at <= until) else { break };
+            self.now = self.now.max(at);
+            if self.input(&Input::Clock).is_err() {
+                break;
+            }
+        }
+        self.now = self.now.max(until);
+    }
+
+    fn ask(&mut self, by: Actor, act: Act) -> Result<(), String> {
+        let request = self.request(by, act);
+        self.input(&request)
+    }
+
+    fn request(&mut self, by: Actor, act: Act) -> Input {
+        self.asked += 1;
+        let id = MessageId(format!("scene-{}", self.asked));
+        Input::Request(ActRequest { by, id, after: None, act: act.normalized() })
+    }
+
+    fn input(&mut self, input: &Input) -> Result<(), String> {
+        let mut presence = std::mem::replace(&mut self.presence, Presence::opened(self.now));
+        let decided = self.session.decide(&mut presence, input, &self.rules(), self.now);
+        self.presence = presence;
+        let decision = decided.map_err(|refusal| refusal.to_string())?;
+        let at = self.now.since(self.began);
+        for failure in &decision.template_failures {
+            let error = format!("{}: {}", failure.template, failure.error);
+            self.template_errors.insert(error.clone());
+            self.seen.push((at, error));
+        }
+        for draft in decision.drafts {
+            let event = draft.at(self.session.seq().next(), self.now.max(self.session.last_at()));
+            self.session.apply(&event);
+            self.note(&event);
+            self.events.push(event);
+        }
+        self.settle()
+    }
+
+    /// Agents' journals answer at once.
+    fn settle(&mut self) -> Result<(), String> {
+        if let Some(covers) = self.session.pending_identification() {
+            return self.identify(covers);
+        }
+        for effect in self.session.effects() {
+            match effect.what {
+                Effect::Reservation { reservation, errand, .. } => {
+                    self.input(&Input::Agent(FromAgent::Done { reservation, errand }))?;
+                }
+                Effect::Invite { agent, invitation } => return self.offer_invitation(agent, invitation),
+                Effect::Outbound(asked) if self.asked_outside != Some(asked) => {
+                    self.asked_outside = Some(asked);
+                    self.show_asked(asked);
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// What a system outside is sent.
+    fn show_asked(&mut self, asked: OutboundId) {
+        let line = match self.session.outbound_request(asked, &self.rules(), self.now) {
+            Some((OutboundRequest::Call { name, data, .. }, _)) => {
+                let data: Vec<_> = data.iter().map(|(key, value)| format!("{key}={}", flat(value))).collect();
+                format!("{name} <- {}", data.join(" "))
+            }
+            Some((OutboundRequest::Email(email), _)) => {
+                format!("mail <- {}: {}", email.to, flat(&email.subject))
+            }
+            Some((OutboundRequest::Turn(_), _)) | None => return,
+        };
+        self.seen.push((self.now.since(self.began), line));
+    }
+
+    /// Whether a line is an answer of a bot that has a turn.
+    fn is_answer(&self, what: &str) -> bool {
+        let who = what.split([':', ' ']).next().unwrap_or_default();
+        self.center.bots.contains_key(who)
+    }
+
+    /// A turn for which a bot has no line is answered with nothing.
+    fn skip_turns(&mut self) -> Result<(), String> {
+        while let Some(OutboundId::Turn(party, seq)) = self.open() {
+            self.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: None })?;
+        }
+        Ok(())
+    }
+
+    /// What is asked of a system outside now.
+    fn open(&self) -> Option<OutboundId> {
+        self.session.effects().into_iter().find_map(|effect| match effect.what {
+            Effect::Outbound(asked) => Some(asked),
+            _ => None,
+        })
+    }
+
+    /// `faq: words => result`, `crm answers system.tier=gold`, `crm refuses`.
+    fn outside(&mut self, who: &str, rest: &str) -> Result<(), String> {
+        let open = self.open().ok_or_else(|| format!("no request to `{who}` is pending"))?;
+        let act = match open {
+            OutboundId::Turn(party, seq) => {
+                let said = rest.strip_prefix(':').ok_or("expected `NAME: words => result`")?;
+                let (said, done) = match said.split_once("=>") {
+                    Some((said, done)) => (said, Some(done.trim().to_owned())),
+                    None => (said, None),
+                };
+                let said = unfold(said.trim());
+                let acts = if said.is_empty() { Vec::new() } else { vec![BotAct::Say(said)] };
+                Act::Turn { party, seq, acts, done }
+            }
+            OutboundId::Step(seq) => {
+                let (verb, values) = rest.trim().split_once(' ').unwrap_or((rest.trim(), ""));
+                let result = match verb {
+                    "answers" => "ok",
+                    "refuses" => "refused",
+                    _ => return Err(format!("expected `{who} answers KEY=VALUE` or `{who} refuses`")),
+                };
+                let keep = super::scene::pairs(values)?.into_iter().collect();
+                Act::Answer { seq, result: result.to_owned(), keep }
+            }
+        };
+        self.ask(Actor::System, act)
+    }
+
+    /// `NICK: words`, `NICK leaves`, or what an agent does.
+    fn act(&mut self, what: &str) -> Result<(), String> {
+        if what.is_empty() {
+            return Ok(());
+        }
+        let name = what.split([':', ' ']).next().unwrap_or_default();
+        let center = self.center;
+        let is_outside =
+            center.bots.contains_key(name) || center.webhooks.contains_key(name) || name == "mail";
+        if is_outside {
+            return self.outside(name, &what[name.len()..]);
+        }
+        if let Some((who, text)) = what.split_once(": ")
+            && let Some(by) = self.party(who)
+        {
+            return self.ask(by, Act::say(unfold(text), Audience::All));
+        }
+        let (who, verb) = what.split_once(' ').ok_or("expected `NAME: words` or `NAME verb`")?;
+        let (verb, rest) = verb.split_once(' ').unwrap_or((verb, ""));
+        if who == "queue" {
+            return self.queue(verb, rest);
+        }
+        if (who, verb) == ("contact", "identified") {
+            return self.link_contact(rest);
+        }
+        if let (Some(by), "leaves") = (self.party(who), verb) {
+            return self.ask(by, Act::Leave { then: crate::session::event::AfterLeave::Keep });
+        }
+        let (agent, _) = self.center.agent(who).ok_or_else(|| format!("unknown participant `{who}`"))?;
+        self.agent(agent.clone(), verb, rest)
+    }
+
+    /// Somebody who is here, or was, by nickname.
+    fn party(&self, nick: &str) -> Option<Actor> {
+        let found = self.nicks.iter().rev().find(|(_, known)| known.as_str() == nick);
+        let (party, _) = found?;
+        let agent = self.session.parties().find(|(here, _)| here.id == *party).map(|(here, _)| here);
+        let agent = agent.and_then(|here| here.agent.clone());
+        Some(agent.map_or(Actor::Party(*party), Actor::Staff))
+    }
+
+    /// Notes what people would notice.
+    fn note(&mut self, event: &Event) {
+        let aside = if event.audience == Audience::All { "" } else { " (staff)" };
+        let nick = match &event.by {
+            Actor::Party(party) => self.nicks.get(party).cloned().unwrap_or_default(),
+            Actor::Staff(agent) => agent.0.clone(),
+            Actor::Integration(_) | Actor::System => String::new(),
+        };
+        let given = matches!(&event.by, Actor::Party(party) if self.is_person(*party));
+        let line = match &event.what {
+            EventKind::Message { text, .. } if !given => Some(format!("{nick}{aside}: {}", flat(text))),
+            EventKind::Notice(Notice::Url(url)) => Some(format!("{nick}{aside} opens {url}")),
+            EventKind::Joined(party) => {
+                self.nicks.insert(party.id, party.nick.clone());
+                if party.role != Role::Flow {
+                    self.presence.connected(party.id, self.now);
+                }
+                let is_news = !matches!(party.role, Role::Flow | Role::Customer);
+                is_news.then(|| format!("{} joined{aside}", party.nick))
+            }
+            EventKind::Left { party, reason, .. }
+                if !matches!(reason, LeaveReason::Closed | LeaveReason::Idle) =>
+            {
+                Some(format!("{} left", self.nicks.get(party).cloned().unwrap_or_default()))
+            }
+            EventKind::Queued { queue, .. } => Some(format!("queued {queue}")),
+            EventKind::Data { set, removed } => {
+                let set = set.iter().map(|(key, value)| format!("{key}={}", flat(value)));
+                let all = set.chain(removed.iter().map(|key| format!("{key}=")));
+                Some(format!("noted {}", all.collect::<Vec<_>>().join(" ")))
+            }
+            EventKind::Disposition { code } => Some(format!("filed {code}")),
+            EventKind::IdleAlert { .. } => Some("idle".to_owned()),
+            EventKind::Closed { why, .. } => Some(format!("closed {}", closed(*why))),
+            EventKind::Stopped { .. } => Some("over".to_owned()),
+            EventKind::Step { step, state: StepState::Entered(entered) } => {
+                self.steps.insert((entered.flow.clone(), step.clone()));
+                None
+            }
+            other => self.describe(other),
+        };
+        let at = self.now.since(self.began);
+        self.seen.extend(line.map(|line| (at, line)));
+    }
+
+    /// The lines for tags, deadlines, consults and parking.
+    fn describe(&self, what: &EventKind) -> Option<String> {
+        Some(match what {
+            EventKind::TagsChanged(change) => {
+                let added = change.add.iter().map(|tag| format!(" {tag}"));
+                let tags: String = added.chain(change.remove.iter().map(|tag| format!(" -{tag}"))).collect();
+                let of = if change.of == TagScope::Contact { "contact " } else { "" };
+                format!("{of}tagged{tags}")
+            }
+            EventKind::ReplyDeadlineMissed(missed) => {
+                format!("missed {}", DeadlineKindJson::from(missed.kind).as_str())
+            }
+            EventKind::ConsultEnded(ended) => {
+                format!("consult ended {}", ConsultEndJson::from(ended.why).as_str())
+            }
+            EventKind::Parked(parked) => {
+                let workbin = parked.workbin.as_ref().map(|workbin| format!(" in {workbin}"));
+                format!("parked{} until {}", workbin.unwrap_or_default(), stamp(parked.due.since(self.began)))
+            }
+            EventKind::Unparked(woken) => format!("unparked {}", UnparkReasonJson::from(woken.why).as_str()),
+            _ => return None,
+        })
+    }
+
+    fn is_person(&self, party: PartyId) -> bool {
+        let here = self.session.parties().find(|(here, _)| here.id == party);
+        let person = |role| matches!(role, Role::Customer | Role::Agent | Role::Supervisor);
+        here.map_or(self.session.phase() != Phase::Online, |(here, _)| person(here.role))
+    }
+
+    /// What was seen since the last line.
+    fn show(&mut self, lines: &mut Vec<Line>, number: usize) {
+        let seen = std::mem::take(&mut self.seen).into_iter();
+        lines.extend(seen.map(|(at, what)| Line { number, at: Some(at), what: Written::Seen(what) }));
+    }
+}
+
+const fn closed(why: CloseWhy) -> &'static str {
+    match why {
+        CloseWhy::Asked => "asked",
+        CloseWhy::AfterLeave => "after_leave",
+        CloseWhy::Empty => "empty",
+        CloseWhy::LongestWait => "longest_wait",
+        CloseWhy::Idle => "idle",
+        CloseWhy::Flow => "flow",
+    }
+}

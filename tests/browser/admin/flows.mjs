@@ -1,0 +1,166 @@
+// An admin builds and tries a flow, and connects WhatsApp, without seeing TOML or a key.
+// With INSPECT_ALL=1, every view is checked with axe and photographed, and not only the editor.
+
+import assert from "node:assert/strict";
+import { expect } from "@playwright/test";
+import { Caller } from "../support/caller.mjs";
+import { SHOP } from "../support/cluster.mjs";
+import { BINARY, test } from "../support/fixtures.mjs";
+import { until } from "../support/node.mjs";
+import { startSimulator } from "../support/simulator.mjs";
+import { Admin, account, LAPTOP } from "./support.mjs";
+
+const CENTER = `${SHOP}${account("ann", "admin")}
+[queue.billing]
+unit = "shop"
+[hours.office]
+zone = "UTC"
+open = ["mon-fri 09:00-17:00"]
+[privacy]
+
+# Approved by marketing
+[[flow.main]]
+step = "hello"
+say = "Hello {{ nick }}!" # keep it short
+`;
+
+async function open(page, node) {
+  const ann = await Admin.open(page, node.staff, "ann");
+  page.on("response", (response) => response.status() >= 400 && ann.errors.push(`${response.status()} ${response.url()}`));
+  return ann;
+}
+
+/** Collects the findings of a view, so that one run reports those of all. */
+const collect = (ann, check) => check.catch((error) => ann.errors.push(error.message));
+const view = (ann, name) => collect(ann, ann.checkpoint(name));
+
+/** Presses a button with the keyboard. */
+const enter = (ann, name) => ann.page.getByRole("button", { name, exact: true }).press("Enter");
+
+async function addStep(ann, place, kind) {
+  await enter(ann, `Add a step ${place}`);
+  await enter(ann, kind);
+  await expect(ann.page.getByRole("heading", { level: 2, name: kind })).toBeFocused();
+}
+
+async function buildBranches(ann) {
+  await ann.edit("Flows", "main");
+  assert.equal(await ann.field("Message").inputValue(), "Hello [Customer's name]!");
+  await ann.field("Message").fill("");
+  await ann.page.getByText("Fill in this field.").waitFor();
+  await ann.field("Message").fill("Welcome,");
+  await ann.field("Add a placeholder to Message").selectOption("[Customer's name]");
+  await addStep(ann, "after step 1", "Question");
+  await ann.field("Save the answer as").fill("topic");
+  await addStep(ann, "for “An order” of step 2", "Queue");
+  await ann.field("Queue").selectOption("desk");
+  await addStep(ann, "for “An invoice” of step 2", "Queue");
+  await ann.field("Queue").selectOption("billing");
+  await enter(ann, "Remove step");
+  await enter(ann, "Undo");
+  await enter(ann, /^2\. Question/);
+  await ann.field("Answer 2").fill("");
+  await ann.page.keyboard.type("A bill");
+  await ann.checked();
+}
+
+async function tryBranches(ann) {
+  const shows = (text) => ann.page.getByRole("log").getByText(text).waitFor();
+  await enter(ann, "Start the trial");
+  await shows("Welcome, Maria");
+  await ann.field("Write as the customer").fill("an order, please");
+  await ann.page.keyboard.press("Enter");
+  await shows("Waiting in the queue Desk");
+  await enter(ann, "Agent accepts");
+  await enter(ann, "Agent finishes");
+  await shows("The chat has ended");
+  await enter(ann, "Restart");
+  await enter(ann, "A bill");
+  await ann.field("Question").fill("What is it about?");
+  await shows("What is it about?");
+  await shows("Waiting in the queue Billing");
+}
+
+test("a flow with a question and two branches", async ({ startNode, person }) => {
+  const node = await startNode(CENTER);
+  const ann = await open(await person(LAPTOP), node);
+  await buildBranches(ann);
+  await tryBranches(ann);
+  await ann.page.mouse.move(0, 0);
+  await ann.seesNoKeys();
+  await collect(ann, ann.inspect("flow-editor"));
+  await enter(ann, "Not used by a service yet");
+  await ann.page.getByRole("checkbox", { name: "Support" }).press("Space");
+  await ann.page.keyboard.press("Escape");
+  await ann.apply(2);
+  const customer = await Caller.come(node, "Kim", "A bill");
+  await until("a real customer is asked", 15_000, async () => String(await customer.texts()).includes("What is it about?"));
+  await ann.press("Text");
+  assert.match(await ann.field("Steps as TOML").inputValue(), /^# Approved by marketing\n.*\n.*\nsay = "Welcome, {{ nick }}" # keep it short/);
+
+  await ann.go("Flows");
+  await ann.page.getByRole("button", { name: "Bot first", disabled: true }).waitFor();
+  await view(ann, "flow-templates");
+  for (const template of ["Closed notice", "Email address first", "Custom survey", "Route by topic"]) await ann.create("Flows", template, template);
+  await enter(ann, "Add a step at the start");
+  await view(ann, "flow-add");
+  await enter(ann, "Condition");
+  await addStep(ann, "for “Then” of step 1", "Tags and data");
+  await addStep(ann, "after the chat", "Wait");
+  await enter(ann, /Queue Desk/);
+  await enter(ann, "More options");
+  await ann.checked();
+  await view(ann, "flow-queue");
+  assert.deepEqual(ann.errors, []);
+});
+
+test("WhatsApp from its tile to a received test message", async ({ startNode, person }) => {
+  const [node, { url, control }] = await Promise.all([startNode(CENTER), startSimulator(BINARY)]);
+  await control("nodes", [node.public]);
+  const table = await control("config?service=any&channel=whatsapp");
+  const value = (key) => new RegExp(`^${key} = "(.*)"`, "m").exec(table)[1];
+  const ann = await open(await person(LAPTOP), node);
+  const shows = (text) => ann.page.getByText(text).waitFor();
+  await ann.go("Channels");
+  await shows("Add a channel");
+  await view(ann, "channel-tiles");
+  await enter(ann, "WhatsApp");
+  await enter(ann, "Continue");
+  await ann.form();
+  await view(ann, "channel-account");
+  await enter(ann, /^Advanced/);
+  await ann.field("API URL").fill(value("api_url"));
+  await ann.field("Public URL").fill(url);
+  await ann.field("Business account ID").fill(value("business_account_id"));
+  await ann.field("Phone number ID").fill(value("phone_number_id"));
+  await ann.field("App secret").fill(value("app_secret"));
+  await ann.field("Token").fill("mistyped");
+  await ann.apply(2);
+
+  await shows("Checking the credentials failed");
+  await enter(ann, "Edit the account");
+  await enter(ann, "Replace Token");
+  await ann.field("Token").fill(value("token"));
+  await ann.apply(3);
+  await enter(ann, "Next: Connect");
+  await enter(ann, "Register at the provider");
+  await shows("The channel is registered");
+  const copied = (name) => ann.page.getByRole("group", { name }).locator("code").textContent();
+  const challenge = `hub.mode=subscribe&hub.challenge=42&hub.verify_token=${await copied("Verify token")}`;
+  assert.equal(await (await fetch(`${await copied("Webhook URL")}?${challenge}`)).text(), "42");
+  // No check for keys: the names of Meta's webhook fields look like them.
+  if (process.env.INSPECT_ALL) await collect(ann, ann.inspect("channel-connect"));
+
+  await enter(ann, "Next: Templates");
+  await ann.page.locator(".channel-template").getByRole("checkbox").first().press("Space");
+  await ann.apply(4);
+  await view(ann, "channel-templates");
+  await enter(ann, "Next: Test message");
+  await control("phones/whatsapp/1", { type: "text", text: await copied("Test message") });
+  await shows("The channel works.");
+  assert.ok((await control("phones/whatsapp/1")).messages.some(({ text }) => text.includes("your test message")));
+  await view(ann, "channel-test");
+  await ann.create("Channels", "Mailbox", "Email");
+  await view(ann, "channel-email");
+  assert.deepEqual(ann.errors, []);
+});

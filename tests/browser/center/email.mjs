@@ -1,0 +1,61 @@
+// An agent answers an email in Chromium, with the Postfix and Dovecot of tests/interop/email.
+
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { look } from "../support/browser.mjs";
+import { BINARY, test } from "../support/fixtures.mjs";
+import { DeskUser } from "./setup.mjs";
+
+const ROOT = path.join(import.meta.dirname, "../../..");
+const SERVICE = '[service.mail]\nunit = "demo"\nqueue = "support"\nasync = true\n';
+
+const email = (remote) => `From: Cora Lind <cora@customer.test>
+To: help@shop.test
+Cc: max@customer.test
+Subject: Re: Order <b>1042</b>
+Content-Type: text/html
+
+<link rel="stylesheet" href="${remote}"><p>The lid is broken.<img src="${remote}"> ![photo](${remote})</p>
+<div>On 4 Jan 2027 at 10:15, Shop &lt;help@shop.test&gt; wrote:</div>
+<blockquote>Your order has shipped. &lt;img src="${remote}"&gt;</blockquote>`;
+
+test("email on the desk", async ({ startNode, person }) => {
+  const hasServers = ["/usr/sbin/postfix", "/usr/lib/dovecot/imap"].every(existsSync);
+  test.skip(!hasServers || process.getuid() !== 0, "needs Postfix, Dovecot and root");
+  const options = { stdio: ["pipe", "pipe", "inherit"], env: { ...process.env, HOLDFAST_BIN: BINARY } };
+  const servers = spawn(path.join(ROOT, "tests/interop/email/run.sh"), ["serve"], options);
+  const { table, root } = JSON.parse(await once(servers.stdout, "data"));
+  const demo = await readFile(path.join(ROOT, "config/demo.toml"), "utf8");
+  const node = await startNode(demo + SERVICE + table, { SSL_CERT_FILE: path.join(root, "ca.pem") });
+  const ann = await DeskUser.arrive(await person(), node, "ann");
+  const requests = [];
+  ann.page.on("request", (request) => requests.push(request.url()));
+  await ann.setReady(true);
+  servers.stdin.write(`${JSON.stringify(email(`${node.public}/tracker.png`))}\n`);
+  await ann.accept();
+
+  await ann
+    .log()
+    .getByText(/Subject: .Order <b>1042/)
+    .waitFor();
+  await ann.log().getByText("The lid is broken.").waitFor();
+  assert.doesNotMatch(await ann.log().textContent(), /has shipped/);
+  await ann.button("Show quoted text").click();
+  await ann.log().getByText("Your order has shipped").waitFor();
+  await ann.page.getByText(/will not get your reply: .max@customer.test/).waitFor();
+  await ann.page.getByText("Unverified sender").waitFor();
+
+  const field = ann.page.locator("#write");
+  await field.pressSequentially("Hello,\nsorry!");
+  assert.equal(await field.inputValue(), "Hello,\nsorry!");
+  await field.press("Alt+Enter");
+  await ann.page.locator('.entry[data-status="sent"]', { hasText: "sorry!" }).waitFor();
+  await look(ann.page, "email-desk");
+  assert.deepEqual([...requests.filter((url) => url.includes("tracker")), ...ann.errors], []);
+  servers.stdin.end();
+  await once(servers, "exit");
+});

@@ -1,0 +1,183 @@
+"""Sends emails into three nodes on Cassandra and answers each, while nodes and Dovecot are killed.
+
+Each email must be stored once and in order, with its file. Each reply must arrive once or be marked.
+"""
+
+import collections
+import http.client
+import itertools
+import os
+import sys
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import launcher
+from harness import BINARY, Node, attach, channel, compose, having, parent_of, parse, text_of
+from servers import MailServers
+
+ROUNDS = 4
+# The emails of a round, and then its replies, are spread over at least this time, so that kills hit them.
+PHASE_SECONDS = 8
+
+
+def until(what, attempt):
+    """Also retries the errors of a failover."""
+
+    def tolerant():
+        try:
+            return attempt()
+        except (OSError, http.client.HTTPException) as error:
+            if 400 <= getattr(error, "code", 0) < 429:
+                raise
+            return None
+
+    return launcher.until(what, tolerant, 600, 0.3)
+
+
+class Cluster:
+    def __init__(self, servers):
+        self.servers, self.nodes, self.kills = servers, [], collections.Counter()
+        settings = launcher.cassandra(BINARY, "email")
+        table = channel(servers, "help", poll_every="1s", send_delay="100ms", rate=100)
+        for name in ("n1", "n2", "n3"):
+            node = servers.enter_context(Node(servers, table, settings | {"HOLDFAST_NODE__NAME": name}))
+            peer = node.addresses["peer"].split("//")[-1]
+            node.command[node.command.index("--peer") + 1] = peer
+            settings.setdefault("HOLDFAST_CLUSTER__JOIN", peer)
+            self.nodes.append(node)
+        self.turns = itertools.cycle(self.nodes)
+        self.settle(self.nodes[0])
+
+    def ask(self, what, request):
+        return until(what, lambda: request(next(self.turns)))
+
+    def settle(self, asked):
+        def working():
+            nodes = asked.call("/cluster.json", listener="ops").get("nodes", [])
+            return [it for it in nodes if it["state"] == "up" and it["votes"] and it["shards"] > 80]
+
+        until("three working nodes", lambda: len(working()) == 3)
+
+    def reader(self):
+        """The node that last began to read the mailbox. A log line starts with its time."""
+
+        def began(node):
+            lines = (node.directory / "log").read_text().splitlines()
+            return max((line for line in lines if "the mailbox" in line), default="")
+
+        return max(self.nodes, key=began)
+
+    def kill(self, node):
+        name, other = node.env["HOLDFAST_NODE__NAME"], next(it for it in self.nodes if it is not node)
+        self.kills["readers" if node is self.reader() else "other nodes"] += 1
+        node.kill()
+        until(
+            "the takeover",
+            lambda: not having(other.call("/cluster.json", listener="ops")["shards"], owner=name),
+        )
+        node.start()
+        self.settle(other)
+
+    def disturb(self, finished):
+        for turn in itertools.count():
+            if finished.wait(3):
+                return
+            if turn % 3 == 1:
+                with self.servers.dovecot_killed():
+                    self.kills["Dovecot"] += 1
+            else:
+                self.kill(self.nodes[turn // 3 % 3] if turn % 3 else self.reader())
+
+
+def paced(items):
+    for item in items:
+        time.sleep(max(PHASE_SECONDS / len(items), 0.03))
+        yield item
+
+
+def outcomes(events):
+    return [it for it in having(events, type="delivery_recorded") if it["outcome"] in ("sent", "failed")]
+
+
+class Drill:
+    def __init__(self, servers, customers):
+        self.servers, self.cluster = servers, Cluster(servers)
+        self.names = [f"c{number}" for number in range(customers)]
+        self.parents, self.sessions, self.events = {}, {}, {}
+
+    def email(self, name, turn):
+        message = compose(name, f"{name} {turn}", f"Grüße {turn}")
+        self.parents[f"{name} {turn}"] = message["Message-ID"]
+        return attach(message, f"{name} {turn}".encode()) if name.endswith("0") else message
+
+    def wait(self, name, condition):
+        session = self.sessions[f"{name}@customer.test"]
+        self.events[name] = self.cluster.ask(name, lambda node: condition(it := node.events(session)) and it)
+
+    def reply(self, name, turn):
+        self.wait(name, lambda events: having(events, email=True, text=f"{name} {turn}"))
+        session = self.sessions[f"{name}@customer.test"]
+        self.cluster.ask(
+            name, lambda node: node.act(session, "messages", id=f"r{turn}", text=f"{name} {turn}")
+        )
+
+    def find_sessions(self, node):
+        node.threads = self.cluster.nodes[0].threads
+        self.sessions = {address: session for session, address in node.addresses_by_session().items()}
+        return len(self.sessions) == len(self.names)
+
+    def round(self, turn):
+        for name in paced(self.names):
+            self.servers.send("help", self.email(name, turn))
+        self.cluster.ask("all conversations", self.find_sessions)
+        for name in paced(self.names):
+            self.reply(name, turn)
+        for name in self.names:
+            self.wait(name, lambda events: len(outcomes(events)) > turn)
+        print(f"round {turn + 1} of {ROUNDS}; kills: {dict(self.cluster.kills)}", flush=True)
+
+    def verify(self):
+        until("an empty inbox", lambda: self.servers.count("help") == 0)
+        queues = [self.servers.root / "queue" / name for name in ("incoming", "active")]
+        until("Postfix's queue", lambda: not any(any(queue.iterdir()) for queue in queues))
+        assert self.servers.count("help", "Review") == 0
+        assert len(self.cluster.ask("records", lambda node: list(node.records()))) == len(self.names)
+        copies, totals = collections.defaultdict(list), collections.Counter()
+        for reply in map(parse, self.servers.files("customers")):
+            assert parent_of(reply) == self.parents[text_of(reply)]
+            copies[text_of(reply)].append(reply["Message-ID"])
+        for name in self.names:
+            self.wait(name, bool)
+            events, texts = self.events[name], [f"{name} {turn}" for turn in range(ROUNDS)]
+            assert [it["text"] for it in having(events, type="message", email=True)] == texts, events
+            session = self.sessions[f"{name}@customer.test"]
+            files = [self.cluster.nodes[0].download(session, it) for it in having(events, kind="file")]
+            assert sorted(it.decode() for it in files) == (texts if name.endswith("0") else []), events
+            for text, record in zip(texts, outcomes(events), strict=True):
+                is_marked, ids = record.get("possibly_duplicated", False), copies[text]
+                assert record["outcome"] == "sent" and len(set(ids)) == 1, (text, record, ids)
+                assert len(ids) == 1 or is_marked, f"{text} arrived twice without a mark"
+                totals.update({"marked": int(is_marked), "arrived twice": int(len(ids) > 1)})
+        print(f"{len(self.parents)} emails stored once and answered; replies: {dict(totals)}")
+
+
+def main():
+    if "HOLDFAST_CASSANDRA" not in os.environ:
+        sys.exit("run `cargo xtask cassandra up --nodes 1`, and export the variables that it prints")
+    with MailServers(["help"]) as servers, ThreadPoolExecutor() as pool:
+        drill = Drill(servers, max(int(sys.argv[1] if sys.argv[1:] else 2000) // ROUNDS, 1))
+        finished = threading.Event()
+        faults = pool.submit(drill.cluster.disturb, finished)
+        try:
+            for turn in range(ROUNDS):
+                drill.round(turn)
+        finally:
+            finished.set()
+            faults.result()
+        assert drill.cluster.kills["readers"] and drill.cluster.kills["Dovecot"], "too few kills"
+        drill.verify()
+
+
+if __name__ == "__main__":
+    main()

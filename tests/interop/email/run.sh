@@ -1,0 +1,23 @@
+#!/usr/bin/env bash
+# Tests the email channel against private instances of Postfix and Dovecot 2.3, which listen on loopback and relay
+# nowhere. Needs root, Python 3.11, openssl, and the Debian packages postfix and dovecot-imapd.
+#
+#   run.sh [test [-k NAME]]     the tests that CI runs
+#   run.sh drill [EMAILS]       kills nodes and Dovecot under load (default: 2000); needs HOLDFAST_CASSANDRA
+#   run.sh backlog [EMAILS...]  time and memory to drain each backlog (default: 500 5000)
+#   run.sh samples DIRECTORY    classifies and folds the emails that its expected.jsonl lists
+#
+# HOLDFAST_BIN names the binary (default: target/debug/holdfast).
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+HOLDFAST_BIN=$(realpath "${HOLDFAST_BIN:-${CARGO_TARGET_DIR:-$here/../../../target}/debug/holdfast}")
+export HOLDFAST_BIN PATH=$PATH:/usr/sbin PYTHONPATH=$here/../..
+
+case ${1:-test} in
+  test) exec python3 -B -m unittest discover --start-directory "$here" "${@:2}" ;;
+  drill | backlog | samples | serve) exec python3 -B "$here/$1.py" "${@:2}" ;;
+  *)
+    echo "usage: $0 [test | drill [EMAILS] | backlog [EMAILS...] | samples DIRECTORY]" >&2
+    exit 2
+    ;;
+esac

@@ -1,0 +1,102 @@
+//! Links, the second factor and the language, across restarts and storage levels. The browser test
+//! `accounts/api.mjs` adds email, an independent authenticator and a cluster.
+
+use holdfast::edge::auth::keys::hex;
+use holdfast::shard::account_security::AccountSecurity;
+use holdfast::types::Time;
+use serde_json::{Value, json};
+
+use super::support::{account, admin, start};
+use crate::support::agent::PASSWORD;
+use crate::support::http::{Answer, ask};
+use crate::support::node::Plan;
+use crate::support::{Agent, Node};
+
+async fn post(node: &Node, path: &str, body: Value) -> Answer {
+    ask("POST", &format!("{}/v1/sign-in{path}", node.staff())).json(&body).send().await
+}
+
+/// Gives an agent a second factor, and returns the response.
+pub(super) async fn enable_second_factor(node: &Node, agent: &str) -> Value {
+    let mut body = json!({"agent": agent, "password": PASSWORD});
+    body["secret"] = post(node, "/second-factor/secret", body.clone()).await.good()["secret"].clone();
+    let secret =
+        totp_rs::Secret::try_from_base32(body["secret"].as_str().expect("a secret")).expect("Base32");
+    let app = totp_rs::Builder::new().with_secret(secret).build().expect("a valid secret");
+    body["code"] = json!(app.generate_current().to_string());
+    post(node, "/second-factor/enable", body).await.good()
+}
+
+#[tokio::test]
+async fn used_codes_and_counted_guesses_survive_a_crash() {
+    let mut node = start("").await;
+    let codes = enable_second_factor(&node, "ann").await["recovery_codes"].clone();
+    let with = |code: &Value| json!({"agent": "ann", "password": PASSWORD, "code": code});
+    post(&node, "/second-factor", with(&codes[0])).await.good();
+    for wrong in [String::new(), "١٢٣٤٥٦".into(), "12345".into(), "9".repeat(5_000)] {
+        assert_eq!(post(&node, "/second-factor", with(&json!(wrong))).await.code(), "wrong_code");
+    }
+    node.kill();
+    node.start_again().await;
+    assert_eq!(post(&node, "/second-factor", with(&codes[0])).await.code(), "wrong_code");
+    assert_eq!(post(&node, "/second-factor", with(&codes[1])).await.code(), "too_many_attempts");
+}
+
+#[tokio::test]
+async fn a_required_second_factor_applies_by_role_and_never_to_bots_or_keys() {
+    for (rule, expected) in [("admins", [403, 200, 200]), ("all", [403, 403, 200])] {
+        let unit = "[unit.bots]\ntitle = 'Bots'";
+        let bot = account("robot", "bot", "bots");
+        let node = start(&format!("[accounts]\nsecond_factor = '{rule}'\n{unit}\n{bot}")).await;
+        for (agent, status) in ["sue", "ann", "robot"].into_iter().zip(expected) {
+            let response = post(&node, "", json!({"agent": agent, "password": PASSWORD})).await;
+            assert_eq!(response.status, status, "{rule}, {agent}");
+        }
+        let guess = json!({"agent": "sue", "password": PASSWORD, "code": "123456"});
+        assert_eq!(post(&node, "/second-factor", guess).await.code(), "second_factor_setup_required");
+
+        let enabled = enable_second_factor(&node, "sue").await;
+        let sue = Agent::with_token(&node, enabled["signed_in"]["token"].as_str().expect("a token"));
+        let remove = sue.ask("POST", "/v1/agents/me/second-factor/remove");
+        assert_eq!(
+            remove.json(&json!({"code": enabled["recovery_codes"][0]})).send().await.code(),
+            "not_allowed"
+        );
+        assert_eq!(
+            admin(&node, "GET", "/v1/admin/agents/sue/account").send().await.good()["recovery_codes"],
+            10
+        );
+    }
+}
+
+#[tokio::test]
+async fn nothing_is_stored_while_the_previous_release_may_run() {
+    let node = Plan::new().at_level_3().start().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let enable = json!({"agent": "ann", "password": PASSWORD, "secret": "A".repeat(32), "code": "123456"});
+    let responses = [
+        post(&node, "/second-factor/enable", enable).await,
+        ann.ask("PUT", "/v1/agents/me/language").json(&json!({"language": "de"})).send().await,
+        admin(&node, "POST", "/v1/admin/agents/ann/link").json(&json!({})).send().await,
+        admin(&node, "DELETE", "/v1/admin/agents/ann/second-factor").send().await,
+    ];
+    assert_eq!(responses.map(|response| response.code()), ["level_too_low"; 4]);
+    assert_eq!(ann.ask("GET", "/v1/agents/me/account").send().await.good()["second_factor"], false);
+}
+
+#[test]
+fn the_stored_row_matches_its_golden_line() {
+    let row = AccountSecurity {
+        changed_at: Time(1),
+        secret: Some("S".into()),
+        last_step: 3,
+        recovery_codes: vec!["a".into(), "b".into()],
+        guesses_until: Time(5),
+        emails_until: Time(6),
+        link_generation: 7,
+        language: Some("de".into()),
+    };
+    let golden = std::fs::read_to_string("tests/golden/account_security_v1.hex").unwrap();
+    assert_eq!(golden.lines().next(), Some(hex(&row.to_bytes()).as_str()));
+    assert!(AccountSecurity::from_bytes(&row.to_bytes()).is_ok_and(|read| read == row));
+}

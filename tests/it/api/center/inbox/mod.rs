@@ -1,0 +1,179 @@
+//! The pages of the inbox and of the contact directory are complete, and take few consecutive store reads.
+
+mod rounds;
+
+use axum::Router;
+use axum::body::{Body, to_bytes};
+use axum::http::Request;
+use futures_util::future::join_all;
+use holdfast::edge;
+use jiff::{SignedDuration, Timestamp};
+use serde_json::{Value, json};
+use tower::ServiceExt as _;
+
+use crate::support::in_process::InProcess;
+use crate::support::node::{KEY, center};
+use crate::support::wait::until;
+
+const CONSECUTIVE_READS: usize = 6;
+
+const TABLES: &str = r#"
+[service.inbox]
+unit = "demo"
+queue = "support"
+async = true
+[workbin.returns]
+unit = "demo"
+"#;
+
+struct Api {
+    public: Router,
+    staff: Router,
+    _node: InProcess,
+}
+
+async fn send(router: &Router, method: &str, path: &str, body: Body) -> (u16, Value) {
+    let mut request = Request::builder().method(method).uri(path).header("content-type", "application/json");
+    if path != "/v1/sessions" {
+        request = request.header("authorization", format!("Bearer {KEY}"));
+    }
+    let response = router.clone().oneshot(request.body(body).expect("a request")).await.expect("a response");
+    let status = response.status().as_u16();
+    let bytes = to_bytes(response.into_body(), usize::MAX).await.expect("a body");
+    (status, serde_json::from_slice(&bytes).expect("JSON"))
+}
+
+async fn post(router: &Router, path: &str, body: Value) -> Value {
+    let (status, response) = send(router, "POST", path, Body::from(body.to_string())).await;
+    assert!(status < 300, "{path}: {response}");
+    response
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().expect("a string").to_owned()
+}
+
+fn sorted(mut ids: Vec<String>) -> Vec<String> {
+    ids.sort();
+    ids
+}
+
+impl Api {
+    async fn start() -> Self {
+        let node = InProcess::start_behind(rounds::lockstep).await;
+        let router = node.shards.router.clone();
+        router.apply_center(0, center() + TABLES).await.expect("a configuration");
+        let state = node.api();
+        Self { public: edge::public(state.clone()), staff: edge::staff(state, router, &[]), _node: node }
+    }
+
+    async fn customer(&self) -> String {
+        text(
+            &post(&self.public, "/v1/sessions", json!({"service": "inbox", "nick": "Cleo"})).await["session"],
+        )
+    }
+
+    async fn contact(&self, number: usize) -> String {
+        let identifiers = json!([{"kind": "email", "value": format!("ida{number}@murphy.ie")}]);
+        let body = json!({"identifiers": identifiers, "attributes": {"name": "Ida Murphy"}});
+        text(&post(&self.staff, "/v1/contacts", body).await["contact_id"])
+    }
+
+    async fn page(&self, path: &str) -> Value {
+        let ((status, page), rounds) = rounds::count(send(&self.staff, "GET", path, Body::empty())).await;
+        assert_eq!(status, 200, "{path}: {page}");
+        println!("{path}: {rounds:?}");
+        assert!(rounds.len() <= CONSECUTIVE_READS, "{path} read in these rounds: {rounds:?}");
+        page
+    }
+
+    /// One field of the entries of all pages.
+    async fn all(&self, path: &str, list: &str, field: &str) -> Vec<String> {
+        let (mut found, mut cursor) = (Vec::new(), Some(String::new()));
+        while let Some(next) = cursor {
+            let page = self.page(&format!("{path}&cursor={next}")).await;
+            found.extend(page[list].as_array().expect("a list").iter().map(|entry| text(&entry[field])));
+            cursor = page["cursor"].as_str().map(str::to_owned);
+        }
+        found
+    }
+
+    /// Waits until a view has this many entries.
+    async fn view(&self, view: &str, field: &str, count: usize) -> Vec<String> {
+        let path = format!("/v1/inbox?view={view}");
+        until(view, || async {
+            Some(self.all(&path, "entries", field).await).filter(|all| all.len() == count)
+        })
+        .await
+    }
+}
+
+#[tokio::test]
+async fn waiting_lists_more_conversations_than_the_board() {
+    let api = Api::start().await;
+    let mut sessions = Vec::new();
+    for _ in 0..7 {
+        sessions.extend(join_all((0..30).map(|_| api.customer())).await);
+    }
+    assert_eq!(sorted(api.view("waiting", "session", 210).await), sorted(sessions));
+    assert!(api.view("waiting", "at", 210).await.is_sorted());
+    let (_, rounds) = rounds::count(send(&api.staff, "GET", "/v1/inbox?view=waiting", Body::empty())).await;
+    assert_eq!(rounds, [25]);
+}
+
+#[tokio::test]
+async fn all_shows_the_current_state_of_each_conversation() {
+    let api = Api::start().await;
+    let sessions = join_all((0..30).map(|_| api.customer())).await;
+    assert_eq!(sorted(api.view("all", "session", 30).await), sorted(sessions));
+    assert_eq!(api.view("all", "status", 30).await, ["waiting"; 30]);
+}
+
+#[tokio::test]
+async fn parked_merges_workbins_by_due_time_and_the_board_omits_them() {
+    let api = Api::start().await;
+    let sessions = join_all((0..40).map(|_| api.customer())).await;
+    for (number, session) in (1_i64..).zip(&sessions) {
+        let due = (Timestamp::now() + SignedDuration::from_hours(number * 17)).to_string();
+        let workbin = if number % 4 == 0 { "agent:ann" } else { "returns" };
+        post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": workbin, "due": due}))
+            .await;
+    }
+    assert_eq!(api.view("parked", "session", 40).await, sessions);
+    assert_eq!(api.view("mine&agent=ann", "status", 10).await, ["parked"; 10]);
+    assert_eq!(api.page("/v1/inbox?view=follow_up").await["entries"], json!([]));
+    assert_eq!(api.page("/v1/board").await["open"], json!([]));
+}
+
+#[tokio::test]
+async fn the_directory_lists_each_contact_once() {
+    let api = Api::start().await;
+    let contacts = sorted(join_all((0..60).map(|number| api.contact(number))).await);
+    for limit in [7, 60, 250] {
+        assert_eq!(
+            api.all(&format!("/v1/contacts/directory?limit={limit}"), "contacts", "contact_id").await,
+            contacts
+        );
+    }
+    for (query, count) in [("Murph", 50), ("Ida%20Murph", 50), ("ida7@murphy.ie", 1)] {
+        let found = api.page(&format!("/v1/contacts?q={query}")).await;
+        assert_eq!(found["contacts"].as_array().map(Vec::len), Some(count), "{query}");
+    }
+    api.page(&format!("/v1/contacts/{}", contacts[0])).await;
+}
+
+#[tokio::test]
+async fn an_invalid_parameter_is_named() {
+    let api = Api::start().await;
+    for (path, field) in [
+        ("inbox?view=unknown", "view"),
+        ("inbox?view=waiting&agent=ann", "agent"),
+        ("inbox?view=waiting&cursor=1.x", "cursor"),
+        ("inbox?view=parked&cursor=x", "cursor"),
+        ("inbox?view=all&cursor=x", "cursor"),
+        ("contacts/directory?cursor=x", "cursor"),
+    ] {
+        let (status, problem) = send(&api.staff, "GET", &format!("/v1/{path}"), Body::empty()).await;
+        assert_eq!((status / 100, problem["field"].as_str()), (4, Some(field)), "{path}");
+    }
+}

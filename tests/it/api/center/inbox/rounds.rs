@@ -1,0 +1,74 @@
+//! Counts the consecutive store reads of a request, by completing its reads in rounds.
+
+use std::pin::pin;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use holdfast::store::rows::{
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+};
+use tokio::sync::{mpsc, oneshot};
+
+tokio::task_local! {
+    static HELD: mpsc::Sender<Pending<()>>;
+}
+
+/// A store that holds the reads of the task in [`count`].
+struct Lockstep(Arc<dyn Rows>);
+
+pub fn lockstep(rows: Arc<dyn Rows>) -> Arc<dyn Rows> {
+    Arc::new(Lockstep(rows))
+}
+
+impl Rows for Lockstep {
+    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        let read = self.0.read(slice);
+        let Ok(held) = HELD.try_with(Clone::clone) else { return read };
+        let (sender, result) = oneshot::channel();
+        let complete: Pending<()> = Box::pin(async move { drop(sender.send(read.await)) });
+        assert!(held.try_send(complete).is_ok(), "too many reads at once");
+        Box::pin(async move { result.await.expect("a completed read") })
+    }
+
+    fn admits(&self) -> Option<Refused> {
+        self.0.admits()
+    }
+
+    fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
+        self.0.write(batch)
+    }
+
+    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+        self.0.check_fence(of)
+    }
+
+    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+        self.0.fence(of)
+    }
+
+    fn compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> Pending<Result<Swap, WriteError>> {
+        self.0.compare_and_set(table, key, expected, value)
+    }
+}
+
+/// The result of a request, and the number of reads in each of its rounds.
+pub async fn count<T>(request: impl Future<Output = T>) -> (T, Vec<usize>) {
+    let (sender, mut held) = mpsc::channel::<Pending<()>>(512);
+    let mut request = pin!(tokio::task::unconstrained(HELD.scope(sender, request)));
+    let mut rounds = Vec::new();
+    loop {
+        let mut reads = Vec::new();
+        tokio::select! {
+            biased;
+            result = &mut request => return (result, rounds),
+            count = held.recv_many(&mut reads, 512) => rounds.push(count),
+        }
+        futures_util::future::join_all(reads).await;
+    }
+}

@@ -1,0 +1,192 @@
+//! Three nodes with their background jobs in one process, on a store in memory and a paused clock.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::future::ready;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use bytes::Bytes;
+use futures_util::stream::{self, BoxStream, StreamExt as _};
+use holdfast::edge::auth::creations::Bounds;
+use holdfast::edge::auth::token::Signer;
+use holdfast::edge::http::address::Proxies;
+use holdfast::edge::{self, ApiState};
+use holdfast::runtime::paused::Clock;
+use holdfast::runtime::{Runtime as _, mpsc, watch};
+use holdfast::shard::api::nodes::{Lost, Method, Peers};
+use holdfast::shard::api::outbound::NoOutbound;
+use holdfast::shard::api::ownership::{OwnershipLog, ProposalUnknown, View};
+use holdfast::shard::api::{StaffRouter, Wait};
+use holdfast::shard::fence::CheckPace;
+use holdfast::shard::router::PeerServer;
+use holdfast::shard::takeovers::TakeoverLog;
+use holdfast::shard::{LocalSettings, Many, NodeIdentity, Ports, generation, start_many};
+use holdfast::store::rows::doubles::{Faulty, Memory};
+use holdfast::types::{JournalId, Time};
+use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, Map, NodeName, Nonce, apply};
+use holdfast_indexer::{Indexer, Options};
+use holdfast_privacy::{JobEvent, JobPorts, Privacy, PrivacyJob};
+use holdfast_statistics::maintenance::{Finalizer, MaintenanceTask, ServiceLevelMetrics};
+use parking_lot::Mutex;
+use tempfile::TempDir;
+
+use crate::support::node::center;
+
+/// Wednesday, 17 June 2026, 13:30 UTC.
+pub const START: Time = Time(1_781_703_000_000);
+const SHARDS: u16 = 6;
+const SECRET: [u8; 32] = [7; 32];
+
+pub struct Cluster {
+    pub clock: Arc<Clock>,
+    /// Counts the calls of all nodes.
+    pub store: Arc<Faulty<Memory>>,
+    pub nodes: Vec<Member>,
+}
+
+pub struct Member {
+    pub router: Arc<dyn StaffRouter>,
+    pub public: Router,
+    pub staff: Router,
+    pub indexer: Indexer,
+    _running: Many,
+    _directory: TempDir,
+}
+
+impl Cluster {
+    /// Starts nodes that support these storage levels, and lets the work that follows a first start finish.
+    pub async fn start(levels: [u32; 3]) -> Self {
+        let (clock, store) = (Clock::starting(START), Arc::new(Faulty::new(Arc::new(Memory::default()))));
+        let generation =
+            generation::generation(&*store, SHARDS, SECRET).await.expect("a generation").generation;
+        let view = Mutex::new(Arc::new(View { map: Arc::default(), applied: 0 }));
+        let log = Arc::new(SharedLog { view, changed: watch::channel(0).0 });
+        log.propose(Command::Found { generation, shards: SHARDS }).await.expect("a new map");
+        let (mut cluster, servers) = (Self { clock, store, nodes: Vec::new() }, Servers::default());
+        for level in levels {
+            cluster.join(level, log.clone(), servers.clone()).await;
+        }
+        cluster.pass(5_000).await;
+        cluster.nodes[0].router.apply_center(0, center()).await.expect("a valid configuration");
+        cluster.pass(150_000).await;
+        cluster
+    }
+
+    /// Lets simulated milliseconds pass.
+    pub async fn pass(&self, millis: u64) {
+        self.clock.sleep(Duration::from_millis(millis)).await;
+    }
+
+    async fn join(&mut self, level: u32, log: Arc<SharedLog>, servers: Servers) {
+        let name = format!("n{}", self.nodes.len());
+        let ports = Ports {
+            ownership_log: log,
+            peers: Arc::new(Links {
+                from: name.clone(),
+                servers: servers.clone(),
+                clock: self.clock.clone(),
+            }),
+            takeover_log: TakeoverLog::new(self.clock.clone()),
+            outside: Arc::new(NoOutbound),
+            local: LocalSettings::default(),
+        };
+        let node = NodeName::from(name.as_str());
+        let me = Join { node, addresses: Addresses::default(), zone: String::new(), level, nonce: Nonce(0) };
+        let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
+        let identity = NodeIdentity { shards: SHARDS, secret: SECRET, customers: [9; 32], me, fence_checks };
+        let running =
+            start_many((self.clock.clone(), self.store.clone()), ports, identity).await.expect("a node");
+        servers.lock().insert(name, running.serve.clone());
+        let (router, directory) = (running.router.clone(), tempfile::tempdir().expect("a directory"));
+        let indexer = start_jobs(&*router, &directory);
+        let limits = (Bounds { per_address: 0, per_node: 0 }, Proxies::new(Vec::new()));
+        let api = ApiState::new(
+            (router.clone(), Signer::new(&SECRET)),
+            self.clock.clone(),
+            Arc::new(drop),
+            limits,
+            None,
+        );
+        let (public, staff) = (edge::public(api.clone()), edge::staff(api, router.clone(), &[]));
+        self.nodes.push(Member { router, public, staff, indexer, _running: running, _directory: directory });
+    }
+}
+
+fn start_jobs(router: &dyn StaffRouter, directory: &TempDir) -> Indexer {
+    let statistics = MaintenanceTask::new(router.journals());
+    let (privacy, ports) =
+        (Privacy::new(router.journals(), &SECRET), Arc::new(Unaudited(statistics.finalizer())));
+    router.maintain(Arc::new(PrivacyJob::new(privacy, router.eraser(), ports)));
+    router.maintain(Arc::new(statistics));
+    router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
+    let options =
+        Options { directory: directory.path().join("search"), max_age: None, reserve: 0, secret: SECRET };
+    let indexer = Indexer::start(options, router.journals());
+    router.filter_records_with(Arc::new(indexer.clone()));
+    indexer
+}
+
+struct Unaudited(Finalizer);
+
+impl JobPorts for Unaudited {
+    fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
+        Box::pin(self.0.clone().finalize(journals))
+    }
+
+    fn audit(&self, _: JobEvent) -> Wait<Result<(), String>> {
+        Box::pin(ready(Ok(())))
+    }
+
+    fn expire_audit(&self, _: Time) -> Wait<Result<(), String>> {
+        Box::pin(ready(Ok(())))
+    }
+}
+
+/// One ownership map in place of Raft.
+struct SharedLog {
+    view: Mutex<Arc<View>>,
+    changed: watch::Sender<u64>,
+}
+
+impl OwnershipLog for SharedLog {
+    fn view(&self) -> Arc<View> {
+        self.view.lock().clone()
+    }
+
+    fn changed(&self) -> watch::Receiver<u64> {
+        self.changed.subscribe()
+    }
+
+    fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
+        let before = self.view();
+        let (mut map, applied) = (Map::clone(&before.map), before.applied + 1);
+        let result = apply(&mut map, &command, applied).map_err(|error| ProposalUnknown(error.to_string()));
+        *self.view.lock() = Arc::new(View { map: Arc::new(map), applied });
+        self.changed.send_replace(applied);
+        Box::pin(ready(result))
+    }
+}
+
+type Servers = Arc<Mutex<BTreeMap<String, PeerServer>>>;
+
+/// Direct calls in place of the network.
+struct Links {
+    from: String,
+    servers: Servers,
+    clock: Arc<Clock>,
+}
+
+impl Peers for Links {
+    fn call(&self, node: &str, method: Method, body: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
+        let call = self.servers.lock().get(node).map(|server| server.call(&self.from, method, body));
+        Box::pin(async move { call.ok_or(Lost)?.await })
+    }
+
+    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
+        let (server, from) = (self.servers.lock().get(node).cloned().ok_or(Lost)?, self.from.clone());
+        let (sender, mut receiver) = mpsc::channel::<Bytes>(64);
+        self.clock.spawn(Box::pin(async move { server.stream(&from, open, sender).await }));
+        Ok(stream::poll_fn(move |context| receiver.poll_recv(context)).boxed())
+    }
+}

@@ -1,0 +1,93 @@
+//! Record lists are cheap, and still complete.
+
+use bytes::Bytes;
+use holdfast::session::{Head, RecordState, Session};
+use holdfast::shard::api::background::import::RecordImport;
+use holdfast::shard::api::request::Request;
+use holdfast::shard::record_month;
+use holdfast::store::codec::encode_head;
+use holdfast::store::journal::record;
+use holdfast::store::rows::Table;
+use holdfast::types::{JournalId, SessionId, Time};
+use serde_json::Value;
+
+use super::cluster::{Cluster, START};
+use super::{NEWEST, text};
+
+const DAY: u64 = 86_400_000;
+
+fn sessions(page: &Value) -> Vec<String> {
+    page["records"].as_array().expect("a list").iter().map(|record| text(&record["session"])).collect()
+}
+
+fn head(number: u8, started: Time) -> Head {
+    let empty = Session::new(SessionId([number; 16])).head();
+    Head { started, state: RecordState::Closed, unit: "demo".into(), service: "support".into(), ..empty }
+}
+
+/// Lists a record as an earlier release did.
+fn list_directly(cluster: &Cluster, head: &Head) -> String {
+    let id = JournalId::Session(head.id);
+    cluster.store.inner.apply(record::put_head(&id, encode_head(head), 1));
+    cluster.store.inner.apply(record::index("all", &record_month(head.started), head.started, &id, 1));
+    head.id.to_string()
+}
+
+#[tokio::test(start_paused = true)]
+async fn every_page_of_a_sparse_history_takes_six_round_trips_at_most() {
+    for levels in [NEWEST, [3; 3]] {
+        let cluster = Cluster::start(levels).await;
+        let mut expected = vec![cluster.converse(&cluster.sign_in().await, "support", 0).await];
+        let earlier = (1..=120).map(|number| head(number, Time(START.0 - u64::from(number) * 11 * DAY)));
+        expected.extend(earlier.map(|head| list_directly(&cluster, &head)));
+        let (mut listed, mut query) = (Vec::new(), Some(String::new()));
+        while let Some(next) = query {
+            let page = cluster.get_within(6, &format!("/v1/records{next}")).await;
+            listed.extend(sessions(&page));
+            query = page["cursor"].as_str().map(|cursor| format!("?cursor={cursor}"));
+        }
+        assert_eq!(listed, expected);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_list_skips_empty_months_until_an_import_fills_one() {
+    let cluster = Cluster::start(NEWEST).await;
+    cluster.get("/v1/records").await;
+    let (_, cost) = cluster.cost(cluster.get("/v1/records")).await;
+    assert!(cost.reads_of(Table::RecordIndex) <= 6, "{cost:?}");
+
+    let imported = [head(2, Time(17_000 * DAY)), head(1, Time(19_000 * DAY))];
+    for head in &imported {
+        let (journal, head) = (JournalId::Session(head.id), Some(encode_head(head).into()));
+        let import =
+            RecordImport { journal, part: 1, value: record::encode_part(&[]).into(), head, end: None };
+        cluster.nodes[0].router.send(Request::Import(Box::new(import))).await.unwrap();
+    }
+    assert_eq!(sessions(&cluster.get("/v1/records").await), [1, 0].map(|at| imported[at].id.to_string()));
+    let rows = cluster.store.inner.table(Table::RecordIndex);
+    super::polling::assert_golden("first-day", &[], &rows[&(Bytes::from("first-day"), Bytes::new())]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_index_spares_a_filter_the_heads_but_its_lag_omits_no_record() {
+    let cluster = Cluster::start(NEWEST).await;
+    let agent = cluster.sign_in().await;
+    let mut expected = vec![cluster.converse(&agent, "sales", 0).await];
+    for _ in 0..4 {
+        cluster.converse(&agent, "support", 0).await;
+    }
+    cluster.pass(30_000).await;
+    let path = "/v1/records?queue=sales&state=closed&disposition=Solved";
+    let (page, cost) = cluster.cost(cluster.get(path)).await;
+    assert_eq!((sessions(&page), cost.reads_of(Table::RecordHeads)), (expected.clone(), 2));
+
+    // The index lacks the first of these, and knows the second only as open.
+    for pause in [0, 1_000] {
+        expected.insert(0, cluster.converse(&agent, "sales", pause).await);
+        cluster.pass(10).await;
+        assert_eq!(sessions(&cluster.get(path).await), expected);
+    }
+    cluster.nodes[1].indexer.stop().await;
+    assert_eq!(sessions(&cluster.get(path).await), expected);
+}

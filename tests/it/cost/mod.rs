@@ -1,0 +1,182 @@
+//! Budgets for the store's work, as listed in `docs/runbook/store-costs.md`. Every read, written row, fence check
+//! and compare-and-set is one CQL statement.
+
+mod cluster;
+mod lists;
+mod polling;
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use axum::Router;
+use axum::body::Body;
+use axum::http::Request;
+use futures_util::future::join_all;
+use holdfast::runtime::{Real, Runtime as _};
+use holdfast::store::rows::{Mutation, Pending, Table};
+use serde_json::{Value, json};
+use tower::ServiceExt as _;
+
+use self::cluster::Cluster;
+use crate::support::node::KEY;
+
+const NEWEST: [u32; 3] = [holdfast::center::level::NEWEST; 3];
+const ROUND_TRIP_MS: u64 = 20;
+
+#[derive(Debug, Default)]
+struct Cost {
+    reads: BTreeMap<Table, usize>,
+    writes: BTreeMap<Table, usize>,
+    swaps: usize,
+    fence_checks: usize,
+}
+
+impl Cost {
+    fn reads_of(&self, table: Table) -> usize {
+        self.reads.get(&table).copied().unwrap_or(0)
+    }
+
+    /// All statements except fence checks.
+    fn statements(&self) -> usize {
+        self.reads.values().chain(self.writes.values()).sum::<usize>() + self.swaps
+    }
+
+    fn paxos(&self) -> usize {
+        self.reads_of(Table::Cluster)
+            + self.reads_of(Table::Config)
+            + self.reads_of(Table::Privacy)
+            + self.swaps
+    }
+}
+
+/// Posts a body, or gets the path if the body is null.
+async fn call(routes: &Router, path: &str, token: &str, body: Value) -> Value {
+    let mut request = if body.is_null() { Request::get(path) } else { Request::post(path) };
+    if !token.is_empty() {
+        request = request.header("authorization", format!("Bearer {token}"));
+    }
+    let body = if body.is_null() { Body::empty() } else { Body::from(body.to_string()) };
+    let request = request.header("content-type", "application/json").body(body).expect("a request");
+    let response = routes.clone().oneshot(request).await.expect("a response");
+    let status = response.status();
+    let body = axum::body::to_bytes(response.into_body(), usize::MAX).await.expect("a body");
+    assert!(status.is_success(), "{path}: {status} {body:?}");
+    serde_json::from_slice(&body).unwrap_or_default()
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().expect("a string").to_owned()
+}
+
+fn round_trip() -> Pending<()> {
+    Real::start().sleep(Duration::from_millis(ROUND_TRIP_MS))
+}
+
+impl Cluster {
+    /// What all nodes ask of the store during some work.
+    async fn cost<T>(&self, work: impl Future<Output = T>) -> (T, Cost) {
+        let store = &self.store;
+        let (written, swaps, checks) = (store.written().len(), store.swaps(), store.fence_checks());
+        store.take_reads();
+        let result = work.await;
+        let (swaps, fence_checks) = (store.swaps() - swaps, store.fence_checks() - checks);
+        let mut cost = Cost { swaps, fence_checks, ..Cost::default() };
+        for slice in store.take_reads() {
+            *cost.reads.entry(slice.table).or_default() += 1;
+        }
+        for mutation in &store.written()[written..] {
+            let (Mutation::Put { table, .. }
+            | Mutation::Delete { table, .. }
+            | Mutation::DeletePartition { table, .. }) = mutation;
+            *cost.writes.entry(*table).or_default() += 1;
+        }
+        (result, cost)
+    }
+
+    async fn get(&self, path: &str) -> Value {
+        call(&self.nodes[1].staff, path, KEY, Value::Null).await
+    }
+
+    /// Asserts that a supervisor's request takes at most so many consecutive reads.
+    async fn get_within(&self, round_trips: u64, path: &str) -> Value {
+        self.store.delay_reads(Some(round_trip));
+        let began = self.clock.now();
+        let response = self.get(path).await;
+        let taken = self.clock.now().since(began) / ROUND_TRIP_MS;
+        self.store.delay_reads(None);
+        assert!((1..=round_trips).contains(&taken), "{path}: {taken} consecutive reads");
+        response
+    }
+
+    /// Returns the token of an agent who is available for five conversations.
+    async fn sign_in(&self) -> String {
+        let (staff, body) =
+            (&self.nodes[0].staff, json!({"agent": "ann", "password": "holdfast-demo", "device": "d"}));
+        let token = text(&call(staff, "/v1/sign-in", "", body).await["token"]);
+        call(staff, "/v1/agents/me/state", &token, json!({"state": "ready"})).await;
+        token
+    }
+
+    /// A new customer's conversation of ten messages, with `pause` milliseconds before each step.
+    async fn converse(&self, agent: &str, service: &str, pause: u64) -> String {
+        let (public, staff) = (&self.nodes[2].public, &self.nodes[0].staff);
+        let id = || format!("{:032x}", self.clock.random());
+        let contact = json!({"name": "Kim Lee", "email": format!("{}@example.com", id())});
+        let chat =
+            call(public, "/v1/sessions", "", json!({"service": service, "nick": "Kim", "contact": contact}))
+                .await;
+        let (session, customer) = (text(&chat["session"]), text(&chat["token"]));
+        let offer = async || {
+            let state = call(staff, "/v1/agents/me", agent, Value::Null).await;
+            state["offers"].as_array().and_then(|all| all.iter().find(|it| it["session"] == session)).cloned()
+        };
+        self.clock.until("the offer", async || offer().await.is_some()).await;
+        let reservation = text(&offer().await.expect("an offer")["reservation"]);
+        let path = |act: &str| format!("/v1/sessions/{session}/{act}");
+        let mut steps =
+            vec![(staff, agent, format!("/v1/offers/{reservation}/accept"), json!({"session": session}))];
+        for _ in 0..5 {
+            steps.push((public, customer.as_str(), path("messages"), json!({"text": "Where is my order?"})));
+            steps.push((staff, agent, path("messages"), json!({"text": "The parcel arrives on Tuesday."})));
+        }
+        steps.push((public, customer.as_str(), path("close"), json!({})));
+        steps.push((staff, agent, path("conclude"), json!({"disposition": "solved"})));
+        for (routes, token, path, mut body) in steps {
+            self.pass(pause).await;
+            body["id"] = id().into();
+            call(routes, &path, token, body).await;
+        }
+        session
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_idle_minute_and_a_whole_conversation_stay_within_their_budgets() {
+    let cluster = Cluster::start(NEWEST).await;
+    let ((), idle) = cluster.cost(cluster.pass(60_000)).await;
+    assert!(idle.statements() + idle.fence_checks <= 1_700 && idle.paxos() <= 30, "{idle:?}");
+
+    let agent = cluster.sign_in().await;
+    cluster.converse(&agent, "support", 0).await;
+    cluster.pass(5_000).await;
+    // At this pace every index and the statistics also read the open conversations.
+    let conversations = join_all((0..5).map(|_| cluster.converse(&agent, "support", 500)));
+    let (_, busy) = cluster.cost(async { tokio::join!(conversations, cluster.pass(60_000)) }).await;
+    let each = (busy.statements() - idle.statements()) / 5;
+    println!("{each} statements for each conversation: {busy:?}, less {idle:?}");
+    assert!(each <= 120);
+    assert!(busy.paxos() <= 30);
+}
+
+#[tokio::test(start_paused = true)]
+async fn transcripts_and_yearly_reports_take_few_round_trips() {
+    let cluster = Cluster::start(NEWEST).await;
+    let session = cluster.converse(&cluster.sign_in().await, "support", 0).await;
+    cluster.pass(10_000).await;
+    let transcript = cluster.get_within(3, &format!("/v1/records/{session}/transcript")).await;
+    assert_eq!(transcript.to_string().matches("Tuesday").count(), 5);
+    for selection in ["", "&of=queue&zone=Europe/Berlin", "&of=queue&id=support"] {
+        let path = format!("/v1/statistics?from=2026-01-01&to=2026-12-31&step=day{selection}");
+        assert!(cluster.get_within(12, &path).await["rows"][0].is_object(), "{selection}");
+    }
+}

@@ -1,0 +1,95 @@
+//! Changes reach every node within a second, although idle nodes do not read them.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use holdfast::center::sign_in::Revocation;
+use holdfast::runtime::Runtime as _;
+use holdfast::store::rows::{Mutation, Table};
+use holdfast::types::AgentId;
+use xxhash_rust::xxh3::xxh3_64;
+
+use super::NEWEST;
+use super::cluster::{Cluster, START};
+use crate::support::node::center;
+
+const REVISIONS: Bytes = Bytes::from_static(b"revisions");
+/// Milliseconds after which nodes no longer expect an announced change.
+const QUIET: u64 = 12_000;
+
+fn revocation(device: &str) -> Revocation {
+    Revocation { agent: AgentId("ann".into()), device: Some(device.into()), cutoff: START.plus(86_400_000) }
+}
+
+/// A line holds a row's partition, and its clustering key, timestamp and value.
+pub fn assert_golden(partition: &str, clustering: &[u8], (timestamp, value): &(i64, Bytes)) {
+    let bytes = [clustering, &timestamp.to_be_bytes()[..], &value[..]].concat();
+    let line = format!("{partition} {}", bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>());
+    assert!(include_str!("../../golden/index_marks_v1.hex").lines().any(|known| known == line), "{line}");
+}
+
+async fn assert_revoked_within_a_second(cluster: &Cluster, device: &str) {
+    cluster.pass(990).await;
+    for node in &cluster.nodes {
+        let cutoff = node.router.access().expect("a node").cutoff(&AgentId("ann".into()), device);
+        assert!(cutoff.is_some(), "{device}");
+    }
+    cluster.pass(QUIET).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
+    let cluster = Cluster::start(NEWEST).await;
+    for (swaps, device) in ["after the entry", "after its revision"].into_iter().enumerate() {
+        cluster.store.hang_swap_after(swaps);
+        tokio::select! {
+            _ = cluster.nodes[0].router.revoke(revocation(device)) => panic!("the writer must hang"),
+            () = cluster.clock.sleep(Duration::from_millis(5)) => {}
+        }
+        assert_revoked_within_a_second(&cluster, device).await;
+    }
+
+    // A writer whose clock was far ahead must not hide later announcements.
+    let (clustering, timestamp) = (Bytes::from(vec![(xxh3_64(b"revocations") % 64) as u8]), 1_i64 << 48);
+    let (table, value) = (Table::RecordIndex, Bytes::copy_from_slice(&timestamp.to_be_bytes()));
+    let store = &cluster.store.inner;
+    store.apply(Mutation::Put {
+        table,
+        partition: REVISIONS,
+        clustering: clustering.clone(),
+        value,
+        timestamp,
+    });
+    cluster.nodes[1].router.revoke(revocation("acknowledged")).await.unwrap();
+    assert_revoked_within_a_second(&cluster, "acknowledged").await;
+    assert_golden("revisions", &clustering, &store.table(table)[&(REVISIONS, clustering.clone())]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_mixed_cluster_needs_no_announcements() {
+    let cluster = Cluster::start([3, NEWEST[1], NEWEST[2]]).await;
+    for (writer, device) in cluster.nodes.iter().zip(["old release", "new release"]) {
+        writer.router.revoke(revocation(device)).await.unwrap();
+        assert_revoked_within_a_second(&cluster, device).await;
+    }
+    assert!(
+        cluster.store.inner.table(Table::RecordIndex).keys().all(|(partition, _)| *partition != REVISIONS)
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn versions_passwords_and_responses_arrive_within_a_second() {
+    let cluster = Cluster::start(NEWEST).await;
+    let (writer, reader, ann) = (&cluster.nodes[0].router, &cluster.nodes[1].router, AgentId("ann".into()));
+    writer.apply_center(1, center() + "# changed\n").await.unwrap();
+    cluster.pass(1_000).await;
+    assert_eq!(reader.center().version, 2);
+
+    cluster.pass(QUIET).await;
+    let old = writer.center().agents[&ann].password.clone();
+    assert_eq!(writer.change_password(ann.clone(), old, "new".into()).await, Ok(true));
+    writer.apply_responses(0, "# none\n".into()).await.unwrap();
+    cluster.pass(1_000).await;
+    assert_eq!(reader.center().agents[&ann].effective_password(), "new");
+    assert_eq!(reader.responses().version, 1);
+}

@@ -1,0 +1,99 @@
+//! Imports, versions and permissions.
+
+use super::*;
+use crate::admin::support::{account, audit_entries};
+use crate::reports::support::column;
+use crate::support::Agent;
+
+async fn ids(node: &Node) -> Value {
+    column(&list(node).await["articles"], "/id")
+}
+
+#[tokio::test]
+async fn a_bad_import_names_its_cause_and_deletes_nothing() {
+    let (node, large) = (start("").await, "word ".repeat(14_000));
+    let good = ("good.md", "# Good\nText");
+    for (given, cause) in [
+        (vec![], "no articles were found"),
+        (vec![("empty.csv", "title,text\n")], "empty.csv: the file has no entries"),
+        (vec![good, ("large.md", large.as_str())], "large.md: `text` is larger than 64 KiB"),
+        (vec![good, ("cut.json", "[{\"title\":")], "cut.json: invalid JSON"),
+        (vec![("a.csv", "title,text,units\nA,B,nowhere")], "`nowhere`, which does not exist"),
+    ] {
+        let rejected = import(&node, &files(&given, true)).await;
+        assert!(rejected.status == 422 && rejected.text.contains(cause), "{}", rejected.text);
+    }
+    assert_eq!(list(&node).await["version"], 1);
+    let partial = import(&node, &files(&[good, ("large.md", large.as_str())], false)).await.good();
+    assert_eq!(column(&partial["skipped"], "/source"), json!(["large.md"]));
+    assert_eq!(ids(&node).await, json!(["foreign", "good", "internal", "returns", "shipping"]));
+}
+
+#[tokio::test]
+async fn the_command_imports_a_folder_once_and_a_version_can_be_restored() {
+    let node = start("").await;
+    let (folder, before) =
+        (node.scratch().join("help"), node.command_line(&["knowledge", "export"]).await.stdout);
+    std::fs::create_dir_all(folder.join("orders")).unwrap();
+    std::fs::write(folder.join("orders/Track it.html"), "<main><h1>Tracking</h1><p>Use the link.</main>")
+        .unwrap();
+    let command = ["knowledge", "import", folder.to_str().unwrap(), "--prune", "--dry-run"];
+    for (length, expected) in
+        [(5, "removed returns"), (4, "version 2 of"), (4, "no differences to version 2")]
+    {
+        let output = node.command_line(&command[..length]).await;
+        assert!(String::from_utf8_lossy(&output.stdout).contains(expected), "{output:?}");
+    }
+    assert_eq!(ids(&node).await, json!(["orders-track-it"]));
+    for (base, status) in [("1", 412), ("2", 200)] {
+        let restore = admin(&node, "POST", "/v1/knowledge/restore").header("if-match", base);
+        assert_eq!(restore.json(&json!({"version": 1})).send().await.status, status);
+    }
+    assert!(!before.is_empty() && node.command_line(&["knowledge", "export"]).await.stdout == before);
+}
+
+#[tokio::test]
+async fn a_supervisor_changes_only_the_articles_of_their_units() {
+    let node = start(&account("sam", "supervisor", "demo")).await;
+    let sam = Agent::sign_in(&node, "sam").await;
+    for (id, unit, status) in
+        [("own", "demo", 200), ("own", "other", 403), ("returns", "demo", 403), ("foreign", "demo", 403)]
+    {
+        let request = sam.ask("PUT", &format!("/v1/knowledge/articles/{id}")).header("if-match", "*");
+        assert_eq!(
+            request.json(&json!({"title": "A", "text": "B", "units": [unit]})).send().await.status,
+            status
+        );
+    }
+    let body = files(&[("a.csv", "title,text,units\nNew,Text,demo")], true);
+    sam.ask("POST", "/v1/knowledge/import").header("if-match", "2").json(&body).send().await.good();
+    assert_eq!(ids(&node).await, json!(["foreign", "internal", "new", "returns", "shipping"]));
+    for path in ["articles", "articles/foreign", "export", "export?version=1"] {
+        assert!(!sam.ask("GET", &format!("/v1/knowledge/{path}")).send().await.text.contains("SECRET unit"));
+    }
+}
+
+#[tokio::test]
+async fn a_killed_node_keeps_a_whole_import_or_none() {
+    let mut node = start("").await;
+    let rows: String = (0..1_000).map(|number| format!("Title {number},Text\n")).collect();
+    let body = files(&[("many.csv", &format!("title,text\n{rows}"))], true);
+    let is_writing = until("the import to begin", || async {
+        let entries = Value::from(audit_entries(&node, "action=articles_change").await);
+        entries.to_string().contains("on version 1").then_some(())
+    });
+    tokio::select! {
+        _ = import(&node, &body) => {}
+        () = is_writing => {}
+    }
+    node.kill();
+    node.start_again().await;
+    assert!([4, 1_000].contains(&ids(&node).await.as_array().unwrap().len()));
+    assert_eq!(import(&node, &body).await.good()["version"], 2);
+}
+
+#[tokio::test]
+async fn nothing_is_stored_below_level_4() {
+    let node = Plan::new().at_level_3().start().await;
+    assert_eq!(import(&node, &files(&[("a.md", "Text")], false)).await.code(), "level_too_low");
+}

@@ -1,0 +1,205 @@
+//! The answer bot, and the report of what it could not answer.
+
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use futures_util::future::join_all;
+use holdfast_simulator::Kind;
+
+use super::*;
+use crate::api::outbound::Mock;
+use crate::messaging::support::Harness;
+use crate::reports::support::{around_now, column};
+use crate::support::Agent;
+
+const OFFER: &str = "One of these articles may help:\n1. Returns\n2. None of these";
+const QUEUED: &str = "No agent is signed in";
+
+#[tokio::test]
+async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_person() {
+    let node = start("greeting = 'Welcome to the shop'").await;
+    let customer = chat(&node, "Hello").await;
+    hears(&customer, "Welcome to the shop").await;
+    hears(&customer, "What is your question?").await;
+    for (text, expected) in [(QUESTION, OFFER), ("1", RETURNS), ("yes, thanks", "Goodbye")] {
+        customer.send(&format!("m{}", text.len()), text).await.good();
+        hears(&customer, expected).await;
+    }
+    let seen = until("the close", || async {
+        Some(everything_seen(&customer).await).filter(|it| it.contains("\"closed\""))
+    });
+    let seen = seen.await;
+    assert!(!seen.contains("SECRET") && !seen.contains("system.knowledge"), "{seen}");
+
+    for (first, reply, second) in [
+        (QUESTION, OFFER, "None of these"),
+        (QUESTION, OFFER, "no"),
+        (QUESTION, OFFER, "👎"),
+        (QUESTION, OFFER, "I want a human"),
+        ("zebra", "more detail", "giraffe"),
+        ("zebra", "more detail", "Talk to a person"),
+    ] {
+        let customer = chat(&node, first).await;
+        hears(&customer, reply).await;
+        customer.send("m", second).await.good();
+        hears(&customer, QUEUED).await;
+    }
+
+    let customer = chat(&node, QUESTION).await;
+    for (heard, text) in [(OFFER, "1"), ("Did this answer", "😡")] {
+        hears(&customer, heard).await;
+        customer.send(&format!("m{}", text.len()), text).await.good();
+    }
+    hears(&customer, "more detail").await;
+
+    let customer = chat(&node, QUESTION).await;
+    hears(&customer, OFFER).await;
+    put(&node, "returns", json!({"title": "Returns", "text": RETURNS, "internal": true})).await;
+    customer.send("m", "1").await.good();
+    hears(&customer, "more detail").await;
+}
+
+#[tokio::test]
+async fn it_speaks_the_customers_language_yields_to_staff_and_respects_opening_hours() {
+    let node = start("").await;
+    let body = json!({"service": "help", "nick": "Uta", "data": {"customer.language": "de-AT"}});
+    let customer = Customer::create_with(&node, &body).await;
+    hears(&customer, "Wie lautet Ihre Frage?").await;
+    let (sue, path) = (Agent::sign_in(&node, "sue").await, format!("/v1/sessions/{}/join", customer.session));
+    sue.ask("POST", &path).json(&json!({"as": "supervisor", "audience": "all"})).send().await.good();
+    until("the bot to leave", || async {
+        everything_seen(&customer).await.contains("\"left\"").then_some(())
+    })
+    .await;
+
+    reconfigure(&node, "hours = 'never'\nleave_message = true\n[hours.never]\nzone = 'UTC'\nopen = []").await;
+    let customer = chat(&node, QUESTION).await;
+    hears(&customer, OFFER).await;
+    customer.send("m", "2").await.good();
+    hears(&customer, "We will reply as soon as we open again").await;
+}
+
+#[tokio::test]
+async fn nothing_invented_reaches_the_customer_and_nothing_private_reaches_the_model() {
+    let replies = [
+        (
+            "valid",
+            "<think>INVENTED</think>You have 30 days [1].",
+            "30 days.\n\nSource: [Returns](https://shop.example/r)",
+        ),
+        ("citation", "INVENTED, 30 days [1][4].", OFFER),
+        ("uncited", "INVENTED, 30 days.", OFFER),
+        ("link", "INVENTED https://shop.example/returns-now [1]", OFFER),
+        ("amount", "INVENTED 300 days [1]", OFFER),
+        ("early", "INVENTED [solved]", OFFER),
+        ("decline", "INVENTED [agent]", QUEUED),
+        ("error", "", OFFER),
+    ];
+    let mock =
+        Mock::start(move |request| match replies.iter().find(|it| last_message(request).ends_with(it.0)) {
+            Some((_, "", _)) | None => reply(500, &json!({})),
+            Some((_, text, _)) => completion(text),
+        });
+    let mock = mock.await;
+    let node = start(&format!(
+        "answer_model = 'chat'\n{}[knowledge]\nkeyword_threshold = 5",
+        model("chat", &mock.url)
+    ))
+    .await;
+    hears(&chat(&node, "zebra").await, "more detail").await;
+    assert!(mock.requests("/").is_empty());
+    for (case, _, expected) in replies {
+        let customer = Customer::create(&node, "help").await;
+        post(&node, &customer, "notes", json!({"text": "SECRET note"})).await.good();
+        customer.send("m", &format!("{QUESTION} SECRET@example.com 4111 1111 1111 1111 {case}")).await.good();
+        hears(&customer, expected).await;
+        assert!(!everything_seen(&customer).await.contains("INVENTED"), "{case}");
+    }
+    assert!(mock.requests("/v1/chat/completions").len() >= replies.len());
+    for request in mock.requests("/") {
+        let body = request.json().to_string();
+        assert!(body.contains(RETURNS) && !body.contains("SECRET") && !body.contains("4111"), "{body}");
+    }
+    assert!(!node.log().contains("INVENTED") && !node.log().contains(QUESTION));
+}
+
+#[tokio::test]
+async fn a_hung_model_falls_back_in_time_and_a_killed_node_answers_once() {
+    let (hung, url) = hung_server().await;
+    let tables = |url: &str, within: &str| {
+        let bot = format!(
+            "[bot.knowledge]\nkind = 'knowledge'\nanswer_model = 'chat'\nanswer_within = '{within}'\n"
+        );
+        bot + &model("chat", url)
+    };
+    let mut node = start(&tables(&url, "10m")).await;
+    let customer = chat(&node, QUESTION).await;
+    let _request = hung.accept().await.unwrap();
+    let mock = Mock::start(|_| completion("Within 30 days [1].")).await;
+    reconfigure(&node, &tables(&mock.url, "10m")).await;
+    for _ in 0..2 {
+        node.kill();
+        node.start_again().await;
+        hears(&customer, "Did this answer").await;
+    }
+    customer.send("m", "no").await.good();
+    hears(&customer, QUEUED).await;
+    assert_eq!(everything_seen(&customer).await.matches("Within 30 days").count(), 1);
+
+    reconfigure(&node, &tables(&url, "4s")).await;
+    hears(&chat(&node, QUESTION).await, OFFER).await;
+}
+
+#[tokio::test]
+async fn the_report_lists_unanswered_questions_until_they_are_redacted_or_erased() {
+    let (_hung, url) = hung_server().await;
+    let node = start(&format!("assist_model = 'chat'\n{}", model("chat", &url))).await;
+    let (redacted, erased) = (chat(&node, "zebra").await, chat(&node, "giraffe").await);
+    let rejected = chat(&node, QUESTION).await;
+    hears(&rejected, OFFER).await;
+    rejected.send("m", "2").await.good();
+    for (customer, last) in [(&redacted, "more detail"), (&erased, "more detail"), (&rejected, QUEUED)] {
+        hears(customer, last).await;
+        customer.ask("POST", "/close").json(&json!({})).send().await.good();
+    }
+    let path = format!("/v1/knowledge/unanswered?{}", around_now());
+    let questions = || async { admin(&node, "GET", &path).send().await.json()["questions"].clone() };
+    let all =
+        until("three questions", || async { Some(questions().await).filter(|all| all[2].is_object()) }).await;
+    assert_eq!(column(&all, "/outcome"), json!(["rejected", "not_found", "not_found"]));
+    assert_eq!(column(&all, "/title"), json!(["Returns", null, null]));
+    let report = format!("/v1/statistics?metrics=bot_lookups&{}", around_now());
+    until("the lookups to be counted", || async {
+        let text = admin(&node, "GET", &report).send().await.good().to_string();
+        text.contains(r#"{"not_found":2,"rejected":1}"#).then_some(())
+    })
+    .await;
+
+    post(&node, &redacted, &format!("messages/{}/redact", all[2]["seq"]), json!({})).await.good();
+    assert_eq!(column(&questions().await, "/text"), json!([QUESTION, "giraffe"]));
+    let erasure = json!({"session": erased.session, "confirmed_count": 1, "reference": "R-1"});
+    let request = admin(&node, "POST", "/v1/admin/erasures").json(&erasure).send().await.json();
+    let certificate = format!("/v1/admin/erasures/{}/certificate", request["id"].as_str().unwrap());
+    let certificate = until("the erasure", || async {
+        Some(admin(&node, "GET", &certificate).send().await).filter(|response| response.status == 200)
+    });
+    let signed = certificate.await.json();
+    let claims = URL_SAFE_NO_PAD.decode(signed["certificate"].as_str().unwrap().split('.').nth(1).unwrap());
+    assert!(String::from_utf8(claims.unwrap()).unwrap().contains("model.chat"));
+    assert_eq!(column(&questions().await, "/text"), json!([QUESTION]));
+}
+
+#[tokio::test]
+async fn it_answers_and_hands_over_on_every_channel() {
+    let harness = &Harness::builder(&Kind::ALL).service_keys("answer_bot = true").start().await;
+    put(&harness.node, "returns", json!({"title": "Returns", "text": RETURNS, "questions": [QUESTION]}))
+        .await;
+    let conversation = |kind| async move {
+        let phone = harness.phone(kind, 1);
+        for (text, expected) in [(QUESTION, "may help"), ("1", "Did this answer"), ("No", QUEUED)] {
+            phone.text(text).await;
+            harness.received(&phone, |message| message.text.contains(expected)).await;
+        }
+        harness.received(&phone, |message| message.text.contains(RETURNS)).await;
+    };
+    join_all(Kind::ALL.map(conversation)).await;
+    assert_eq!(harness.simulator.rejections(), [""; 0]);
+}

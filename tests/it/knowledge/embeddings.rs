@@ -1,0 +1,66 @@
+//! Vectors are computed once, and keywords take over when the model fails.
+
+use super::*;
+use crate::api::outbound::Mock;
+use crate::reports::support::column;
+
+/// Knows one synonym, and fails a whole batch for one input, as llama.cpp does.
+fn embed(request: &Received) -> Response {
+    let inputs: Vec<String> = serde_json::from_value(request.json()["input"].clone()).expect("texts");
+    let entry = |text: &String| {
+        let vector = if text.contains("Delivery") || text.contains("postage") { [1, 0] } else { [0, 1] };
+        json!({ "embedding": vector })
+    };
+    let status = if inputs.iter().any(|text| text.contains("overlong")) { 500 } else { 200 };
+    reply(status, &json!({"data": inputs.iter().map(entry).collect::<Vec<_>>()}))
+}
+
+async fn reaches(node: &Node, state: &str) -> Value {
+    until(state, || async { Some(list(node).await).filter(|list| list["search"] == state) }).await
+}
+
+#[tokio::test]
+async fn vectors_find_synonyms_survive_a_restart_and_are_optional() {
+    let mock = Mock::start(embed).await;
+    let tables =
+        |url: &str| model("small", url) + "[knowledge]\nembeddings = 'small'\nquery_prefix = 'query: '";
+    let mut node = start(&tables(&mock.url)).await;
+    put(&node, "a", json!({"title": "Long", "text": "overlong"})).await;
+    let failed = column(&reaches(&node, "hybrid").await["articles"], "/embedding_failed");
+    assert_eq!(failed, json!([true, false, false, false, false]));
+
+    node.kill();
+    let before = mock.requests("/").len();
+    node.start_again().await;
+    reaches(&node, "hybrid").await;
+    hears(&chat(&node, "postage").await, "1. Shipping").await;
+    put(&node, "a", json!({"title": "Short", "text": "Now it fits."})).await;
+    reaches(&node, "hybrid").await;
+    let inputs: Value = mock.requests("/")[before..].iter().map(|it| it.json()["input"].clone()).collect();
+    assert_eq!(inputs, json!([["query: postage"], ["Short\nNow it fits."]]));
+
+    let (_hung, url) = hung_server().await;
+    reconfigure(&node, &tables(&url)).await;
+    hears(&chat(&node, QUESTION).await, "1. Returns").await;
+    reaches(&node, "failing").await;
+    let metrics = node.admin("GET", "/metrics").send().await.text;
+    assert!(metrics.contains("holdfast_article_searches_total{method=\"fallback\"} 1"));
+}
+
+#[tokio::test]
+async fn the_evaluation_enforces_its_minimum_and_never_measures_a_fallback() {
+    let (mock, node) = (Mock::start(embed).await, start("").await);
+    let file = node.scratch().join("questions.csv");
+    let command = ["knowledge", "eval", file.to_str().unwrap(), "--min-top3", "90", "--json"];
+    let hybrid = [&command[..], &["--embeddings-url", mock.url.as_str()]].concat();
+    std::fs::write(&file, format!("Question;Articles\n{QUESTION};returns\npostage;shipping\nzebra;\n"))
+        .unwrap();
+    for (arguments, code, found) in [(&command[..], 1, 1), (&hybrid[..], 0, 2)] {
+        let output = node.command_line(arguments).await;
+        assert_eq!(output.status.code(), Some(code), "{output:?}");
+        assert_eq!(serde_json::from_slice::<Value>(&output.stdout).unwrap()["top3"]["count"], found);
+    }
+    std::fs::write(&file, "question,articles\noverlong return,returns\n").unwrap();
+    let output = node.command_line(&hybrid).await;
+    assert!(!output.status.success() && output.stdout.is_empty(), "{output:?}");
+}

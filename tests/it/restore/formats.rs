@@ -1,0 +1,52 @@
+//! The stored forms of the status row, of decisions and of holds.
+
+use bytes::Bytes;
+use holdfast::decisions::{Decision, LoggedTable, Redaction, RowChange};
+use holdfast::session::event::{CharRange, TargetId, TargetKind};
+use holdfast::store::rows::embedded::{self, Options};
+use holdfast::store::rows::{Rows as _, Table};
+use holdfast::store::status::{LostPeriod, StoreStatus};
+use holdfast::types::{Seq, SessionId, Time};
+
+use super::story::get;
+use crate::support::node::Plan;
+
+fn golden(name: &str) -> Vec<u8> {
+    let mut lines = include_str!("../../golden/restore_v1.hex").lines();
+    let hex = lines.find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')).expect("a line");
+    (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).expect("a byte")).collect()
+}
+
+#[test]
+fn the_status_row_and_decisions_keep_their_format() {
+    let (backed_up_at, repaired_at) = (Some(Time(8)), Some(Time(9)));
+    let mut status = StoreStatus { changed_at: Time(1), backed_up_at, repaired_at, ..StoreStatus::default() };
+    status.begin_restore([1; 32], LostPeriod { from: Time(2), to: Time(3) }, false);
+    status.customer_keys.rotate([2; 32], Time(4), 2);
+    assert_eq!(status.to_bytes().to_vec(), golden("status"));
+
+    let [partition, clustering, value] = ["p", "c", "v"].map(Bytes::from);
+    let change = RowChange { table: LoggedTable::Privacy, partition, clustering, value, replaces: Some(5) };
+    let (session, ranges) = (SessionId([3; 16]), vec![CharRange { start: 1, end: 2 }]);
+    let redaction = Redaction { session, seq: Seq(2), at: Time(3), fields: vec!["t".into()], ranges };
+    for (name, decision) in [
+        ("started", Decision::Started { node: "n".into() }),
+        ("row-changed", Decision::RowChanged { change }),
+        ("redacted", Decision::Redacted { redaction }),
+        ("unsubscribed", Decision::Unsubscribed { session, kind: TargetKind::Email, target: TargetId(2) }),
+    ] {
+        assert_eq!(decision.to_bytes(), golden(name), "{name}");
+    }
+}
+
+#[tokio::test]
+async fn a_stored_hold_row_is_read() {
+    let plan = Plan::new();
+    let rows = embedded::open(Options::new(plan.data())).unwrap();
+    let key = (Bytes::from("holds"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
+    rows.compare_and_set(Table::Privacy, key, None, golden("hold-placed").into()).await.unwrap();
+    rows.close();
+    drop(rows);
+    let node = plan.start().await;
+    assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["service"], "s");
+}

@@ -1,0 +1,77 @@
+//! Rotation of the keys that sign tokens.
+
+use holdfast::edge::auth::token::{Claim, Signer};
+use holdfast::runtime::Real;
+use holdfast::store::rows::embedded::{self, Options};
+use holdfast::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
+use holdfast::types::{PartyId, SessionId, Time};
+
+use super::command;
+use crate::support::{Agent, Customer, Node};
+
+async fn sign_in(node: &Node) -> (Agent, Customer) {
+    (Agent::sign_in(node, "sue").await, Customer::create(node, "support").await)
+}
+
+async fn statuses((agent, customer): &(Agent, Customer)) -> [u16; 2] {
+    [agent.ask("GET", "/v1/records").send().await.status, customer.ask("GET", "/events").send().await.status]
+}
+
+#[tokio::test]
+async fn tokens_are_valid_during_the_overlap_of_a_rotation_and_not_afterward() {
+    let mut node = Node::start().await;
+    let first = sign_in(&node).await;
+    command(&node, "store rotate-keys --overlap 400d", 1, "from 0s to 366d").await;
+    command(&node, "store rotate-keys", 0, "").await;
+    assert_eq!(statuses(&first).await, [200, 200]);
+
+    command(&node, "store rotate-keys --overlap 0s", 0, "").await;
+    let second = sign_in(&node).await;
+    command(&node, "store rotate-keys --overlap 12h", 0, "").await;
+    node.kill();
+    node.start_again().await;
+    assert_eq!((statuses(&first).await, statuses(&second).await), ([401, 401], [200, 200]));
+}
+
+#[test]
+fn a_new_key_is_accepted_before_it_signs_and_the_old_one_after() {
+    let (mut ring, new) = (KeyRing::default(), Some([1; 32]));
+    ring.rotate([1; 32], Time(0), 60_000);
+    let at =
+        |ms| (ring.signing(Time(ms)), [None, new].map(|key| ring.accepts(Time(ms), |known| known == key)));
+    assert_eq!(at(9_999), (None, [true, true]));
+    assert_eq!(at(10_000), (new, [true, true]));
+    assert_eq!(at(60_000), (new, [false, true]));
+}
+
+#[tokio::test]
+async fn only_unsubscribe_links_outlive_their_key() {
+    let directory = tempfile::tempdir().unwrap();
+    let rows = embedded::open(Options::new(directory.path())).unwrap();
+    let (status, runtime) = (StatusCell::default(), Real::start());
+    let (now, signer) = (runtime.now(), Signer::new(&[7; 32]).rotating(status.clone(), runtime));
+    let (session, party) = (SessionId([1; 16]), PartyId(1));
+    let claims = [Claim::Resume { session, party }, Claim::Unsubscribe { session, party }];
+    let links = claims.map(|claim| signer.seal(&claim, now.plus(1)));
+    let rotate = |status: &mut StoreStatus| status.customer_keys.rotate([8; 32], now, 0);
+    status.update(&*rows, now, rotate).await.unwrap();
+    assert_eq!(links.map(|link| signer.open(&link, now).is_ok()), [false, true]);
+    rows.close();
+}
+
+#[tokio::test]
+async fn the_keys_of_invitation_links_survive_an_overlap_but_not_a_restore() {
+    let directory = tempfile::tempdir().unwrap();
+    let rows = embedded::open(Options::new(directory.path())).unwrap();
+    let (status, runtime) = (StatusCell::default(), Real::start());
+    let (now, signer) = (runtime.now(), Signer::new(&[7; 32]).rotating(status.clone(), runtime));
+    let key = signer.derive("link", &["ann"]);
+    let rotate = |status: &mut StoreStatus| status.staff_keys.rotate([8; 32], now.moved(-60_000), 3_600_000);
+    status.update(&*rows, now, rotate).await.unwrap();
+    assert!(signer.derive("link", &["ann"]) != key && signer.has_derived(key, "link", &["ann"]));
+    let restore =
+        |status: &mut StoreStatus| status.begin_restore([9; 32], LostPeriod { from: now, to: now }, true);
+    status.update(&*rows, now, restore).await.unwrap();
+    assert!(!signer.has_derived(key, "link", &["ann"]));
+    rows.close();
+}

@@ -1,0 +1,180 @@
+//! Restores on the embedded store, the decision log, `holdfast store verify` and key rotation.
+
+mod formats;
+mod keys;
+mod story;
+mod verify;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use holdfast_simulator::Simulator;
+use serde_json::json;
+
+use self::story::{Round, chat, closed_chat, get, hold, post};
+use crate::support::node::{KEY, Plan, holdfast, run};
+use crate::support::wait::until;
+use crate::support::{self, Agent, Node};
+
+const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
+/// Relative to the node's working directory.
+const LOG: &str = "decisions";
+
+/// Runs a command with the node's settings, and checks its exit code and output.
+async fn command(node: &Node, line: &str, code: i32, expected: &str) {
+    let mut command = holdfast();
+    command.args(line.split(' ')).current_dir(node.scratch()).env(LOG_VARIABLE, LOG);
+    command
+        .env("HOLDFAST_STORE__DIRECTORY", node.data())
+        .env("HOLDFAST_OPS_URL", node.ops())
+        .env("HOLDFAST_KEY", KEY);
+    let output = run(command).await;
+    let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    assert!(
+        output.status.code() == Some(code) && text.contains(expected),
+        "{line}: {}\n{text}",
+        output.status
+    );
+}
+
+fn copy(from: &Path, to: &Path) {
+    assert!(Command::new("cp").arg("-a").args([from, to]).status().expect("cp runs").success());
+}
+
+async fn back_up(node: &mut Node, name: &str) {
+    assert!(node.stop().await.success());
+    copy(&node.data(), &node.scratch().join(name));
+    node.start_again().await;
+}
+
+/// Kills the node, and replaces its store.
+fn put_back(node: &mut Node, name: &str) {
+    node.kill();
+    fs::remove_dir_all(node.data()).expect("removed");
+    copy(&node.scratch().join(name), &node.data());
+}
+
+async fn has_metric(node: &Node, line: &str) -> bool {
+    node.admin("GET", "/metrics").send().await.text.lines().any(|found| found == line)
+}
+
+/// The greatest path below a directory: in a log, its newest entry.
+fn newest_entry(path: &Path) -> PathBuf {
+    let Ok(entries) = fs::read_dir(path) else { return path.to_owned() };
+    newest_entry(&entries.flatten().map(|entry| entry.path()).max().expect("an entry"))
+}
+
+#[tokio::test]
+async fn successive_restores_undo_no_decision() {
+    let simulator = Simulator::start(0, 1).await.unwrap();
+    let mut node = story::plan(&simulator, Path::new(LOG)).start().await;
+    simulator.connect(&[node.public()]).unwrap();
+    let mut rounds = Vec::new();
+    for (number, backup) in ["first", "second"].into_iter().enumerate() {
+        rounds.push(Round::begin(&node, &simulator, number).await);
+        back_up(&mut node, backup).await;
+        rounds[number].decide(&node).await;
+        put_back(&mut node, backup);
+        command(&node, "store restore", 0, "All staff are signed out").await;
+        node.start_again().await;
+        for round in &rounds {
+            round.check(&node).await;
+        }
+        let verify = command(&node, "store verify", 0, "0 with remnants, 0 damaged");
+        rounds[number].check_deliveries(&node, verify, command(&node, "store release", 0, "running")).await;
+    }
+
+    // The older backup also gets what was decided after the first restore, and the command can be repeated.
+    put_back(&mut node, "first");
+    command(&node, "store restore", 0, "").await;
+    command(&node, "store restore", 0, "").await;
+    node.start_again().await;
+    rounds[0].check(&node).await;
+    assert!(!node.admin("GET", "/v1/config").send().await.text.contains("key.crm"));
+}
+
+#[tokio::test]
+async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
+    let mut node =
+        Plan::new().set(LOG_VARIABLE, LOG).set("HOLDFAST_SEARCH__DIRECTORY", "index").start().await;
+    let (customer, _) = chat(&node, "support", "quokka").await;
+    let agent = Agent::sign_in(&node, "ann").await;
+    back_up(&mut node, "backup").await;
+    closed_chat(&node, "wombat").await;
+    until("the index", || async {
+        (get(&node, "records?q=belongs").await.json()["total"] == 2).then_some(())
+    })
+    .await;
+    put_back(&mut node, "backup");
+    node.spawn();
+    assert!(!node.ended().await.success());
+    assert!(node.log().contains("run `holdfast store restore`"), "{}", node.log());
+
+    fs::write(newest_entry(&node.scratch().join(LOG)), "truncated").unwrap();
+    command(&node, "store restore", 1, "is damaged").await;
+    fs::remove_dir_all(node.scratch().join(LOG)).unwrap();
+    command(&node, "doctor", 0, "warn   decision_log").await;
+    command(&node, "store restore", 1, "no entry of this store").await;
+    command(&node, "store restore --without-log", 0, "signed out").await;
+    node.start_again().await;
+
+    command(&node, "doctor", 0, "ok     decision_log").await;
+    assert_eq!(agent.ask("GET", "/v1/agents/me").send().await.status, 401);
+    customer.send("m2", "my token still works").await.good();
+    post(&node, "admin/retention/passes", json!({})).await.good();
+    until("the new index", || async {
+        (get(&node, "records?q=quokka").await.json()["total"] == 1).then_some(())
+    })
+    .await;
+    assert_eq!(get(&node, "records?q=belongs").await.good()["total"], 1);
+    assert!(has_metric(&node, "holdfast_restore_held 1").await);
+    assert_eq!(get(&node, "admin/retention").await.good()["pass_requested"], true);
+    command(&node, "store release", 0, "running").await;
+    until("the pass", || async {
+        (get(&node, "admin/retention").await.good()["pass_requested"] == false).then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterward() {
+    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
+    let (customer, _) = chat(&node, "support", "quokka").await;
+    back_up(&mut node, "backup").await;
+    let log = node.scratch().join(LOG);
+    fs::remove_dir_all(&log).unwrap();
+    fs::write(&log, "not a directory").unwrap();
+    let placed = hold(&node, &customer.session).await;
+    assert!(has_metric(&node, "holdfast_decisions_pending 1").await);
+    fs::remove_file(&log).unwrap();
+    until("the retry", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
+        .await;
+
+    put_back(&mut node, "backup");
+    command(&node, "store restore", 0, "rows written back: 1").await;
+    node.start_again().await;
+    assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["id"], placed);
+}
+
+#[tokio::test]
+async fn level_3_gets_no_new_rows_and_its_holds_survive_the_raise() {
+    let node = Plan::new().at_level_3().set(LOG_VARIABLE, LOG).start().await;
+    let (customer, _) = chat(&node, "support", "quokka").await;
+    let (kept, released) = (hold(&node, &customer.session).await, hold(&node, &customer.session).await);
+    command(&node, "store rotate-keys", 1, "409").await;
+    assert_eq!(fs::read_dir(node.scratch().join(LOG)).unwrap().count(), 0);
+
+    let config = node.admin("GET", "/v1/config").send().await;
+    let raised = format!("{}\n[storage]\nlevel = 4\n", config.text);
+    node.admin("PUT", "/v1/config").header("if-match", &config.tag).text(raised).send().await.good();
+    let new = hold(&node, &customer.session).await;
+    node.admin("DELETE", &format!("/v1/admin/holds/{released}")).send().await.good();
+    let holds = get(&node, "admin/holds").await.good()["holds"].take();
+    assert_eq!(json!([holds[0]["id"], holds[1]["id"], holds[2]]), json!([new, kept, null]));
+    assert!(newest_entry(&node.scratch().join(LOG)).is_file());
+    let never = "holdfast_store_maintenance_timestamp_seconds{task=\"backup\"} 0";
+    assert!(has_metric(&node, never).await);
+    command(&node, "store record backup", 0, "Last recorded backup:     20").await;
+    assert!(!has_metric(&node, never).await);
+}

@@ -1,0 +1,46 @@
+//! `holdfast store verify` on a store whose rows were changed while the node was stopped.
+
+use bytes::Bytes;
+use holdfast::store::journal::keys;
+use holdfast::store::journal::record::part_key;
+use holdfast::store::rows::embedded::{self, Options};
+use holdfast::store::rows::{Batch, Mutation, Rows as _, Table};
+use holdfast::types::{JournalId, SessionId};
+
+use super::command;
+use super::story::{chat, closed_chat, erase};
+use crate::support::Node;
+
+/// Replaces the events of a record.
+async fn overwrite_part(node: &mut Node, session: &str) {
+    assert!(node.stop().await.success());
+    let put = Mutation::Put {
+        table: Table::Records,
+        partition: keys::journal(&JournalId::Session(SessionId::parse(session).expect("an id"))).into(),
+        clustering: part_key(1),
+        value: Bytes::from_static(b"something else"),
+        timestamp: 1,
+    };
+    let rows = embedded::open(Options::new(node.data())).expect("the store");
+    rows.write(Batch { mutations: vec![put] }).await.expect("written");
+    rows.close();
+    drop(rows);
+    node.start_again().await;
+}
+
+#[tokio::test]
+async fn verify_deletes_rows_beneath_a_marker_and_reports_damaged_records() {
+    let mut node = Node::start().await;
+    chat(&node, "support", "open").await;
+    let damaged = closed_chat(&node, "damaged").await.0.session;
+    let erased = closed_chat(&node, "erased").await.0.session;
+    erase(&node, &erased).await;
+
+    overwrite_part(&mut node, &erased).await;
+    command(&node, "store verify", 1, &format!("{erased}: it is erased, but rows remained in records")).await;
+    command(&node, "store verify --repair", 0, "1 repaired").await;
+    command(&node, "store verify", 0, "2 intact, 1 erased").await;
+
+    overwrite_part(&mut node, &damaged).await;
+    command(&node, "store verify --repair", 1, &format!("Conversation {damaged}:")).await;
+}

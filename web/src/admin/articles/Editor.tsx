@@ -1,0 +1,153 @@
+/** One article with its preview. What was typed survives a reload, and never overwrites an unseen change. */
+
+import { type Signal, useSignal } from "@preact/signals";
+import { useEffect, useMemo } from "preact/hooks";
+import type { ArticleContent, ArticleList } from "../../api/index.ts";
+import { Text } from "../../conversation/text/Text.tsx";
+import { takeQuestion } from "../../staff/articleQuestion.ts";
+import { callStaff, me } from "../../staff/index.ts";
+import { problemText, useAction, useResource } from "../../staff/requests.ts";
+import { Store } from "../../transport/index.ts";
+import { Button, Field } from "../../ui/index.tsx";
+import { tArticles as t } from "./i18n.ts";
+import { basedOn, explain, freeId, readArticle, readList, show, timeoutMs } from "./model.ts";
+import { Check, defaultUnits, Failure, Heading, Units, type ViewProps } from "./parts.tsx";
+
+interface Draft {
+  content: ArticleContent;
+  /** The stored article when typing began; null for a new one. */
+  from: ArticleContent | null;
+}
+
+interface EditorProps extends ViewProps {
+  /** Empty for a new article. */
+  id: string;
+  /** The id of the article that was saved last. */
+  saved: Signal<string>;
+}
+
+export function Editor(props: EditorProps) {
+  const { id, list, reload } = props;
+  const stored = useResource(async () => (id ? readArticle(id) : null), id, list.version);
+  const [article, problem] = [stored.data.value, stored.problem.value];
+  if (id && !article) return <Failure text={problem ? problemText(problem, explain) : ""} />;
+  return <Form {...props} stored={article} reload={() => reload().then(() => stored.load())} />;
+}
+
+function Form({ id, list, reload, saved, stored }: EditorProps & { stored: ArticleContent | null }) {
+  const store = useMemo(() => new Store("sessionStorage", `holdfast.articles.${me.peek()?.agent}.`), []);
+  const typed = useSignal(store.get<Draft | null>(id) ?? null);
+  const { content, from } = typed.value ?? {
+    content: stored ?? { title: "", text: "", units: defaultUnits(list) },
+    from: stored,
+  };
+  const { busy, error, run } = useAction(explain);
+  const isSure = useSignal(false);
+  const isForeign = list.articles.find((entry) => entry.id === id)?.editable === false;
+  const keep = (draft: Draft | null) => {
+    [typed.value, saved.value] = [draft, ""];
+    store.set(id, draft);
+  };
+  const change = (fields: Partial<ArticleContent>) => keep({ from, content: { ...content, ...fields } });
+  useEffect(() => {
+    const question = takeQuestion();
+    if (question && !isForeign) change({ questions: [...new Set([...(content.questions ?? []), question])] });
+  }, []);
+  /** Saves the article, or without `body` deletes it. Changes to other articles are no conflict. */
+  const write = async (body: ArticleContent | null) => {
+    const { version, articles } = await readList();
+    const ids = articles.map((entry) => entry.id);
+    const current = ids.includes(id) ? await readArticle(id, version) : null;
+    if (JSON.stringify(current) !== JSON.stringify(from)) {
+      keep({ content, from: current });
+      error.value = t("conflict");
+      return reload();
+    }
+    const article = id || freeId(content.title, ids);
+    const options = { path: { article }, header: basedOn(version), timeoutMs };
+    if (body) await callStaff("PUT /v1/knowledge/articles/{article}", { ...options, body });
+    else await callStaff("DELETE /v1/knowledge/articles/{article}", options);
+    await reload();
+    keep(null);
+    saved.value = article;
+    if (!body || !id) show(body ? { article } : {});
+  };
+  const remove = () => {
+    if (isSure.value) void run(() => write(null));
+    isSure.value = !isSure.value;
+  };
+  return (
+    <form
+      class="article-form"
+      aria-busy={busy.value}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void run(() => write(content));
+      }}
+    >
+      <Heading title={stored?.title ?? t("new")}>{id && <span class="soft small-text cut">{t("id", { id })}</span>}</Heading>
+      <fieldset disabled={isForeign || busy.value}>
+        <Fields list={list} content={content} onChange={change} />
+      </fieldset>
+      <p class="soft">{t(isForeign ? "foreign" : "personal")}</p>
+      <Failure text={error.value} />
+      <div class="row wraps" hidden={isForeign}>
+        <Button primary type="submit">
+          {t("save")}
+        </Button>
+        {typed.value && (
+          <Button bare onClick={() => keep(null)}>
+            {t("discard")}
+          </Button>
+        )}
+        <span class="grow soft" role="status">
+          {id && saved.value === id && t("saved")}
+        </span>
+        {id && (
+          <Button bare={!isSure.value} onClick={remove}>
+            {t(isSure.value ? "delete.sure" : "delete")}
+          </Button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+interface FieldsProps {
+  list: ArticleList;
+  content: ArticleContent;
+  onChange: (fields: Partial<ArticleContent>) => void;
+}
+
+function Fields({ list, content, onChange }: FieldsProps) {
+  const field = (name: "title" | "text" | "language" | "url") => ({
+    label: t(`field.${name}`),
+    value: content[name] ?? "",
+    onInput: ({ currentTarget }: { currentTarget: { value: string } }) => onChange({ [name]: currentTarget.value }),
+  });
+  return (
+    <>
+      <Field {...field("title")} required maxLength={300} />
+      <div class="pair">
+        <Field {...field("text")} hint="Markdown" required lines={10} />
+        <section class="labelled article-preview" aria-label={t("preview")}>
+          <span class="label">{t("preview")}</span>
+          <Text text={content.text} markdown />
+        </section>
+      </div>
+      <Field
+        label={t("field.questions")}
+        hint={t("questions.hint")}
+        lines={3}
+        value={content.questions?.join("\n") ?? ""}
+        onInput={({ currentTarget }) => onChange({ questions: currentTarget.value.split("\n") })}
+      />
+      <div class="pair">
+        <Field {...field("url")} hint={t("optional")} type="url" />
+        <Field {...field("language")} hint={t("language.hint")} />
+      </div>
+      <Units list={list} units={content.units ?? []} onChange={(units) => onChange({ units })} />
+      <Check label={t("internal.long")} checked={content.internal === true} onChange={(internal) => onChange({ internal })} />
+    </>
+  );
+}

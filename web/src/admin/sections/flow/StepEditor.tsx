@@ -1,0 +1,94 @@
+/** The diagram beside the form of the selected step. */
+
+import { type Signal, useSignal } from "@preact/signals";
+import { useContext, useLayoutEffect } from "preact/hooks";
+import { FormDialog } from "../../../staff/parts/FormDialog.tsx";
+import { Button, PlusIcon } from "../../../ui/index.tsx";
+import { FormContext, findingsAt } from "../../form/context.ts";
+import { Tile } from "../../parts/Tile.tsx";
+import { Diagram } from "./Diagram.tsx";
+import { forked, insert, named, skippable } from "./edit.ts";
+import { tFlow as t } from "./i18n.ts";
+import { ACTION_ICONS } from "./icons.ts";
+import { StepForm } from "./StepForm.tsx";
+import { ACTIONS, actionOf, CLOSED, type Exit, indexOf, isAfterChat, nameOf, type Step } from "./steps.ts";
+import { ending, newStep } from "./templates.ts";
+import { type Flow, firstText } from "./words.ts";
+
+interface StepEditorProps {
+  flow: Flow;
+  selected: Signal<number>;
+  reached: string | undefined;
+  /** A structural change adds, moves or removes a step. */
+  onChange: (steps: Step[], isStructural: boolean) => void;
+}
+
+export function StepEditor({ flow, selected, reached, onChange }: StepEditorProps) {
+  const { steps } = flow;
+  const { errors } = useContext(FormContext);
+  const adding = useSignal<Exit | typeof CLOSED | null>(null);
+  const selections = useSignal(0);
+  const [index, place] = [Math.min(selected.value, steps.length - 1), adding.value];
+  useLayoutEffect(() => {
+    if (selections.value === 0) return;
+    document.querySelector(".flow-step[aria-current=true]")?.scrollIntoView({ block: "nearest" });
+    document.getElementById("flow-step-title")?.focus();
+  }, [selections.value]);
+  const select = (next: number) => {
+    selected.value = next;
+    selections.value += 1;
+  };
+  const change = (changed: Step[], next?: number) => {
+    onChange(changed, next !== undefined);
+    if (next !== undefined) select(next);
+  };
+  const isAfter = place === CLOSED || (place !== null && isAfterChat(steps, place.from));
+  const add = (at: Exit | typeof CLOSED, values: Step) => {
+    const step = at === CLOSED ? { ...values, step: CLOSED } : named(steps, values);
+    const all = at === CLOSED ? [...steps, step] : insert(steps, at, step, ending(isAfter));
+    const added = indexOf(all, nameOf(step));
+    adding.value = null;
+    change(actionOf(step) === "pass" ? forked(all, added, ending(isAfter)) : skippable(all, added), added);
+  };
+  return (
+    <>
+      <div class="flow-picture">
+        <Diagram
+          flow={flow}
+          selected={index}
+          reached={reached}
+          hasError={(at) => findingsAt(errors, [String(at + 1)], true).length > 0}
+          onSelect={select}
+          onAdd={(exit) => (adding.value = exit)}
+        />
+        {indexOf(steps, CLOSED) < 0 && (
+          <Button small bare icon={PlusIcon} onClick={() => (adding.value = CLOSED)}>
+            {t("add.afterChat")}
+          </Button>
+        )}
+      </div>
+      <section class="flow-form" aria-labelledby="flow-step-title">
+        <StepForm key={`${selections.value} ${index}`} flow={flow} index={index} onChange={change} />
+      </section>
+      {place && (
+        <FormDialog title={t("add")} onClose={() => (adding.value = null)}>
+          <div class="admin-choice-tiles">
+            {ACTIONS.filter((action) => !isAfter || !["bot", "close"].includes(action)).map((action) => {
+              const step = newStep(action, flow);
+              const detail = (!step && firstText(`needs.${action}`)) || t(`action.${action}.detail`);
+              return (
+                <Tile
+                  key={action}
+                  icon={ACTION_ICONS[action]}
+                  title={t(`action.${action}`)}
+                  detail={detail}
+                  onSelect={step && (() => add(place, step))}
+                />
+              );
+            })}
+          </div>
+        </FormDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,138 @@
+/** Drafts, summaries and translations above the composer. Nothing is sent or stored until the agent confirms it. */
+
+import { useMemo } from "preact/hooks";
+import { Text } from "../../conversation/index.ts";
+import { CUSTOMER_LANGUAGES, language, languageName } from "../../i18n/index.ts";
+import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
+import { problemText } from "../../staff/requests.ts";
+import { Button, CloseIcon } from "../../ui/index.tsx";
+import type { Conversation } from "../state/conversation.ts";
+import { Article } from "./Articles.tsx";
+import { tAssist as t } from "./i18n.ts";
+import { draftReply, explain, insert, queued, type Suggestion, stateOf, summarize, translate } from "./state.ts";
+
+const MORE_LANGUAGES = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi".split(" ");
+
+interface AssistBarProps {
+  one: Conversation;
+  /** Sends a text as the composer does. Absent while the agent cannot write to the customer. */
+  onSend: ((text: string) => void) | undefined;
+}
+
+export function AssistBar({ one, onSend }: AssistBarProps) {
+  const { suggestion, target, translatesIncoming } = stateOf(one.model);
+  const { data, contact } = one.facts.value;
+  const typed = one.draft("all").value;
+  const to = target.value || data["customer.language"] || contact["language"] || language.value;
+  const request = async (pending: Suggestion, work: () => Promise<Partial<Suggestion>>) => {
+    suggestion.value = pending;
+    const isWanted = () => suggestion.peek() === pending;
+    const result = await queued(isWanted, work).catch((problem) => ({ error: problemText(problem, explain) }));
+    if (isWanted()) suggestion.value = { ...pending, ...result };
+  };
+  const draft = async () => {
+    const { text, sources } = await draftReply(one.session);
+    return { text: text ?? "", sources };
+  };
+  const summary = async () => ({ text: await summarize(one.session) });
+  const translation = async () => ({ text: await translate(one.session, typed, to) });
+  const shown = suggestion.value;
+  const isCurrent = shown?.kind !== "translation" || (shown.original === typed && onSend);
+  return (
+    <div class="assist">
+      {shown && isCurrent && <Card one={one} onSend={onSend} shown={shown} />}
+      <div class="assist-bar">
+        {onSend && (
+          <Button bare small onClick={() => void request({ kind: "draft" }, draft)}>
+            {t("draft.go")}
+          </Button>
+        )}
+        <Button bare small onClick={() => void request({ kind: "summary" }, summary)}>
+          {t("summary.go")}
+        </Button>
+        <label class="row grow">
+          <input
+            type="checkbox"
+            checked={translatesIncoming.value}
+            onChange={({ currentTarget }) => (translatesIncoming.value = currentTarget.checked)}
+          />
+          {t("incoming")}
+        </label>
+        {onSend && (
+          <span class="row">
+            <Button
+              bare
+              small
+              disabled={!typed.trim()}
+              onClick={() => void request({ kind: "translation", original: typed }, translation)}
+            >
+              {t("translation.go")}
+            </Button>
+            <Languages
+              chosen={to}
+              onChoose={(code) => {
+                target.value = code;
+                if (shown?.kind === "translation") suggestion.value = null;
+              }}
+            />
+          </span>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Languages({ chosen, onChoose }: { chosen: string; onChoose: (code: string) => void }) {
+  const options = useMemo(() => {
+    const codes = new Set([chosen, ...CUSTOMER_LANGUAGES, ...MORE_LANGUAGES]);
+    return [...codes].map((code) => ({ code, name: languageName(code) })).sort((a, b) => a.name.localeCompare(b.name));
+  }, [chosen]);
+  return (
+    <select
+      class="field"
+      aria-label={t("translation.language")}
+      value={chosen}
+      onChange={({ currentTarget }) => onChoose(currentTarget.value)}
+    >
+      {options.map(({ code, name }) => (
+        <option key={code} value={code}>
+          {name}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function Card({ one, onSend, shown: { kind, text, error, sources, original = "" } }: AssistBarProps & { shown: Suggestion }) {
+  const close = () => (stateOf(one.model).suggestion.value = null);
+  const confirm = (result: string) => {
+    close();
+    if (kind === "draft") return insert(one, result);
+    one.model.thread.post({ op: "note", text: kind === "summary" ? result : t("translation.note", { text: original.trim() }) });
+    if (kind === "summary") return;
+    one.draft("all").value = "";
+    onSend?.(result);
+    document.getElementById("write")?.focus();
+  };
+  return (
+    <section class="assist-card" aria-label={t(kind)}>
+      <div class="row">
+        <b>{t(kind)}</b>
+        <span class="grow soft small-text" role="status">
+          {!error && t(text === undefined ? "waiting" : text ? "check" : `${kind}.empty`)}
+        </span>
+        {text && (
+          <Button small onClick={() => confirm(text)}>
+            {t(`${kind}.confirm`)}
+          </Button>
+        )}
+        <Button bare small icon={CloseIcon} iconLabel={t("discard")} onClick={close} />
+      </div>
+      <ErrorLine text={error} />
+      {text && <Text text={text} markdown />}
+      {sources?.map((article) => (
+        <Article key={article.id} article={article} />
+      ))}
+    </section>
+  );
+}

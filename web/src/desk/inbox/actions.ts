@@ -1,0 +1,107 @@
+/** Bulk actions. Each conversation gets its own ordinary request, so the server checks and decides each one. */
+
+import { signal } from "@preact/signals";
+import type { InboxEntry, ProblemDetails } from "../../api/index.ts";
+import { isolate } from "../../i18n/index.ts";
+import { staffErrorText } from "../../i18n/staff/errors.ts";
+import { tagTitle } from "../../staff/choices.ts";
+import { callStaff, retryStaff } from "../../staff/index.ts";
+import { problemText } from "../../staff/requests.ts";
+import { clock, uid } from "../../transport/index.ts";
+import type { Invitee } from "../collaboration/invitees.ts";
+import { tInbox as t } from "./i18n.ts";
+
+/** Resolves to the text of its result. */
+export type Action = (entry: InboxEntry) => Promise<string>;
+
+const request = <Body>({ session }: InboxEntry, body: Body) => ({ path: { session }, body: { id: uid(), ...body } });
+
+export const take: Action = async (entry) => {
+  await retryStaff("POST /v1/sessions/{session}/pull", request(entry, entry.agent ? { from: entry.agent } : {}));
+  return t("done.taken");
+};
+
+export const assign =
+  ({ target, label }: Invitee): Action =>
+  async (entry) => {
+    const name = isolate(label);
+    const parking = "agent" in target && entry.status === "parked" ? await parkingOf(entry) : null;
+    if ("agent" in target && parking) {
+      await retryStaff("POST /v1/sessions/{session}/park", request(entry, { ...parking, workbin: `agent:${target.agent}` }));
+      return t("done.moved", { name });
+    }
+    await retryStaff("POST /v1/sessions/{session}/transfer", request(entry, target));
+    return t("done.transferred", { name });
+  };
+
+export const addTag =
+  (tag: string): Action =>
+  async (entry) => {
+    await retryStaff("POST /v1/sessions/{session}/tags", request(entry, { add: [tag] }));
+    return t("done.tagged", { name: tagTitle(tag) });
+  };
+
+export const close =
+  (disposition: string): Action =>
+  async (entry) => {
+    if (entry.status === "follow_up") {
+      await retryStaff("POST /v1/follow-ups/{session}/dismiss", { path: { session: entry.session } });
+      return t("done.dismissed");
+    }
+    await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, disposition ? { disposition } : {}));
+    const state = await stateOf(entry).catch(() => null);
+    return t(state?.state === "online" ? "done.left" : "done.closed");
+  };
+
+const stateOf = ({ session }: InboxEntry) => callStaff("GET /v1/sessions/{session}", { path: { session } });
+
+/** Null if it has woken since the list was read: parking it again would hide the customer's message. */
+async function parkingOf(entry: InboxEntry) {
+  const { seq: after } = await stateOf(entry);
+  const { parked } = await callStaff("GET /v1/records/{session}", { path: { session: entry.session } });
+  return parked && Date.parse(parked.due) > clock.now() ? { after, due: parked.due, on_due: parked.on_due } : null;
+}
+
+export function explain(problem: ProblemDetails): string {
+  const { code } = problem;
+  if (code === "not_assigned" || code === "not_in_session") return t("failed.notYours");
+  if (code === "session_closed" || code === "session_stopped") return t("failed.ended");
+  return code === "no_target" ? t("failed.target") : staffErrorText(problem);
+}
+
+interface Result {
+  entry: InboxEntry;
+  isDone: boolean;
+  text: string;
+}
+
+/** The selection, and the results of the last action on it. */
+export class Bulk {
+  readonly selected = signal<readonly string[]>([]);
+  readonly results = signal<readonly Result[]>([]);
+  /** The number of conversations of the last action. */
+  readonly total = signal(0);
+
+  get isRunning(): boolean {
+    return this.results.value.length < this.total.value;
+  }
+
+  select(sessions: string[], isOn: boolean): void {
+    const others = this.selected.value.filter((session) => !sessions.includes(session));
+    this.selected.value = isOn ? [...others, ...sessions] : others;
+  }
+
+  /** In list order, so that limited capacity goes to the longest waits. Those that fail stay selected. */
+  async run(entries: readonly InboxEntry[], action: Action): Promise<void> {
+    this.results.value = [];
+    this.total.value = entries.length;
+    for (const entry of entries) {
+      const result = await action(entry).then(
+        (text) => ({ entry, isDone: true, text }),
+        (problem) => ({ entry, isDone: false, text: problemText(problem, explain) }),
+      );
+      this.results.value = [...this.results.value, result];
+      if (result.isDone) this.select([entry.session], false);
+    }
+  }
+}

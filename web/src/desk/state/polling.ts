@@ -1,0 +1,24 @@
+/** Polling that stops while nobody uses the page, so that idle desks cause no store reads. */
+
+const IDLE_AFTER_MS = 60_000;
+const INPUTS = ["pointermove", "pointerdown", "keydown", "focus"];
+
+/** Calls `reload` periodically, and at once when the user returns. Returns the function that ends it. */
+export function pollWhileActive(reload: () => void, everyMs: number): () => void {
+  let lastInput = Date.now();
+  let hasSkipped = false;
+  const poll = () => {
+    hasSkipped = document.hidden || Date.now() - lastInput >= IDLE_AFTER_MS;
+    if (!hasSkipped) reload();
+  };
+  const onInput = () => {
+    lastInput = Date.now();
+    if (hasSkipped) poll();
+  };
+  const timer = setInterval(poll, everyMs);
+  for (const input of INPUTS) addEventListener(input, onInput);
+  return () => {
+    clearInterval(timer);
+    for (const input of INPUTS) removeEventListener(input, onInput);
+  };
+}

@@ -1,0 +1,193 @@
+//! Whole conversations on three nodes and Cassandra: start, routing, ten messages, wrap-up, archive, statistics
+//! and search index. Each round has a new keyspace and cluster, and the two releases take turns.
+
+mod client;
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use anyhow::{anyhow, ensure};
+use holdfast_testkit::cassandra::{self, ClusterLayout, Compilers, Settings, Version};
+use holdfast_testkit::cluster::key;
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::Guard;
+use holdfast_testkit::http;
+use holdfast_testkit::wait::{Wait, now};
+
+use self::client::{Client, call};
+use super::{existing_file, folder, holdfast};
+use crate::drill::stage;
+use crate::load::center;
+use crate::machine::{self, cpu};
+use crate::report::{Bound, Report, median};
+
+/// The required conversations per CPU second, relative to the baseline.
+const SPEEDUP: f64 = 1.5;
+/// The most statements for one conversation, without fence checks.
+const STATEMENTS: f64 = 120.0;
+/// The wait for the statistics and the indexes.
+const CATCH_UP: Wait = Wait::within(Duration::from_secs(300)).every(500);
+
+/// Whole conversations per CPU second.
+#[derive(Debug, clap::Args)]
+pub struct Args {
+    /// The binary of the release to compare with
+    #[arg(long, value_name = "FILE")]
+    baseline: Option<PathBuf>,
+    /// Rounds for each release; the medians are checked
+    #[arg(long, default_value_t = 3)]
+    rounds: usize,
+    /// Uncounted rounds that warm up Cassandra
+    #[arg(long, default_value_t = 1)]
+    warm_up: usize,
+    /// Concurrent conversations
+    #[arg(long, default_value_t = 60)]
+    clients: usize,
+    /// Conversations of each client in a round
+    #[arg(long, default_value_t = 10)]
+    each: usize,
+    /// Milliseconds before each of a conversation's 13 steps
+    #[arg(long, default_value_t = 300)]
+    think: u64,
+    /// Cassandra servers
+    #[arg(long, default_value_t = 3)]
+    servers: u8,
+}
+
+/// What is counted, and its unit. The first two are summed for the result.
+const FIGURES: [(&str, &str); 5] = [
+    ("node CPU", "ms"),
+    ("Cassandra CPU", "ms"),
+    ("statements", "count"),
+    ("requests", "count"),
+    ("fence checks", "count"),
+];
+
+/// The values of [`FIGURES`].
+type Figures = [f64; 5];
+
+/// Runs the rounds and compares their medians.
+pub fn run(args: &Args) -> anyhow::Result<Report> {
+    ensure!(
+        args.rounds > 0 && args.clients > 0 && args.each > 0,
+        "--rounds, --clients and --each must be positive"
+    );
+    let mut report = Report::new("conversations");
+    let mut releases = vec![("this build", holdfast(), Vec::new())];
+    if let Some(baseline) = &args.baseline {
+        releases.push(("baseline", existing_file(baseline)?, Vec::new()));
+    }
+    machine::note_load(&mut report)?;
+    let settings = Settings { compilers: Compilers::Both, ..Settings::of(args.servers, Version::V5_0) };
+    let servers = cassandra::Cluster::ours(ClusterLayout { first: 201 }, settings)?;
+    for _ in 0..args.warm_up {
+        round(args, &holdfast(), &servers)?;
+    }
+    for number in 0..args.rounds {
+        // Cassandra speeds up as its JIT compiles, so neither release always runs second.
+        for turn in 0..releases.len() {
+            let at = (number + turn) % releases.len();
+            let (name, binary, rounds) = &mut releases[at];
+            let figures = round(args, binary, &servers)?;
+            let [nodes, store, statements, ..] = figures;
+            report.note(format!(
+                "{name}: {nodes:.1} ms on the nodes, {store:.1} ms on Cassandra, {statements:.0} statements"
+            ));
+            rounds.push(figures);
+        }
+    }
+    let mut rates = Vec::new();
+    for (name, _, rounds) in &releases {
+        for (at, (what, unit)) in FIGURES.into_iter().enumerate() {
+            let value = median(&rounds.iter().map(|figures| figures[at]).collect::<Vec<_>>());
+            let bound =
+                if what == "statements" && rates.is_empty() { Bound::Most(STATEMENTS) } else { Bound::None };
+            report.bounded(format!("{name}: {what} per conversation"), value, (unit, bound));
+        }
+        let rate = median(&rounds.iter().map(|[nodes, store, ..]| 1e3 / (nodes + store)).collect::<Vec<_>>());
+        report.headline(format!("{name}: conversations per CPU second"), rate, "1/s");
+        rates.push(rate);
+    }
+    if let [ours, baseline] = rates[..] {
+        report.bounded("relative to the baseline", ours / baseline, ("ratio", Bound::Least(SPEEDUP)));
+    }
+    Ok(report)
+}
+
+/// The cost of one conversation, including the nodes' polling in the meantime.
+fn round(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Result<Figures> {
+    let nodes = Nodes::start(args, binary, servers)?;
+    let slots = nodes.cluster.0.plan.nodes.iter().cycle().take(args.clients).enumerate();
+    let mut clients =
+        slots.map(|(number, slot)| Client::sign_in(number, *slot)).collect::<Result<Vec<_>, _>>()?;
+    let (count, think) = (args.clients * args.each, Duration::from_millis(args.think));
+    let (before, began) = (nodes.counters(servers)?, now());
+    std::thread::scope(|scope| {
+        let mut threads = Vec::new();
+        for client in &mut clients {
+            threads.push(scope.spawn(move || client.run(args.each, think)));
+        }
+        threads.into_iter().try_for_each(|thread| thread.join().map_err(|_| anyhow!("a client panicked"))?)
+    })?;
+    nodes.catch_up(count as u64)?;
+    let after = nodes.counters(servers)?;
+    eprintln!("    {count} conversations in {:.0} s", began.elapsed().as_secs_f64());
+    Ok(std::array::from_fn(|at| (after[at] - before[at]) / count as f64))
+}
+
+/// The cluster of one round.
+struct Nodes {
+    cluster: Guard,
+    /// A supervisor's API key.
+    key: String,
+}
+
+impl Nodes {
+    fn start(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Result<Self> {
+        let store = Store::at(servers.contact_points(), args.servers, "conversations");
+        store.prepare(binary, true)?;
+        let plan = stage::draw(folder().join("conversations"), (binary.to_owned(), store), 3)?;
+        let ((key, key_hash), file) = (key::generate(binary)?, folder().join("conversations.toml"));
+        std::fs::write(&file, client::center(args.clients, &center::hash(binary)?, &key_hash)?)?;
+        Ok(Self { cluster: stage::settle(plan, &file)?.0, key })
+    }
+
+    fn counters(&self, servers: &cassandra::Cluster) -> anyhow::Result<Figures> {
+        let (mut node_cpu, mut statements, mut requests, mut checks) = (0.0, 0.0, 0.0, 0.0);
+        for node in self.cluster.0.nodes() {
+            let metrics = node.look()?;
+            let sent =
+                |kind: &str| metrics.sum("holdfast_cassandra_requests_total", &format!("kind=\"{kind}\""));
+            node_cpu += cpu(node.about().ok_or_else(|| anyhow!("a node has exited"))?.0)?;
+            statements += sent("read") + sent("claim") + metrics.sum("holdfast_cassandra_rows_total", "");
+            requests += sent("read") + sent("claim") + sent("write");
+            checks += sent("look");
+        }
+        let processes = servers.nodes().filter_map(|node| servers.server(node).about());
+        let store_cpu = processes.map(|(pid, _)| cpu(pid)).sum::<anyhow::Result<f64>>()?;
+        Ok([node_cpu * 1e3, store_cpu * 1e3, statements, requests, checks])
+    }
+
+    /// Waits until every node's index and the statistics have all conversations.
+    fn catch_up(&self, count: u64) -> anyhow::Result<()> {
+        for slot in &self.cluster.0.plan.nodes {
+            let staff = http::Client::new(slot.staff());
+            let get = |path: &str| call(&staff, path, Some(&self.key), None);
+            let found = CATCH_UP.retry("the search index", || {
+                let found = get("/v1/records?channel=web&state=closed&limit=1")?;
+                ensure!(found["total"] == count, "{} of {count} are indexed", found["total"]);
+                Ok(found)
+            })?;
+            let year = found["records"][0]["started"].as_str().and_then(|time| time.get(..4));
+            let year = year.ok_or_else(|| anyhow!("a record has no start time"))?;
+            CATCH_UP.retry("the statistics", || {
+                let report =
+                    get(&format!("/v1/statistics?from={year}-01-01&to={year}-12-31&metrics=handled"))?;
+                let handled = &report["total"]["metrics"]["handled"];
+                ensure!(*handled == count, "{handled} of {count} are counted");
+                Ok(())
+            })?;
+        }
+        Ok(())
+    }
+}
