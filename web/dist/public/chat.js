@@ -48,7 +48,7 @@
 			strokeLinejoin: "round"
 		}), e.append(t), e;
 	}
-	var u = ({ side: e }) => e === "start" ? { insetInlineStart: "24px" } : { insetInlineEnd: "24px" };
+	var u = ({ side: e }) => ({ insetInline: e === "start" ? "24px auto" : "auto 24px" });
 	function d(e, t, r) {
 		let s = t.theme ? t.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches, c = n(t.accent) ?? (s ? [
 			103,
@@ -103,78 +103,85 @@
 	if (m && h && !Array.isArray(h)) h.use(e(m));
 	else if (m) {
 		let n = function(e) {
-			let n = document.createElement("div"), r = document.createElement("button"), i = document.createElement("span"), a = [], o = [], s, c = !1, u = !1, p = !1, m = 0, h = 0, g, _ = (t) => `holdfast.${t}.${e.service}`, v = (e, t) => {
+			let n = document.createElement("div"), r = document.createElement("button"), i = document.createElement("span"), a = [], o = [], s, c = !1, u = !1, p = !1, m = 0, h, g = 0, _, v = (t) => `holdfast.${t}.${e.service}`, y = (e, t) => {
 				try {
-					sessionStorage.setItem(_(e), t ? "1" : "");
+					sessionStorage.setItem(v(e), t ? "1" : "");
 				} catch {}
-			}, y = (e) => {
+			}, b = (e) => {
 				try {
-					return !!sessionStorage.getItem(_(e));
+					return !!sessionStorage.getItem(v(e));
 				} catch {
 					return !1;
 				}
-			}, b = () => {
+			}, x = () => {
 				document.body && !n.isConnected && document.body.append(n), s && !s.isConnected && document.documentElement.append(s);
-			}, x = (e, t) => {
+			}, S = (e, t) => {
 				for (let [n, r] of [...o]) n === e && r(t);
-			}, S = (t) => {
+			}, C = (t) => {
 				c && s?.contentWindow?.postMessage(t, e.origin.origin);
-			}, C = (e) => {
-				a.push(e), S(e);
-			}, w = () => {
-				let t = e.label || "Chat with us";
-				s && (s.title = t, f(s, u ? "open" : p ? "peek" : "closed", e)), d(r, e, !u || !c), r.ariaExpanded = `${u}`, r.ariaLabel = t + (m ? ` (${m})` : ""), i.textContent = `${e.label}${m ? ` (${m})` : ""}`.trim();
+			}, w = (e) => {
+				a.push(e), C(e);
 			}, T = () => {
+				let t = e.label || "Chat with us", n = {
+					...e,
+					accent: e.accent || h?.accent || "",
+					side: e.side || h?.side || ""
+				};
+				s && (s.title = t, f(s, u ? "open" : p ? "peek" : "closed", n)), d(r, n, !!h && !(u && c)), r.ariaExpanded = `${u}`, r.ariaLabel = t + (m ? ` (${m})` : ""), i.textContent = `${e.label}${m ? ` (${m})` : ""}`.trim();
+			}, E = () => {
 				let n = s ?? document.createElement("iframe");
-				n.allow = "autoplay", n.src = t(e), s = n, c = !1, b(), setTimeout(() => {
-					!c && s === n && h++ < 5 && T();
+				n.allow = "autoplay", n.src = t(e), s = n, c = !1, x(), setTimeout(() => {
+					!c && s === n && g++ < 5 && E();
 				}, 8e3);
-			}, E = (e) => {
-				e !== u && (u = e, p = !1, e && !s && T(), v("open", e), w(), S({
+			}, D = (e) => {
+				e !== u && (u = e, p = !1, e && !s && E(), y("open", e), T(), C({
 					holdfast: "shown",
 					on: e
-				}), (e && s ? s : r).focus(), x(e ? "open" : "close"));
-			}, D = () => {
-				((u = y("open")) || y("talking")) && T(), b(), w();
-			}, O = {
+				}), (e && s ? s : r).focus(), S(e ? "open" : "close"));
+			}, O = () => {
+				let t = e, n = (n) => {
+					t === e && (h = n?.default ?? h ?? {}), T();
+				};
+				import(new URL(`v1/services/${t.service}/launcher.js`, t.origin).href).then(n, n), setTimeout(n, 1e3), ((u = b("open")) || b("talking")) && E(), x(), T();
+			}, k = {
 				ready: () => {
-					c = !0, S({
+					c = !0, C({
 						holdfast: "shown",
 						on: u
-					}), a.forEach(S);
+					}), a.forEach(C);
 				},
 				track: () => {
-					let e = () => document.hidden || S({
+					let e = () => document.hidden || C({
 						holdfast: "page",
 						page: location.origin + location.pathname
 					});
-					clearInterval(g), g = setInterval(e, 1e3), e();
+					clearInterval(_), _ = setInterval(e, 1e3), e();
 				},
-				close: () => E(!1),
-				open: () => E(!0),
+				close: () => D(!1),
+				open: () => D(!0),
 				peek: ({ on: e }) => {
 					p = !!e;
 				},
 				unread: ({ count: e }) => {
-					m = Number(e) || 0, x("unread", m);
+					m = Number(e) || 0, S("unread", m);
 				},
 				talking: ({ on: e }) => {
-					!!e !== y("talking") && x(e ? "started" : "ended"), v("talking", !!e);
+					!!e !== b("talking") && S(e ? "started" : "ended"), y("talking", !!e);
 				}
 			};
 			addEventListener("message", ({ origin: t, source: n, data: r }) => {
-				s && n === s.contentWindow && t === e.origin.origin && (O[r?.holdfast]?.(r), w());
-			}), n.attachShadow({ mode: "open" }).append(r), r.type = "button", r.append(l(), i), r.onclick = () => E(!u), addEventListener("resize", w), addEventListener("DOMContentLoaded", b);
-			let k = new MutationObserver(b);
-			for (let e of [document, document.documentElement]) k.observe(e, { childList: !0 });
-			return D(), {
-				open: () => E(!0),
-				close: () => E(!1),
-				identify: (e) => C({
+				s && n === s.contentWindow && t === e.origin.origin && (k[r?.holdfast]?.(r), T());
+			}), n.attachShadow({ mode: "open" }).append(r), r.type = "button", r.append(l(), i), r.onclick = () => D(!u), addEventListener("resize", T), addEventListener("DOMContentLoaded", x);
+			let A = new MutationObserver(x);
+			for (let e of [document, document.documentElement]) A.observe(e, { childList: !0 });
+			return O(), {
+				open: () => D(!0),
+				close: () => D(!1),
+				identify: (e) => w({
 					holdfast: "identify",
 					known: e
 				}),
-				set: (e) => C({
+				set: (e) => w({
 					holdfast: "set",
 					data: e
 				}),
@@ -183,7 +190,7 @@
 					return o.push(n), () => void o.splice(o.indexOf(n), 1);
 				},
 				use: (t) => {
-					t.service !== e.service && (e = t, clearInterval(g), s?.remove(), s = void 0, m = 0, D());
+					t.service !== e.service && (e = t, clearInterval(_), s?.remove(), s = void 0, m = 0, O());
 				}
 			};
 		}(e(m));

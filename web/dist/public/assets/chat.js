@@ -274,32 +274,32 @@ function nt(e) {
 }
 function rt(e, t) {
 	var n = nt(3);
-	!M.__s && pt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+	!M.__s && mt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
 }
 function it(e, t) {
 	var n = nt(4);
-	!M.__s && pt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+	!M.__s && mt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
 }
 function N(e) {
-	return pe = 5, P(function() {
+	return pe = 5, at(function() {
 		return { current: e };
 	}, []);
 }
-function P(e, t) {
+function at(e, t) {
 	var n = nt(7);
-	return pt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+	return mt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function at() {
+function ot() {
 	for (var e = nt(11), t = j.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function ot(e) {
+function st(e) {
 	for (var t, n = [], r = function() {
 		try {
-			dt(t);
+			ft(t);
 		} catch (r) {
 			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
@@ -308,36 +308,36 @@ function ot(e) {
 	}; t = he.shift();) r();
 	he = n;
 }
-function st() {
+function ct() {
 	var e;
 	do
-		for (ot(1); e = me.shift();) {
+		for (st(1); e = me.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(dt), t.__h.some(ft), t.__h = [];
+				t.__h.some(ft), t.__h.some(pt), t.__h = [];
 			} catch (n) {
 				t.__h = [], M.__e(n, e.__v);
 			}
 		}
 	while (he.length);
 }
-M.__k = ot, M.__r = function(e) {
+M.__k = st, M.__r = function(e) {
 	ge && ge(e);
 	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(dt), n.__h.some(ft)), n.__h = [], n.__.some(function(e) {
+	n && (j == t ? t.__h = [] : (n.__h.some(ft), n.__h.some(pt)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
 	})), j = t, A = 0;
 }, M.diffed = function(e) {
 	_e && _e(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && ut(me.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && dt(me.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
 	})), j = null;
 }, M.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(dt), e.__h = e.__h.filter(function(e) {
-				return !e.__ || ft(e);
+			e.__h.some(ft), e.__h = e.__h.filter(function(e) {
+				return !e.__ || pt(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
@@ -355,52 +355,52 @@ M.__k = ot, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, ut(he.push(r));
-			} else dt(r);
+				r.__P = n, dt(he.push(r));
+			} else ft(r);
 		} catch (e) {
 			t = e;
 		}
 	}), r.__H = void 0, t && M.__e(t, r.__v));
 };
-var ct = typeof requestAnimationFrame == "function";
-function lt(e) {
-	var t = function() {
-		clearTimeout(n), ct && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = ct && requestAnimationFrame(t);
-}
+var lt = typeof requestAnimationFrame == "function";
 function ut(e) {
-	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || lt)(st);
+	var t = function() {
+		clearTimeout(n), lt && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = lt && requestAnimationFrame(t);
 }
 function dt(e) {
+	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || ut)(ct);
+}
+function ft(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function ft(e) {
+function pt(e) {
 	e.__c = e.__();
 }
-function pt(e, t) {
+function mt(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
 		return !fe(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var mt = Symbol.for("preact-signals");
-function ht() {
-	if (I > 1) I--;
+var ht = Symbol.for("preact-signals");
+function gt() {
+	if (F > 1) F--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = on;
-			for (on = void 0; e !== void 0;) {
+			var e = sn;
+			for (sn = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); tn !== void 0;) {
-			var n = tn;
-			for (tn = void 0, nn++; n !== void 0;) {
+		})(); nn !== void 0;) {
+			var n = nn;
+			for (nn = void 0, rn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && ln(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && un(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,118 +408,118 @@ function ht() {
 				n = r;
 			}
 		}
-		if (nn = 0, I--, t) throw e;
+		if (rn = 0, F--, t) throw e;
 	}
 }
-function gt(e) {
-	if (I > 0) return e();
-	an = ++rn, I++;
+function _t(e) {
+	if (F > 0) return e();
+	on = ++an, F++;
 	try {
 		return e();
 	} finally {
-		ht();
+		gt();
 	}
 }
-var _t, F = void 0;
-function en(e) {
-	var t = F, n = _t;
-	_t = F = void 0;
+var en, P = void 0;
+function tn(e) {
+	var t = P, n = en;
+	en = P = void 0;
 	try {
 		return e();
 	} finally {
-		F = t, _t = n;
+		P = t, en = n;
 	}
 }
-var tn = void 0, I = 0, nn = 0, rn = 0, an = 0, on = void 0, sn = 0;
-function cn(e) {
-	if (F !== void 0) {
+var nn = void 0, F = 0, rn = 0, an = 0, on = 0, sn = void 0, cn = 0;
+function ln(e) {
+	if (P !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== F) return t = {
+		if (t === void 0 || t.t !== P) return t = {
 			i: 0,
 			S: e,
-			p: F.s,
+			p: P.s,
 			n: void 0,
-			t: F,
+			t: P,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, F.s !== void 0 && (F.s.n = t), F.s = t, e.n = t, 32 & F.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = F.s, t.n = void 0, F.s.n = t, F.s = t), t;
+		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
 	}
 }
-function L(e, t) {
+function I(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-L.prototype.brand = mt, L.prototype.h = function() {
+I.prototype.brand = ht, I.prototype.h = function() {
 	return !0;
-}, L.prototype.S = function(e) {
+}, I.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? en(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? tn(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, L.prototype.U = function(e) {
+}, I.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && en(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && tn(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, L.prototype.subscribe = function(e) {
+}, I.prototype.subscribe = function(e) {
 	var t = this;
 	return z(function() {
 		var n = t.value;
-		en(function() {
+		tn(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, L.prototype.valueOf = function() {
+}, I.prototype.valueOf = function() {
 	return this.value;
-}, L.prototype.toString = function() {
+}, I.prototype.toString = function() {
 	return this.value + "";
-}, L.prototype.toJSON = function() {
+}, I.prototype.toJSON = function() {
 	return this.value;
-}, L.prototype.peek = function() {
+}, I.prototype.peek = function() {
 	var e = this;
-	return en(function() {
+	return tn(function() {
 		return e.value;
 	});
-}, Object.defineProperty(L.prototype, "value", {
+}, Object.defineProperty(I.prototype, "value", {
 	get: function() {
-		var e = cn(this);
+		var e = ln(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (nn > 100) throw Error("Cycle detected");
+			if (rn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				I !== 0 && nn === 0 && e.l !== an && (e.l = an, on = {
+				F !== 0 && rn === 0 && e.l !== on && (e.l = on, sn = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: on
+					o: sn
 				});
 			}
-			this.v = e, this.i++, sn++, I++;
+			this.v = e, this.i++, cn++, F++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				ht();
+				gt();
 			}
 		}
 	}
 });
-function R(e, t) {
-	return new L(e, t);
+function L(e, t) {
+	return new I(e, t);
 }
-function ln(e) {
+function un(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function un(e) {
+function dn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,66 +528,66 @@ function un(e) {
 		}
 	}
 }
-function dn(e) {
+function fn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function fn(e, t) {
-	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sn - 1, this.f = 4;
+function pn(e, t) {
+	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = cn - 1, this.f = 4;
 }
-fn.prototype = new L(), fn.prototype.h = function() {
+pn.prototype = new I(), pn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sn)) return !0;
-	if (this.g = sn, this.f |= 1, this.i > 0 && !ln(this)) return this.f &= -2, !0;
-	var e = F;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === cn)) return !0;
+	if (this.g = cn, this.f |= 1, this.i > 0 && !un(this)) return this.f &= -2, !0;
+	var e = P;
 	try {
-		un(this), F = this;
+		dn(this), P = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return F = e, dn(this), this.f &= -2, !0;
-}, fn.prototype.S = function(e) {
+	return P = e, fn(this), this.f &= -2, !0;
+}, pn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	L.prototype.S.call(this, e);
-}, fn.prototype.U = function(e) {
-	if (this.t !== void 0 && (L.prototype.U.call(this, e), this.t === void 0)) {
+	I.prototype.S.call(this, e);
+}, pn.prototype.U = function(e) {
+	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, fn.prototype.N = function() {
+}, pn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(fn.prototype, "value", { get: function() {
+}, Object.defineProperty(pn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = cn(this);
+	var e = ln(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function pn(e, t) {
-	return new fn(e, t);
+function R(e, t) {
+	return new pn(e, t);
 }
 function mn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		I++;
-		var n = F;
-		F = void 0;
+		F++;
+		var n = P;
+		P = void 0;
 		try {
 			t();
 		} catch (t) {
 			throw e.x = void 0, e.f &= -2, e.f |= 8, hn(e), t;
 		} finally {
-			F = n, ht();
+			P = n, gt();
 		}
 	}
 }
@@ -596,16 +596,16 @@ function hn(e) {
 	e.s = void 0, mn(e);
 }
 function gn(e) {
-	if (F !== this) throw Error("Out-of-order effect");
-	dn(this), F = e, this.f &= -2;
+	if (P !== this) throw Error("Out-of-order effect");
+	fn(this), P = e, this.f &= -2;
 	try {
 		8 & this.f && hn(this);
 	} finally {
-		ht();
+		gt();
 	}
 }
 function _n(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, _t && _t.push(this);
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, en && en.push(this);
 }
 _n.prototype.c = function() {
 	var e = this.S();
@@ -618,11 +618,11 @@ _n.prototype.c = function() {
 	}
 }, _n.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, mn(this), un(this), I++;
-	var e = F;
-	return F = this, gn.bind(this, e);
+	this.f |= 1, this.f &= -9, mn(this), dn(this), F++;
+	var e = P;
+	return P = this, gn.bind(this, e);
 }, _n.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = tn, tn = this);
+	2 & this.f || (this.f |= 2, this.u = nn, nn = this);
 }, _n.prototype.d = function() {
 	this.x = void 0, this.f |= 8, 1 & this.f || hn(this);
 }, _n.prototype.dispose = function() {
@@ -656,15 +656,15 @@ function ar(e) {
 function or(e) {
 	var t = this, r = e.data, i = B(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = P(function() {
+	var a = at(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = pn(function() {
+		var a = R(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = pn(function() {
+		}), o = R(function() {
 			return !Array.isArray(a.value) && !n(a.value);
 		}), s = z(function() {
 			if (this.N = ur, o.value) {
@@ -678,7 +678,7 @@ function or(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-or.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
+or.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
@@ -705,7 +705,7 @@ or.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof L && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
@@ -744,7 +744,7 @@ or.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 	e(t);
 });
 function sr(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
+	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
@@ -787,7 +787,7 @@ ir("unmount", function(e, t) {
 	}
 	e(t);
 }), ir("__k", function(e) {
-	return en(e);
+	return tn(e);
 }), ir("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
@@ -803,8 +803,8 @@ ir("unmount", function(e, t) {
 	return !1;
 };
 function B(e, t) {
-	return P(function() {
-		return R(e, t);
+	return at(function() {
+		return L(e, t);
 	}, []);
 }
 var cr = function(e) {
@@ -813,7 +813,7 @@ var cr = function(e) {
 	});
 };
 function lr() {
-	gt(function() {
+	_t(function() {
 		for (var e; e = rr.shift();) er.call(e);
 	});
 }
@@ -879,18 +879,17 @@ var dr = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, V = R("en"), fr = [
+}, V = L("en"), fr = L(null), pr = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], pr = [], H = (e) => `⁨${e}⁩`;
-function mr(e, t = {}) {
-	let n = R({
+], mr = "en", hr = [], H = (e) => `⁨${e}⁩`;
+function gr(e, t = {}) {
+	let n = L({
 		code: "en",
 		texts: e
-	});
-	return pr.push(async (r) => {
+	}), r = async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -899,20 +898,21 @@ function mr(e, t = {}) {
 			code: "en",
 			texts: e
 		};
-	}), (t, r = {}) => {
+	};
+	return hr.push(r), mr !== "en" && r(mr).catch(() => {}), (t, r = {}) => {
 		let { code: i, texts: a } = n.value, o = a[t] ?? e[t];
 		return function(e, t, n) {
 			return e.replace(/\{(\w+)\}/g, (e, r) => {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? hr(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? _r(o, i, r) : String(o), r, i);
 	};
 }
-function hr(e, t, { count: n = 0 }) {
+function _r(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function gr(e, t) {
+function ei(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -920,14 +920,14 @@ function gr(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var _r = (function() {
+var ti = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), ei = function(e, t) {
+})(), ni = function(e, t) {
 	return new URL(e, t).href;
-}, ti = {}, ni = {}, ri = function(e) {
+}, ri = {}, ii = {}, ai = function(e) {
 	return e.pathname.endsWith(".css");
-}, ii = function(e, t, n) {
+}, oi = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -954,9 +954,9 @@ var _r = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = ei(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ri(i);
-			return ii(ti, i.href, () => {
+			t = ni(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ai(i);
+			return oi(ri, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -968,12 +968,12 @@ var _r = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ni[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ii[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : _r, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ni[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : ti, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ii[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ni[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ii[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -988,7 +988,7 @@ var _r = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ai = {
+}, si = {
 	ar: () => U(() => import("./customer-ar.js"), [], import.meta.url),
 	de: () => U(() => import("./customer-de.js"), [], import.meta.url),
 	es: () => U(() => import("./customer-es.js"), [], import.meta.url),
@@ -1000,23 +1000,23 @@ var _r = (function() {
 	pt: () => U(() => import("./customer-pt.js"), [], import.meta.url),
 	tr: () => U(() => import("./customer-tr.js"), [], import.meta.url),
 	zh: () => U(() => import("./customer-zh.js"), [], import.meta.url)
-}, oi = ["en", ...Object.keys(ai)], W = mr(dr, ai), si = [
+}, ci = ["en", ...Object.keys(si)], W = gr(dr, si), li = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function ci(e) {
+function ui(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: si[t] ?? "byte",
+		unit: li[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
 	return new Intl.NumberFormat(V.value, i).format(n);
 }
 // src/i18n/errors.ts
-var li = {
+var di = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1041,26 +1041,26 @@ var li = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, ui = ({ code: e, limit: t = 0 }) => W(e && li[e] || "refused.other", { size: ci(t) }), di = new Map();
-function fi(e, t) {
-	let n = `${V.value} ${e}`, r = di.get(n);
+}, fi = ({ code: e, limit: t = 0 }) => W(e && di[e] || "refused.other", { size: ui(t) }), pi = new Map();
+function mi(e, t) {
+	let n = `${V.value} ${e}`, r = pi.get(n);
 	if (r) return r;
 	let i = new Intl.DateTimeFormat(V.value, t);
-	return di.set(n, i), i;
+	return pi.set(n, i), i;
 }
-var G = (e) => fi("time", {
+var hi = {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), pi = (e) => fi("full", {
+}, G = (e) => mi("time", hi).format(new Date(e)), gi = (e) => mi("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function mi(e, t) {
+function _i(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function hi(e, t = Date.now()) {
-	let n = mi(e, t);
+function ea(e, t = Date.now()) {
+	let n = _i(e, t);
 	if (n === 0 || n === 1) return function(e) {
 		let t = new Intl.RelativeTimeFormat(V.value, { numeric: "auto" }).format(e, "day");
 		return t.charAt(0).toLocaleUpperCase(V.value) + t.slice(1);
@@ -1070,19 +1070,19 @@ function hi(e, t = Date.now()) {
 		day: "numeric",
 		month: "long"
 	};
-	return fi(r ? "day" : "year", r ? i : {
+	return mi(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-var gi = {
+var ta = {
 	day: 86400,
 	hour: 3600,
 	minute: 60,
 	second: 1
 };
-function _i(e) {
-	let [t, n] = Object.entries(gi).find(([, t]) => e % t === 0) ?? ["second", 1];
+function na(e) {
+	let [t, n] = Object.entries(ta).find(([, t]) => e % t === 0) ?? ["second", 1];
 	return new Intl.NumberFormat(V.value, {
 		style: "unit",
 		unit: t,
@@ -1090,39 +1090,39 @@ function _i(e) {
 	}).format(e / n);
 }
 // src/transport/base.ts
-var ea = import.meta.url, ta = new URL("..", ea);
+var ra = import.meta.url, ia = new URL("..", ra);
 function K() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var na = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ra = (e) => new Promise((t) => setTimeout(t, e)), ia = {
+var aa = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), oa = (e) => new Promise((t) => setTimeout(t, e)), sa = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (ia.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (sa.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + ia.skew;
+		return Date.now() + sa.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - ia.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - sa.now()) / 1e3));
 	}
-}, aa = (e) => e === 0 || e === 429 || e >= 500, q = class extends Error {
+}, ca = (e) => e === 0 || e === 429 || e >= 500, q = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return aa(this.status);
+		return ca(this.status);
 	}
 };
-function oa(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, ta);
+function la(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, ia);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function sa(e, t = {}) {
+async function ua(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(oa(s, t), {
+		c = await fetch(la(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1135,7 +1135,7 @@ async function sa(e, t = {}) {
 	} catch {
 		throw new q(0);
 	}
-	ia.sync(c.headers.get("Date"));
+	sa.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1146,22 +1146,22 @@ async function sa(e, t = {}) {
 	if (c.ok) return u;
 	throw new q(c.status, u, c.headers.get("Retry-After"));
 }
-var J = sa;
-async function ca(e, t = () => {}) {
+var J = ua;
+async function da(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
 		if (!(e instanceof q) || !e.retryable) throw e;
-		t(e), await ra(Math.max(e.retryAfterMs, na(n)));
+		t(e), await oa(Math.max(e.retryAfterMs, aa(n)));
 	}
 }
 // src/transport/watchdog.ts
-var la = 200, ua = 4e3, da = 4, fa = 4, pa = 5e3, ma = class {
+var fa = 200, pa = 4e3, ma = 4, ha = 4, ga = 5e3, _a = class {
 	constructor(e) {
 		this.responseTime = 0, this.backoff = 1, this.refilledAt = 0, this.silentSince = 0, this.unanswered = 0, this.timedWrite = null, this.probe = null, this.jitter = 1 + e / 4;
 	}
 	get delay() {
-		return Math.min(ua, Math.max(la, da * this.responseTime) * this.backoff) * this.jitter;
+		return Math.min(pa, Math.max(fa, ma * this.responseTime) * this.backoff) * this.jitter;
 	}
 	connected(e, t) {
 		this.measure(e, t), this.silentSince = t, this.unanswered = 0, this.timedWrite = this.probe = null;
@@ -1178,7 +1178,7 @@ var la = 200, ua = 4e3, da = 4, fa = 4, pa = 5e3, ma = class {
 	}
 	poll(e, t) {
 		let { probe: n, delay: r } = this;
-		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > fa ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
+		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > ha ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
 			sentAt: t,
 			nextAt: t + r,
 			tries: 0
@@ -1186,20 +1186,20 @@ var la = 200, ua = 4e3, da = 4, fa = 4, pa = 5e3, ma = class {
 	}
 	spend(e) {
 		let t = Math.max(this.refilledAt, e);
-		return t - e > 3 * pa ? !1 : (this.refilledAt = t + pa, !0);
+		return t - e > 3 * ga ? !1 : (this.refilledAt = t + ga, !0);
 	}
 	measure(e, t) {
-		e !== null && (this.responseTime += (Math.min(ua, t - e) - this.responseTime) / 4);
+		e !== null && (this.responseTime += (Math.min(pa, t - e) - this.responseTime) / 4);
 	}
-}, ha = {
+}, eo = {
 	visible: 1500,
 	hidden: 25e3
-}, ga = {
+}, to = {
 	after: 15e3,
 	longest: 3e3
-}, _a = class {
+}, no = class {
 	constructor(e) {
-		this.lastReceivedAt = 0, this.watchdog = new ma(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
+		this.lastReceivedAt = 0, this.watchdog = new _a(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
 			document.visibilityState === "visible" && this.probe();
 		}, this.options = e;
 	}
@@ -1222,7 +1222,7 @@ var la = 200, ua = 4e3, da = 4, fa = 4, pa = 5e3, ma = class {
 		this.socket && this.drop();
 	}
 	get pingAfter() {
-		return document.hidden ? ha.hidden : this.options.pingAfterMs ?? ha.visible;
+		return document.hidden ? eo.hidden : this.options.pingAfterMs ?? eo.visible;
 	}
 	schedule() {
 		clearTimeout(this.timer), this.opened && (this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now()));
@@ -1232,7 +1232,7 @@ var la = 200, ua = 4e3, da = 4, fa = 4, pa = 5e3, ma = class {
 		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.second = this.createSocket()), this.schedule();
 	}
 	createSocket() {
-		let e = performance.now(), t = new URL(this.options.path(), ta);
+		let e = performance.now(), t = new URL(this.options.path(), ia);
 		t.protocol = t.protocol.replace("http", "ws");
 		let { token: n } = this.options, r = new WebSocket(t, ["holdfast.v1", `bearer.${typeof n == "string" ? n : n()}`]);
 		return r.onopen = () => this.onOpen(r, e), r;
@@ -1260,18 +1260,18 @@ var la = 200, ua = 4e3, da = 4, fa = 4, pa = 5e3, ma = class {
 		this.socket = null, this.opened = !1, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
 	}
 	idleDelay() {
-		return this.attempt === 1 && Date.now() - this.lastActiveAt > ga.after ? Math.random() * ga.longest : 0;
+		return this.attempt === 1 && Date.now() - this.lastActiveAt > to.after ? Math.random() * to.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened, n = t && this.options.busy() && this.watchdog.spend(performance.now());
 		if (this.closeSocket(), t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), na(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), aa(this.attempt) + this.idleDelay()));
 	}
-}, eo = 3e3, to = (e) => `${e.seq} ${e.at} ${e.type}`, no = 0;
-function ro() {
-	return no = Math.max(no + 1, Date.now() * 1e3);
+}, ro = 3e3, io = (e) => `${e.seq} ${e.at} ${e.type}`, ao = 0;
+function oo() {
+	return ao = Math.max(ao + 1, Date.now() * 1e3);
 }
-var io = class {
+var so = class {
 	constructor(e) {
 		this.seq = 0, this.live = !1, this.inFlight = null, this.fingerprints = new Map(), this.unverified = !1, this.verifyFailed = !1, this.options = e;
 		let { name: t, store: n } = e;
@@ -1287,11 +1287,11 @@ var io = class {
 		return this.unverified = this.seq > 0 && !this.verifyFailed, this.verifyFailed = !1, e;
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === to(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === io(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, to(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, io(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
@@ -1302,7 +1302,7 @@ var io = class {
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: ro(),
+			n: oo(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1312,7 +1312,7 @@ var io = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, eo), this.sendNext();
+		}, ro), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1331,7 +1331,7 @@ var io = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		aa(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		ca(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1371,7 +1371,7 @@ var io = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function ao(e, t) {
+function co(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1380,18 +1380,18 @@ function ao(e, t) {
 	return !0;
 }
 // src/transport/customer.ts
-var oo = {
+var lo = {
 	send: "POST /v1/sessions/{session}/messages",
 	notice: "POST /v1/sessions/{session}/notices",
 	typing: "POST /v1/sessions/{session}/typing",
 	data: "POST /v1/sessions/{session}/data",
 	leave: "POST /v1/sessions/{session}/leave",
 	close: "POST /v1/sessions/{session}/close"
-}, so = class {
+}, uo = class {
 	constructor(e) {
 		this.polling = !1, this.pollLoop = 0, this.stopped = !1;
 		let { thread: t, onState: n, onEnd: r } = e;
-		this.options = e, this.socket = new _a({
+		this.options = e, this.socket = new no({
 			path: () => `v1/sessions/${e.session}/ws?from=${t.from}`,
 			token: e.token,
 			onFrame: (e) => this.receive(e),
@@ -1422,10 +1422,10 @@ var oo = {
 		this.polling ? this.post(e) : this.socket.send(e);
 	}
 	receive(e) {
-		e.typing ? this.options.onTyping(e.typing) : ao(this.options.thread, e);
+		e.typing ? this.options.onTyping(e.typing) : co(this.options.thread, e);
 	}
 	async onLost(e) {
-		if (this.polling) return ra(3e4).then(() => !0);
+		if (this.polling) return oa(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1465,7 +1465,7 @@ var oo = {
 				await this.fetch(20), e = 0;
 			} catch (r) {
 				if (this.stopIfFatal(r) || n !== this.pollLoop) return;
-				e += 1, t("reconnecting"), await ra(na(e));
+				e += 1, t("reconnecting"), await oa(aa(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
@@ -1473,7 +1473,7 @@ var oo = {
 	async post(e, t = !1) {
 		let { session: n, thread: r, token: i } = this.options, { op: a, ...o } = e, { id: s } = o, { watchdog: c } = this.socket, l = performance.now(), u = () => this.polling && r.outbox.some((e) => e.frame.id === s && e.state === "sending"), d = setTimeout(() => !t && u() && c.spend(performance.now()) && this.post(e, !0), 2 * c.delay);
 		try {
-			let e = await sa(oo[a] ?? "", {
+			let e = await ua(lo[a] ?? "", {
 				token: i,
 				path: { session: n },
 				body: o
@@ -1497,18 +1497,18 @@ var oo = {
 			clearTimeout(d);
 		}
 	}
-}, co = [
+}, fo = [
 	1e3,
 	2e3,
 	2e3
 ];
-function lo(e) {
+function po(e) {
 	let t = 0;
 	return () => {
 		let n;
 		return new Promise((r, i) => {
 			let a = () => {
-				let e = co[t];
+				let e = fo[t];
 				e && (n = setTimeout(o, e * (1 + Math.random() / 4)));
 			}, o = () => {
 				t += 1, e().then(r, (e) => {
@@ -1520,7 +1520,7 @@ function lo(e) {
 	};
 }
 // src/transport/store.ts
-function uo() {
+function mo() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1532,14 +1532,14 @@ function uo() {
 		}
 	};
 }
-var fo = class {
+var ho = class {
 	constructor(e, t) {
 		this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = uo();
+			n = mo();
 		}
 		this.area = n;
 	}
@@ -1561,36 +1561,36 @@ var fo = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, po = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function mo(e) {
+}, go = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function _o(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-function ho(e, t) {
-	let [n, r] = [mo(e), mo(t)].sort((e, t) => t - e);
+function es(e, t) {
+	let [n, r] = [_o(e), _o(t)].sort((e, t) => t - e);
 	return (n + .05) / (r + .05);
 }
-var go = [
+var ts = [
 	255,
 	255,
 	255
-], _o = [
+], ns = [
 	0,
 	0,
 	0
-], es = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function ts(e, t) {
-	let n = mo(t) > .4 ? _o : go;
+], rs = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function is(e, t) {
+	let n = _o(t) > .4 ? ns : ts;
 	for (let r = 0; r < 1; r += .04) {
-		let i = es(e, n, r);
-		if (ho(i, t) >= 4.6) return i;
+		let i = rs(e, n, r);
+		if (es(i, t) >= 4.6) return i;
 	}
 	return n;
 }
-function ns(e, t) {
+function as(e, t) {
 	let n = function(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
@@ -1600,38 +1600,38 @@ function ns(e, t) {
 		31,
 		41,
 		44
-	] : go, i = ts(n, r), a = ts(n, go), o = ho(i, go) >= 4.5 ? go : _o;
+	] : ts, i = is(n, r), a = is(n, ts), o = es(i, ts) >= 4.5 ? ts : ns;
 	return {
-		"--accent": po(i),
-		"--on-accent": po(o),
-		"--call": po(a),
-		"--on-call": po(go),
-		"--mine": po(es(n, r, .84))
+		"--accent": go(i),
+		"--on-accent": go(o),
+		"--call": go(a),
+		"--on-call": go(ts),
+		"--mine": go(rs(n, r, .84))
 	};
 }
 // src/chat/asked.ts
-var rs = new URLSearchParams(location.search), is = new URLSearchParams(location.hash.slice(1)), as = is.get("invitation"), os = is.get("session");
-function ss(e) {
-	let t = is.get(e);
-	return os && t ? {
-		session: os,
+var os = new URLSearchParams(location.search), ss = new URLSearchParams(location.hash.slice(1)), cs = ss.get("invitation"), ls = ss.get("session");
+function us(e) {
+	let t = ss.get(e);
+	return ls && t ? {
+		session: ls,
 		token: t
 	} : null;
 }
 var Y = {
-	service: rs.get("service") || "support",
-	title: rs.get("title") ?? "",
-	language: rs.get("language") ?? "",
-	accent: rs.get("accent") ?? "",
-	theme: rs.get("theme") ?? "",
-	invited: as && os ? {
-		invitation: as,
-		session: os
+	service: os.get("service") || "support",
+	title: os.get("title") ?? "",
+	language: os.get("language") ?? "",
+	accent: os.get("accent") ?? "",
+	theme: os.get("theme") ?? "",
+	invited: cs && ls ? {
+		invitation: cs,
+		session: ls
 	} : null,
-	resume: ss("resume"),
-	unsubscribe: ss("unsubscribe"),
-	notify: is.has("notify")
-}, cs = [Y.language.replace("_", "-"), ...navigator.languages].filter(Boolean), ls = window.parent !== window, us = Symbol.for("pv"), ds = 0;
+	resume: us("resume"),
+	unsubscribe: us("unsubscribe"),
+	notify: ss.has("notify")
+}, ds = [Y.language.replace("_", "-"), ...navigator.languages].filter(Boolean), fs = window.parent !== window, ps = Symbol.for("pv"), ms = 0;
 function X(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1646,8 +1646,8 @@ function X(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: us,
-		__v: --ds,
+		constructor: ps,
+		__v: --ms,
 		__i: -1,
 		__u: 0
 	};
@@ -1659,24 +1659,24 @@ var Z = (e) => ({ size: t, mirror: n, class: r }) => X("svg", {
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), fs = Z(() => X("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ps = Z(() => X("path", {
+}), hs = Z(() => X("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), gs = Z(() => X("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), ms = Z(() => X("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hs = Z(() => X("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gs = Z(() => X("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), _s = Z(() => X(x, { children: [X("circle", {
+})), _s = Z(() => X("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ec = Z(() => X("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), tc = Z(() => X("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), nc = Z(() => X(x, { children: [X("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), X("path", { d: "M8 4.8V8l2.2 1.4" })] })), ec = Z(() => X("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), tc = Z(() => X("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), nc = Z(() => X(x, { children: [X("circle", {
+}), X("path", { d: "M8 4.8V8l2.2 1.4" })] })), rc = Z(() => X("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ic = Z(() => X("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ac = Z(() => X(x, { children: [X("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), X("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), rc = Z(() => X("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ic = Z(() => X("path", { d: "M4 4l8 8M12 4l-8 8" })), ac = Z(() => X("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), oc = Z(() => X("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), sc = Z(() => X(x, { children: [X("rect", {
+}), X("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), oc = Z(() => X("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), sc = Z(() => X("path", { d: "M4 4l8 8M12 4l-8 8" })), cc = Z(() => X("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), lc = Z(() => X("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), uc = Z(() => X(x, { children: [X("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), X("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), cc = Z(() => X("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), lc = Z(() => X("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), uc = Z(() => X("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), X("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), dc = Z(() => X("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), fc = Z(() => X("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), pc = Z(() => X("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/ui/index.tsx
 function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
@@ -1697,8 +1697,8 @@ function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && X(r, {}), a]
 	});
 }
-function dc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = at(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function mc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = ot(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1747,7 +1747,7 @@ function dc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function fc({ name: e, highlighted: t, icon: n, class: r }) {
+function hc({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return X("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1756,13 +1756,13 @@ function fc({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/conversation/composer/typing.ts
-var pc = 1e3, mc = 5e3, hc = class {
+var gc = 1e3, _c = 5e3, el = class {
 	constructor(e) {
 		this.sentAt = -1e3, this.isOn = !1, this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), mc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + pc - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), _c), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + gc - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -1770,14 +1770,14 @@ var pc = 1e3, mc = 5e3, hc = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, gc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function _c(e) {
+}, tl = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function nl(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = N(null), l = N(r);
 	l.current = r;
-	let u = P(() => new hc((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = at(() => new el((e, t) => l.current?.(e, t)), []), d = t.value;
 	it(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), gc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), tl || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), rt(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
@@ -1817,41 +1817,41 @@ function _c(e) {
 				type: "submit",
 				primary: !0,
 				iconLabel: W("write.send"),
-				icon: oc,
+				icon: lc,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var el = new Map(), tl = new fo("sessionStorage", "holdfast.tab.");
-function nl(e, t) {
-	let n = e.prefix + t, r = el.get(n);
+var rl = new Map(), il = new ho("sessionStorage", "holdfast.tab.");
+function al(e, t) {
+	let n = e.prefix + t, r = rl.get(n);
 	if (r) return r;
-	let i = R(tl.get(n) ?? e.get(t) ?? "");
+	let i = L(il.get(n) ?? e.get(t) ?? "");
 	return z(() => {
-		tl.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), el.set(n, i), i;
+		il.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), rl.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function rl({ type: e, items: t }) {
+function ol({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function il(e, { picked: t = [], values: n = {} }) {
-	let r = rl(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function sl(e, { picked: t = [], values: n = {} }) {
+	let r = ol(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function al(e, { items: t }) {
+function cl(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function ol(e, t) {
+function ll(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1860,13 +1860,13 @@ function ol(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var sl = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, cl = String.raw`\p{sc=Latin}\d`, ll = `[${cl}-]{1,63}`, ul = String.raw`[${cl}][${cl}._%+'-]{0,63}@(?:${ll}\.){1,8}\p{sc=Latin}{2,24}`, dl = RegExp(`(${sl})|${ul}`, "giu"), fl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, pl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${fl}`, "iu"), ml = 200, hl = {
+var ul = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, dl = String.raw`\p{sc=Latin}\d`, fl = `[${dl}-]{1,63}`, pl = String.raw`[${dl}][${dl}._%+'-]{0,63}@(?:${fl}\.){1,8}\p{sc=Latin}{2,24}`, ml = RegExp(`(${ul})|${pl}`, "giu"), hl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, gl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${hl}`, "iu"), _l = 200, eu = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function gl(e) {
-	let t = pl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function tu(e) {
+	let t = gl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1874,12 +1874,12 @@ function gl(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : hl[r] && i.pop()?.bracket !== hl[r] && (n = t);
+		}) : eu[r] && i.pop()?.bracket !== eu[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function _l(e) {
+function nu(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1891,41 +1891,41 @@ function _l(e) {
 		return null;
 	}
 }
-var eu = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, tu = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, nu = (e) => new URL(_l(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function ru(e, t) {
+var ru = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, iu = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, au = (e) => new URL(nu(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function ou(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(ul, "gu"))?.some((e) => e !== o)) return !0;
-	let s = nu(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && iu(a).some((e) => typeof e != "string" && nu(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(eu) ?? []).some((e) => !tu.test(e) && !`.${s}`.endsWith(`.${nu(`https://${e}`)}`));
+	if (i && a.match(new RegExp(pl, "gu"))?.some((e) => e !== o)) return !0;
+	let s = au(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && su(a).some((e) => typeof e != "string" && au(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(ru) ?? []).some((e) => !iu.test(e) && !`.${s}`.endsWith(`.${au(`https://${e}`)}`));
 }
-function iu(e) {
+function su(e) {
 	let t = [], n = 0;
-	dl.lastIndex = 0;
-	for (let r = 0; r < ml; r += 1) {
-		let r = dl.exec(e);
+	ml.lastIndex = 0;
+	for (let r = 0; r < _l; r += 1) {
+		let r = ml.exec(e);
 		if (!r) break;
-		let i = r[1] ? gl(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : _l(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? tu(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : nu(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, dl.lastIndex = n);
+		}), n = r.index + i.length, ml.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var au = R(null), ou = 8, su;
-async function cu() {
-	for (let e = 0; e < ou && !au.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ta).href;
+var cu = L(null), lu = 8, uu;
+async function du() {
+	for (let e = 0; e < lu && !cu.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ia).href;
 		try {
-			au.value = await import(t);
+			cu.value = await import(t);
 		} catch {
-			await ra(na(e));
+			await oa(aa(e));
 		}
 	}
-	su = void 0;
+	uu = void 0;
 }
-function lu({ href: e, dir: t, children: n }) {
+function fu({ href: e, dir: t, children: n }) {
 	return X("a", {
 		href: e,
 		title: e,
@@ -1935,52 +1935,52 @@ function lu({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function uu({ text: e }) {
-	return X(x, { children: P(() => iu(e), [e]).map((e, t) => typeof e == "string" ? e : X(lu, {
+function pu({ text: e }) {
+	return X(x, { children: at(() => su(e), [e]).map((e, t) => typeof e == "string" ? e : X(fu, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function du(e, t = !1) {
-	if (typeof e == "string") return t ? e : X(uu, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? _l(e.href ?? "") : null;
+function mu(e, t = !1) {
+	if (typeof e == "string") return t ? e : X(pu, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? nu(e.href ?? "") : null;
 	if (n === "hr") return X("hr", {});
-	if (a && ru(pu(e), a)) {
-		let t = X(lu, {
+	if (a && ou(gu(e), a)) {
+		let t = X(fu, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			pu(e),
+			gu(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => du(e, t || a !== null));
-	return a ? X(lu, {
+	let o = r.map((e) => mu(e, t || a !== null));
+	return a ? X(fu, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === pu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === gu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function fu({ text: e, markdown: t }) {
-	let n = t ? au.value?.parse : void 0;
+function hu({ text: e, markdown: t }) {
+	let n = t ? cu.value?.parse : void 0;
 	return X("div", {
 		class: "text",
 		dir: "auto",
-		children: P(() => n?.(e)?.map((e) => du(e)) ?? X(uu, { text: e }), [e, n])
+		children: at(() => n?.(e)?.map((e) => mu(e)) ?? X(pu, { text: e }), [e, n])
 	});
 }
-var pu = (e) => typeof e == "string" ? e : e.children.map(pu).join("") + ([
+var gu = (e) => typeof e == "string" ? e : e.children.map(gu).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), mu = (e) => au.value?.parse(e)?.map(pu).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), _u = (e) => cu.value?.parse(e)?.map(gu).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function hu({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = ol(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => X("div", {
+function ed({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = ll(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => X("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -1996,7 +1996,7 @@ function hu({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && ed(() => n({ picked: t }))(e);
+			t.length && rd(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => X("label", {
 			class: "reply",
@@ -2004,7 +2004,7 @@ function hu({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), X(gu, { item: e })]
+			}), X(td, { item: e })]
 		}, e.id)), X(Q, {
 			type: "submit",
 			primary: !0,
@@ -2015,15 +2015,15 @@ function hu({ content: e, given: t, pick: n }) {
 		children: c((e) => X("button", {
 			type: "button",
 			class: "reply",
-			onClick: ed(() => n({ picked: [e.id ?? ""] })),
-			children: [X(gu, { item: e }), X(ec, { mirror: !0 })]
+			onClick: rd(() => n({ picked: [e.id ?? ""] })),
+			children: [X(td, { item: e }), X(rc, { mirror: !0 })]
 		}, e.id))
-	}) : X(x, { children: c((e) => X(_u, {
+	}) : X(x, { children: c((e) => X(nd, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var gu = ({ item: { title: e, text: t } }) => X("span", {
+var td = ({ item: { title: e, text: t } }) => X("span", {
 	class: "grow",
 	dir: "auto",
 	children: [X("b", { children: e }), t && X("span", {
@@ -2031,54 +2031,54 @@ var gu = ({ item: { title: e, text: t } }) => X("span", {
 		children: t
 	})]
 });
-function _u({ item: e, isPicked: t }) {
+function nd({ item: e, isPicked: t }) {
 	return X("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && X(ms, { size: "small" }), e.title]
+		children: [t && X(_s, { size: "small" }), e.title]
 	});
 }
-var ed = (e) => ({ currentTarget: t }) => {
+var rd = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function td({ content: e, pictures: t }) {
+function id({ content: e, pictures: t }) {
 	return X("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => X("div", {
 			class: "slide",
 			children: [
-				t && X(ad, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? X(id, {
+				t && X(cd, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? X(sd, {
 					url: a,
-					title: n || rd(a)
-				}) : X(nd, {
+					title: n || od(a)
+				}) : X(ad, {
 					title: n,
 					file: o
 				}),
 				r && X("span", {
 					class: "soft",
 					dir: "auto",
-					children: X(uu, { text: r })
+					children: X(pu, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var nd = ({ title: e, file: t }) => X("span", {
+var ad = ({ title: e, file: t }) => X("span", {
 	class: "row",
 	"data-file": t,
-	children: [X(cc, {}), X("b", {
+	children: [X(dc, {}), X("b", {
 		dir: "auto",
 		children: e
 	})]
-}), rd = (e) => {
-	let t = _l(e);
+}), od = (e) => {
+	let t = nu(e);
 	return t ? new URL(t).host : e;
 };
-function id({ url: e, title: t }) {
+function sd({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? X("a", {
 		class: "reply",
 		href: e,
@@ -2086,20 +2086,20 @@ function id({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			X(nc, { size: "small" }),
+			X(ac, { size: "small" }),
 			X("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			X(ec, { mirror: !0 })
+			X(rc, { mirror: !0 })
 		]
 	}) : X("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function ad({ url: e }) {
+function cd({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : X("img", {
 		src: e,
 		alt: "",
@@ -2111,20 +2111,20 @@ function ad({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var od = {
+var ld = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, sd = {
+}, ud = {
 	email: "email",
 	phone: "tel"
-}, cd = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), ld = {
-	quick_replies: hu,
-	list: hu,
+}, dd = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), fd = {
+	quick_replies: ed,
+	list: ed,
 	time: function({ content: e, given: t, pick: n }) {
 		return X("div", {
 			class: "rich",
-			children: ol(e.items, ({ at: e = "" }) => hi(e)).map(([e, r]) => X("div", {
+			children: ll(e.items, ({ at: e = "" }) => ea(e)).map(([e, r]) => X("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2134,11 +2134,11 @@ var od = {
 				}), r.map((e) => n ? X("button", {
 					type: "button",
 					class: "reply",
-					title: pi(e.at ?? ""),
-					onClick: ed(() => n({ picked: [e.id ?? ""] })),
-					children: cd(e)
-				}, e.id) : X(_u, {
-					item: { title: cd(e) },
+					title: gi(e.at ?? ""),
+					onClick: rd(() => n({ picked: [e.id ?? ""] })),
+					children: dd(e)
+				}, e.id) : X(nd, {
+					item: { title: dd(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2152,7 +2152,7 @@ var od = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => X("li", {
 				class: "slide",
 				children: [
-					r && X(ad, { url: a }),
+					r && X(cd, { url: a }),
 					X("b", {
 						dir: "auto",
 						children: e
@@ -2160,17 +2160,17 @@ var od = {
 					i && X("span", {
 						class: "soft",
 						dir: "auto",
-						children: X(uu, { text: i })
+						children: X(pu, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? X(id, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? X(sd, {
 						url: i,
 						title: r
 					}, r) : n ? X("button", {
 						type: "button",
 						class: "reply",
-						onClick: ed(() => n({ picked: [e] })),
+						onClick: rd(() => n({ picked: [e] })),
 						children: r
-					}, e) : X(_u, {
+					}, e) : X(nd, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2185,16 +2185,16 @@ var od = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && ed(() => n({ values: r }))(e);
+				Object.keys(r).length && rd(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => X(dc, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => X(mc, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : W("form.optional")),
 				required: i,
-				type: od[r] ?? "text",
+				type: ld[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: sd[r] ?? "on",
+				autocomplete: ud[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2216,11 +2216,11 @@ var od = {
 			})] }, e))
 		});
 	},
-	link: td,
-	media: td
+	link: id,
+	media: id
 };
-function ud({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = ld[e.type];
+function pd({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = fd[e.type];
 	return i ? X(i, {
 		content: e,
 		given: t,
@@ -2228,11 +2228,11 @@ function ud({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function dd({ event: e, model: t, customer: n }) {
+function md({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return X(ud, {
+	if (!n) return X(pd, {
 		content: r,
 		given: o
 	});
@@ -2241,10 +2241,10 @@ function dd({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : X(ud, {
+	].includes(r.type) ? null : X(pd, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(il(r, e), {
+		pick: s ? void 0 : (e) => n(sl(r, e), {
 			to: i,
 			...e
 		}),
@@ -2252,10 +2252,10 @@ function dd({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function fd(e) {
-	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
+function hd(e) {
+	return e.type === "message" ? nf(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function pd(e) {
+function gd(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2264,19 +2264,22 @@ function pd(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var md = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), hd = {
+var _d = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), ef = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, gd = ({ kind: e }) => hd[e] ?? !0;
+}, tf = ({ kind: e }) => ef[e] ?? !0;
+function nf({ text: e, new_text: t }) {
+	return t ? [...e].slice(t.start, t.end).join("") : e;
+}
 // src/conversation/files/Attach.tsx
-function _d({ model: e, audience: t = "all", low: n = !1 }) {
+function rf({ model: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = N(null), a = !!r?.limits.value?.allowed, o = N(t);
 	return o.current = t, rt(() => void r?.loadLimits(), [r]), rt(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return tf(e, (e) => r.add(e, o.current));
+		if (r && e && a) return of(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : X(x, { children: [X("input", {
 		ref: i,
 		type: "file",
@@ -2291,15 +2294,15 @@ function _d({ model: e, audience: t = "all", low: n = !1 }) {
 		small: n,
 		class: "attach",
 		iconLabel: W("file.send"),
-		icon: tc,
+		icon: ic,
 		onClick: () => i.current?.click()
 	})] });
 }
-var ef = (e) => [...e?.files ?? []];
-function tf(e, t) {
+var af = (e) => [...e?.files ?? []];
+function of(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ef(e.clipboardData);
+		let n = af(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2307,39 +2310,39 @@ function tf(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ef(e.dataTransfer);
+		let n = af(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var nf = [
+var sf = [
 	410,
 	413,
 	415,
 	422
 ];
-function rf({ model: e }) {
+function cf({ model: e }) {
 	let { files: t } = e;
 	return t?.uploads.value.length ? X("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": W("file.pending"),
-		children: t.uploads.value.map((t) => X(af, {
+		children: t.uploads.value.map((t) => X(lf, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function af({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+function lf({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
 	let o = H(t.name), s = () => a.files?.cancel(e);
 	return X("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [X("div", {
 			class: "what file",
 			children: [
-				X(cc, { size: "large" }),
+				X(dc, { size: "large" }),
 				X("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -2350,7 +2353,7 @@ function af({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 					small: !0,
 					class: "drop",
 					iconLabel: W("file.cancel", { file: o }),
-					icon: ic,
+					icon: sc,
 					onClick: s
 				}),
 				!i && X("progress", {
@@ -2363,8 +2366,8 @@ function af({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 			class: "why",
 			role: "alert",
 			children: [
-				X("p", { children: ui(i) }),
-				!nf.includes(i.status ?? 0) && X(Q, {
+				X("p", { children: fi(i) }),
+				!sf.includes(i.status ?? 0) && X(Q, {
 					onClick: () => a.files?.retry(e),
 					children: W("file.again")
 				}),
@@ -2377,16 +2380,16 @@ function af({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 		}) : X("span", {
 			class: "at",
 			children: t.size > 0 && W("file.sent", {
-				sent: ci(n),
-				all: ci(t.size)
+				sent: ui(n),
+				all: ui(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/files/files.ts
-var of = 4, sf = 24e4, cf = sa, lf = class {
+var uf = 4, df = 24e4, ff = ua, pf = class {
 	constructor(e, t, n = "") {
-		this.uploads = R([]), this.limits = R(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
+		this.uploads = L([]), this.limits = L(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2394,7 +2397,7 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await cf("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await ff("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2432,7 +2435,7 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = cf("GET /v1/sessions/{session}/files/{seq}", {
+		let r = ff("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2441,15 +2444,15 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), ta).href
+			url: new URL(e.url.slice(1), ia).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + sf
+			until: Date.now() + df
 		}), r;
 	}
 	remove(e) {
-		return cf("DELETE /v1/sessions/{session}/files/{seq}", {
+		return ff("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2466,11 +2469,11 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= of && !!n?.status;
-				n && aa(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= uf && !!n?.status;
+				n && ca(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ra(Math.max(n.retry_ms ?? 0, na(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await oa(Math.max(n.retry_ms ?? 0, aa(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2481,14 +2484,14 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, ta)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, ia)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...uf(t),
+					...mf(t),
 					status: e
 				});
 			}, this.current = {
@@ -2498,7 +2501,7 @@ var of = 4, sf = 24e4, cf = sa, lf = class {
 		});
 	}
 };
-function uf(e) {
+function mf(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2506,11 +2509,11 @@ function uf(e) {
 	}
 }
 // src/conversation/model.ts
-var df = 30, ff = 8e3, pf = class {
+var hf = 30, gf = 8e3, _f = class {
 	constructor(e) {
-		this.events = R([]), this.parties = R(new Map()), this.outbox = R([]), this.typists = R(new Map()), this.answers = R(new Map()), this.originals = R(new Map()), this.read = R(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
+		this.events = L([]), this.parties = L(new Map()), this.outbox = L([]), this.typists = L(new Map()), this.answers = L(new Map()), this.originals = L(new Map()), this.read = L(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new lf(t, e.token, e.through) : null, this.thread = new io({
+		this.options = e, this.session = t, this.files = e.token ? new pf(t, e.token, e.through) : null, this.thread = new so({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2524,7 +2527,7 @@ var df = 30, ff = 8e3, pf = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : ao(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : co(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2548,10 +2551,10 @@ var df = 30, ff = 8e3, pf = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), ff))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), gf))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => fd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => hd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2576,12 +2579,12 @@ var df = 30, ff = 8e3, pf = class {
 			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				[c]: s[c] && md(s[c], t)
+				[c]: s[c] && _d(s[c], t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), fd(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), hd(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2602,16 +2605,16 @@ var df = 30, ff = 8e3, pf = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= df ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), df - e);
+		e >= hf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), hf - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), gt(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), _t(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/conversation/Pending.tsx
-function mf({ model: e, onEdit: t, explain: n = ui, describeWrite: r = () => "", actions: i, id: a }) {
+function ep({ model: e, onEdit: t, explain: n = fi, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return X("div", {
 		class: "pending",
@@ -2630,17 +2633,17 @@ function mf({ model: e, onEdit: t, explain: n = ui, describeWrite: r = () => "",
 						children: X("p", {
 							class: "text",
 							dir: "auto",
-							children: X(uu, { text: a.frame.content ? al(o, a.frame.content) : o })
+							children: X(pu, { text: a.frame.content ? cl(o, a.frame.content) : o })
 						})
 					}),
-					s ? X(hf, {
+					s ? X(tp, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
 					}) : X("span", {
 						class: "at state",
-						children: [X(_s, { size: "small" }), W("talk.sending")]
+						children: [X(nc, { size: "small" }), W("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2648,7 +2651,7 @@ function mf({ model: e, onEdit: t, explain: n = ui, describeWrite: r = () => "",
 		})
 	});
 }
-function hf({ entry: e, reason: t, model: n, onEdit: r }) {
+function tp({ entry: e, reason: t, model: n, onEdit: r }) {
 	return X("div", {
 		class: "why",
 		role: "alert",
@@ -2669,18 +2672,18 @@ function hf({ entry: e, reason: t, model: n, onEdit: r }) {
 	});
 }
 // src/conversation/timeline/describe.ts
-var gf = {
+var np = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function _f(e) {
+function rp(e) {
 	return H(e?.nick || W("talk.someone"));
 }
-var ep = (e, t) => {
+var ip = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: _f(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: rp(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
@@ -2688,30 +2691,30 @@ var ep = (e, t) => {
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
 		case "message_deleted": return W("talk.retracted");
-		case "closed": return W(gf[e.why] ?? "talk.ended");
+		case "closed": return W(np[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: H(e.nick) }) : e.kind === "file" ? W("talk.file", {
-			name: _f(t.party(e.by)),
+			name: rp(t.party(e.by)),
 			file: H(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function tp({ model: e }) {
+function ap({ model: e }) {
 	return X("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return X("div", {
 				class: "message theirs last",
-				children: [X(fc, {
+				children: [X(hc, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
 				}), X("div", {
 					class: "what",
 					children: [X("span", {
 						class: "unseen",
-						children: W("talk.typing", { name: _f(r) })
+						children: W("talk.typing", { name: rp(r) })
 					}), n ? X("span", {
 						class: "preview",
 						dir: "auto",
@@ -2731,40 +2734,40 @@ function tp({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function np({ label: e, by: t, model: n }) {
+function op({ label: e, by: t, model: n }) {
 	return e ? X("p", {
 		class: "author",
 		children: e
 	}) : X("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? W("talk.you") : _f(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? W("talk.you") : rp(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/timeline/Message.tsx
-function rp({ event: e, model: t, original: n, shown: r = e.text }) {
+function sp({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return X(x, { children: [X(fu, {
-		text: i ? i.text : r,
+	return X(x, { children: [X(hu, {
+		text: i ? i.text : r || (e.type === "message" && e.email ? "…" : ""),
 		markdown: o
 	}), i && X("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var ip = ({ at: e }) => X("time", {
+var cp = ({ at: e }) => X("time", {
 	dateTime: e,
-	title: pi(e),
+	title: gi(e),
 	children: G(e)
 });
-function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function lp({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return X(sp, {
+	if (r !== null) return X(dp, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && X(dd, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && X(md, {
 		event: o,
 		model: t,
 		customer: n
@@ -2774,24 +2777,24 @@ function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? X(fc, {
+			!s && (c ? X(hc, {
 				name: l?.nick ?? "",
 				highlighted: !f,
-				...f ? { icon: sc } : {}
+				...f ? { icon: uc } : {}
 			}) : X("span", { class: "face none" })),
 			X("div", {
 				class: "what",
 				children: [
-					X(np, {
+					X(op, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					X(rp, {
+					X(sp, {
 						event: o,
 						model: t,
 						original: a,
-						shown: u ? al(o.text, u) : o.text
+						shown: u ? cl(o.text, u) : nf(o)
 					}),
 					!n && d
 				]
@@ -2799,49 +2802,49 @@ function ap({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			n && d,
 			X("span", {
 				class: "at",
-				children: [s && X(op, {
+				children: [s && X(up, {
 					seq: o.seq,
 					model: t
-				}), X(ip, { at: o.at })]
+				}), X(cp, { at: o.at })]
 			})
 		]
 	});
 }
-function op({ seq: e, model: t }) {
+function up({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return X(x, { children: [X(n ? gs : ms, { size: "small" }), X("span", {
+	return X(x, { children: [X(n ? tc : _s, { size: "small" }), X("span", {
 		class: "mark",
 		children: W(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function sp({ event: e, to: t, ...n }) {
+function dp({ event: e, to: t, ...n }) {
 	return X("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			X(hs, {}),
+			X(ec, {}),
 			X("div", {
 				class: "what",
-				children: [X("b", { children: t }), X(rp, {
+				children: [X("b", { children: t }), X(sp, {
 					event: e,
 					...n
 				})]
 			}),
 			X("span", {
 				class: "at",
-				children: X(ip, { at: e.at })
+				children: X(cp, { at: e.at })
 			})
 		]
 	});
 }
-function cp({ event: e, model: t }) {
+function fp({ event: e, model: t }) {
 	let { url: n } = e;
 	return X("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : _f(t.parties.value.get(e.by ?? 0)) }),
+			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : rp(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? X("a", {
 				href: n,
@@ -2857,30 +2860,30 @@ function cp({ event: e, model: t }) {
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var lp = [
+var pp = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
+function mp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
 	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = B(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
 		m.value = !1, location.assign(`${e}?download=1`);
-	}, () => m.value = !0), g = lp.includes(l) && !!t.files && !m.value;
+	}, () => m.value = !0), g = pp.includes(l) && !!t.files && !m.value;
 	return X("div", {
 		class: `message shared last ${r ? "whisper" : p ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
 		"data-seq": u,
 		"data-id": e.id,
 		children: [
-			r && X(hs, {}),
-			!r && !p && X(fc, {
+			r && X(ec, {}),
+			!r && !p && X(hc, {
 				name: t.party(d)?.nick ?? "",
 				highlighted: !0
 			}),
 			X("div", {
 				class: `what ${g && !n ? "picture" : "file"}`,
 				children: [
-					r ? X("b", { children: r }) : X(np, {
+					r ? X("b", { children: r }) : X(op, {
 						label: i,
 						by: d,
 						model: t
@@ -2888,7 +2891,7 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 					n ? X("p", {
 						class: "soft",
 						children: W("file.gone", { file: H(s) })
-					}) : g ? X(dp, {
+					}) : g ? X(hp, {
 						seq: u,
 						name: s,
 						model: t,
@@ -2899,7 +2902,7 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 						onClick: h,
 						disabled: !t.files,
 						children: [
-							X(cc, { size: "large" }),
+							X(dc, { size: "large" }),
 							X("span", {
 								class: "cut",
 								dir: "auto",
@@ -2907,9 +2910,9 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 							}),
 							X("span", {
 								class: "soft",
-								children: ci(c)
+								children: ui(c)
 							}),
-							t.files && X(rc, {}),
+							t.files && X(oc, {}),
 							t.files && X("span", {
 								class: "unseen",
 								children: W("file.save")
@@ -2926,16 +2929,16 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 			X("span", {
 				class: "at",
 				children: [
-					p && !r && !n && X(op, {
+					p && !r && !n && X(up, {
 						seq: u,
 						model: t
 					}),
 					X("time", {
 						dateTime: f,
-						title: pi(f),
+						title: gi(f),
 						children: G(f)
 					}),
-					!n && t.files?.through === "" && (p || a) && X(fp, {
+					!n && t.files?.through === "" && (p || a) && X(gp, {
 						seq: u,
 						name: s,
 						model: t
@@ -2945,7 +2948,7 @@ function up({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 		]
 	});
 }
-function dp({ seq: e, name: t, model: n, onError: r }) {
+function hp({ seq: e, name: t, model: n, onError: r }) {
 	let i = B(""), a = B(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	rt(() => void o(!1), [e]);
 	let s = (t) => {
@@ -2975,13 +2978,13 @@ function dp({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function fp({ seq: e, name: t, model: n }) {
+function gp({ seq: e, name: t, model: n }) {
 	let r = B(!1), i = () => r.value = !1;
 	return X(x, { children: [X(Q, {
 		bare: !0,
 		small: !0,
 		iconLabel: W("file.options", { file: H(t) }),
-		icon: ps,
+		icon: gs,
 		"aria-expanded": r.value,
 		onClick: () => r.value = !r.value
 	}), r.value && X(Q, {
@@ -2992,69 +2995,69 @@ function fp({ seq: e, name: t, model: n }) {
 	})] });
 }
 // src/conversation/timeline/Day.tsx
-var pp = R(Date.now());
+var _p = L(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(pp.value).getDate() && (pp.value = Date.now());
+	new Date().getDate() !== new Date(_p.value).getDate() && (_p.value = Date.now());
 }, 3e4);
-function mp({ at: e }) {
+function em({ at: e }) {
 	return X("p", {
 		class: "day",
-		children: hi(e, pp.value)
+		children: ea(e, _p.value)
 	});
 }
 // src/conversation/timeline/rows.ts
-var hp = (e) => `e${e.seq}`;
-function gp(e, { model: t, describe: n, unread: r }) {
+var tm = (e) => `e${e.seq}`;
+function nm(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = _p(s, t, n, a);
-		e && (o && mi(o.at, s.at) === 0 || i.push({
+		let e = rm(s, t, n, a);
+		e && (o && _i(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), em(i.at(-1), e), i.push(e), o = s);
+		}), im(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function _p(e, t, n, r) {
+function rm(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: hp(e),
+		key: tm(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: hp(e),
+		key: tm(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: hp(e),
+		key: tm(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: hp(e),
+		key: tm(e),
 		event: e,
 		text: i
 	};
 }
-function em(e, t) {
+function im(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var tm = 120, nm = 80;
-function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
-	let f = N(null), p = N(!0), m = N(0), h = N(0), g = B(tm), _ = !!s, v = P(() => pn(() => (e.parties.value, gp(_ ? pd(t.value) : t.value, {
+var am = 120, om = 80;
+function sm({ model: e, events: t = e.events, Row: n = cm, describe: r = ip, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
+	let f = N(null), p = N(!0), m = N(0), h = N(0), g = B(am), _ = !!s, v = at(() => R(() => (e.parties.value, nm(_ ? gd(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3064,18 +3067,18 @@ function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whi
 		r,
 		c,
 		_
-	]), y = P(() => pn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
+	]), y = at(() => R(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
 		let { current: e } = f;
 		e && p.current && !l && (e.scrollTop = e.scrollHeight);
 	}, C = () => {
 		let { current: e } = f;
-		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += tm);
+		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += am);
 	};
 	return it(() => {
 		f.current && h.current && (f.current.scrollTop = f.current.scrollHeight - h.current), h.current = 0;
 	}, [g.value]), it(() => {
 		y && (p.current = !0);
-	}, [y]), it(S), it(() => void (au.peek() ? Promise.resolve() : su ??= cu()), []), rt(() => {
+	}, [y]), it(S), it(() => void (cu.peek() ? Promise.resolve() : uu ??= du()), []), rt(() => {
 		let { current: e } = f;
 		if (!e) return;
 		let t = new ResizeObserver(S);
@@ -3090,8 +3093,8 @@ function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whi
 			if (!e) return;
 			let t = e.scrollTop < m.current;
 			m.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < nm;
-			p.current = n || p.current && !t, e.scrollTop < nm ? C() : p.current && g.value > tm && (g.value = tm);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < om;
+			p.current = n || p.current && !t, e.scrollTop < om ? C() : p.current && g.value > am && (g.value = am);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -3125,9 +3128,9 @@ function rm({ model: e, events: t = e.events, Row: n = im, describe: r = ep, whi
 		})
 	});
 }
-function im({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function cm({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return X(mp, { at: e.at });
+		case "day": return X(em, { at: e.at });
 		case "new": return X("p", {
 			class: "fresh",
 			children: W("talk.new")
@@ -3137,11 +3140,11 @@ function im({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return X(cp, {
+		case "link": return X(fp, {
 			event: e.event,
 			model: t
 		});
-		case "file": return X(up, {
+		case "file": return X(mp, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3149,7 +3152,7 @@ function im({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return X(ap, {
+		case "message": return X(lp, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3160,24 +3163,24 @@ function im({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/chat/site/host.ts
-var am = 512, om = R(!ls), sm = R({}), cm = R({}), lm = R("");
-function um(e, t = {}) {
-	ls && window.parent.postMessage({
+var lm = 512, um = L(!fs), dm = L({}), fm = L({}), pm = L("");
+function mm(e, t = {}) {
+	fs && window.parent.postMessage({
 		holdfast: e,
 		service: Y.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && ls && (t?.holdfast === "shown" && (om.value = t.on), t?.holdfast === "identify" && (sm.value = {
-		...sm.value,
-		...dm(t.known)
-	}), t?.holdfast === "page" && (lm.value = String(t.page).slice(0, am)), t?.holdfast === "set" && (cm.value = {
-		...cm.value,
-		...dm(t.data)
+	e === window.parent && fs && (t?.holdfast === "shown" && (um.value = t.on), t?.holdfast === "identify" && (dm.value = {
+		...dm.value,
+		...hm(t.known)
+	}), t?.holdfast === "page" && (pm.value = String(t.page).slice(0, lm)), t?.holdfast === "set" && (fm.value = {
+		...fm.value,
+		...hm(t.data)
 	}));
 });
-var dm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), fm = {
+var hm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), gm = {
 	"form.hello": "How can we help?",
 	"form.question": "Your question",
 	"form.name": "Your name",
@@ -3236,11 +3239,11 @@ var dm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t
 	"emails.ask": "Stop emails about new messages in this chat?",
 	"emails.done": "You will get no more emails about this chat.",
 	"emails.failed": "This link is no longer valid."
-}, $ = mr({
+}, $ = gr({
 	...dr,
-	...fm
-}, ai), pm = (e) => !!e?.session, mm = (e) => pm(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
-function hm(e, t) {
+	...gm
+}, si), _m = (e) => !!e?.session, eh = (e) => _m(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
+function th(e, t) {
 	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
 	if (o) return J("POST /v1/sessions/{session}/resume", {
 		path: { session: s },
@@ -3270,17 +3273,17 @@ function hm(e, t) {
 		}
 	});
 }
-function gm(e, t) {
+function nh(e, t) {
 	return t instanceof q ? e.resume ? $("refused.link") : e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? $("refused.invitation") : ui(t.details) : ui({});
+	].includes(t.status) ? $("refused.invitation") : fi(t.details) : fi({});
 }
-var _m = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), eh = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
-async function th(e, t) {
-	let { session: n, token: r } = e, i = await ca(() => J("POST /v1/sessions/{session}/reopen", {
+var rh = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), ih = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+async function ah(e, t) {
+	let { session: n, token: r } = e, i = await da(() => J("POST /v1/sessions/{session}/reopen", {
 		token: r,
 		path: { session: n }
 	}), t);
@@ -3289,7 +3292,7 @@ async function th(e, t) {
 		...i
 	};
 }
-async function nh({ session: e, token: t }, n, r) {
+async function oh({ session: e, token: t }, n, r) {
 	return n.some((e) => e.type === "flow" && e.step === "survey.comment" && e.state !== "begun") ? !!await J("POST /v1/sessions/{session}/messages", {
 		token: t,
 		path: { session: e },
@@ -3299,12 +3302,12 @@ async function nh({ session: e, token: t }, n, r) {
 		}
 	}).catch(() => null) : !1;
 }
-var rh = {
+var sh = {
 	live: 3,
 	asynchronous: 29
 };
-async function ih(e, t, n) {
-	let r = rh[n ? "asynchronous" : "live"];
+async function ch(e, t, n) {
+	let r = sh[n ? "asynchronous" : "live"];
 	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
 	let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/token", {
 		token: a,
@@ -3313,7 +3316,7 @@ async function ih(e, t, n) {
 	}).catch(() => null);
 	o && t.get()?.session === i && t.keep(Object.assign(e, o));
 }
-var ah = class {
+var lh = class {
 	constructor(e, t) {
 		this.store = e, this.name = `visit.${t}`;
 	}
@@ -3339,23 +3342,23 @@ var ah = class {
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, oh = () => V.value.startsWith("en") && cs[0] || V.value;
-function sh(e, t) {
-	let { token: n, name: r, email: i, phone: a } = sm.value, o = {
-		..._m({
+}, uh = () => V.value.startsWith("en") && ds[0] || V.value;
+function dh(e, t) {
+	let { token: n, name: r, email: i, phone: a } = dm.value, o = {
+		...rh({
 			name: r,
 			email: i,
 			phone: a
 		}),
 		...e.contact
 	}, s = {
-		"customer.language": oh(),
-		..._m({ "customer.page": lm.value }),
-		...eh(cm.value),
+		"customer.language": uh(),
+		...rh({ "customer.page": pm.value }),
+		...ih(fm.value),
 		...e.data
 	};
 	return {
-		..._m({
+		...rh({
 			nick: e.nick || r,
 			text: e.text,
 			identity: n
@@ -3369,13 +3372,13 @@ function sh(e, t) {
 	};
 }
 // src/chat/notify/push.ts
-var ch = `push.${Y.service}`, lh = R(null);
-async function uh(e) {
-	e?.vapid_key && "PushManager" in window && (lh.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
+var fh = `push.${Y.service}`, ph = L(null);
+async function mh(e) {
+	e?.vapid_key && "PushManager" in window && (ph.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
 }
-var dh = class {
+var hh = class {
 	constructor(e, t) {
-		this.choice = R(null), this.hasFailed = R(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(ch), z(() => {
+		this.choice = L(null), this.hasFailed = L(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(fh), z(() => {
 			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
 		});
 	}
@@ -3387,12 +3390,12 @@ var dh = class {
 	async toggle() {
 		let [e, t, { key: n }] = [
 			this.choice.value,
-			lh.value,
+			ph.value,
 			this
 		];
 		if (this.hasFailed.value = !1, e) return this.choose(null), this.send(e, !1);
 		try {
-			let e = await (ls ? t?.subscribeInWindow() : t?.subscribe(n));
+			let e = await (fs ? t?.subscribeInWindow() : t?.subscribe(n));
 			e && this.choose({
 				device: K(),
 				key: n,
@@ -3403,7 +3406,7 @@ var dh = class {
 		}
 	}
 	choose(e) {
-		this.choice.value = e, e ? this.store.set(ch, e) : this.store.remove(ch);
+		this.choice.value = e, e ? this.store.set(fh, e) : this.store.remove(fh);
 	}
 	send({ device: e, subscription: t }, n) {
 		if (!this.visit) return;
@@ -3420,25 +3423,25 @@ var dh = class {
 				...t
 			}
 		}) : J("DELETE /v1/sessions/{session}/push/{device}", r);
-		this.requests = this.requests.then(() => ca(i)).catch(({ status: e }) => {
+		this.requests = this.requests.then(() => da(i)).catch(({ status: e }) => {
 			e === 422 && (this.choose(null), this.hasFailed.value = !0);
 		});
 	}
-}, fh = new fo("localStorage", "holdfast."), ph = R(fh.get("sound") ?? !0);
-z(() => fh.set("sound", ph.value));
-var mh = null;
-function hh() {
-	if (ph.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		mh ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) gh(mh, mh.currentTime + e, t);
+}, gh = new ho("localStorage", "holdfast."), _h = L(gh.get("sound") ?? !0);
+z(() => gh.set("sound", _h.value));
+var eg = null;
+function tg() {
+	if (_h.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		eg ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) ng(eg, eg.currentTime + e, t);
 	} catch {}
 }
-function gh(e, t, n) {
+function ng(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/partner.ts
-function _h(e) {
+function rg(e) {
 	let t = new Map();
 	for (let n of e.events.value) n.type === "joined" && ["agent", "supervisor"].includes(n.party.role) && t.set(n.party.party, !1), (n.type === "away" || n.type === "back") && t.has(n.party) && t.set(n.party, n.type === "away"), n.type === "left" && n.reason !== "closed" && t.delete(n.party);
 	let n = [...t].at(-1);
@@ -3448,8 +3451,8 @@ function _h(e) {
 	} : null;
 }
 // src/chat/reply.ts
-var eg = 6e4;
-function tg(e, t, n) {
+var ig = 6e4;
+function ag(e, t, n) {
 	let r = !1, i = async () => {
 		if (document.hidden) return;
 		let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/follow-up", {
@@ -3462,13 +3465,13 @@ function tg(e, t, n) {
 			...o
 		};
 		t.keep(s), n(s);
-	}, a = setInterval(() => om.peek() && void i(), eg);
+	}, a = setInterval(() => um.peek() && void i(), ig);
 	return document.addEventListener("visibilitychange", i), i(), () => {
 		r = !0, clearInterval(a), document.removeEventListener("visibilitychange", i);
 	};
 }
 // src/chat/site/currentPage.ts
-var ng = 5e3, rg = 100, ig = class {
+var og = 5e3, sg = 100, cg = class {
 	constructor(e) {
 		this.key = `page.${Y.service}`, this.store = e;
 	}
@@ -3488,8 +3491,8 @@ var ng = 5e3, rg = 100, ig = class {
 			count: 0,
 			at: 0
 		};
-		if (a.page === t || a.count >= rg) return;
-		let o = Math.min(a.at + ng - Date.now(), ng);
+		if (a.page === t || a.count >= sg) return;
+		let o = Math.min(a.at + og - Date.now(), og);
 		this.timer = setTimeout(() => {
 			let e = {
 				...a,
@@ -3514,24 +3517,24 @@ var ng = 5e3, rg = 100, ig = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, ag = 3e3, og = 6e4, sg = 50, cg = ({ reply: e, async: t }) => !!(e?.deferred || e?.parked || t && e?.opens_at);
-function lg(e, t) {
-	if (!e) return t ? $("reply.within", { time: _i(t) }) : $("reply.soon");
-	let n = mi(Date.now(), e);
+}, lg = 3e3, ug = 6e4, dg = 50, fg = ({ reply: e, async: t }) => !!(e?.deferred || e?.parked || t && e?.opens_at);
+function pg(e, t) {
+	if (!e) return t ? $("reply.within", { time: na(t) }) : $("reply.soon");
+	let n = _i(Date.now(), e);
 	return $(n < 1 ? "reply.today" : n === 1 ? "reply.tomorrow" : "reply.day", {
-		day: hi(e),
+		day: ea(e),
 		time: G(e)
 	});
 }
-var ug = class {
+var mg = class {
 	constructor() {
-		this.isQueued = R(!1), this.status = R(null), this.turn = 0;
+		this.isQueued = L(!1), this.status = L(null), this.turn = 0;
 	}
 	follow(e, t) {
 		if (e.type === "joined" && e.party.role === "agent") return this.over();
 		e.type === "queued" && (this.isQueued.value = !0);
 		let n = e.type === "data" ? Object.keys(e.set ?? {}) : [], r = e.type === "message" && this.status.value?.reply?.needs_message;
-		(n.includes("system.deferred") || n.includes("customer.email") || r || e.type === "queued" || e.type === "left") && this.schedule(t, sg);
+		(n.includes("system.deferred") || n.includes("customer.email") || r || e.type === "queued" || e.type === "left") && this.schedule(t, dg);
 	}
 	over() {
 		this.cancel(), this.isQueued.value = !1, this.status.value = null;
@@ -3550,59 +3553,59 @@ var ug = class {
 		if (t !== this.turn) return;
 		if (i && i.state !== "online") return this.over();
 		i && (this.status.value = i);
-		let a = i && cg(i);
-		(!i || a || this.isQueued.value) && this.schedule(e, (a ? og : ag) + Math.random() * 1e3);
+		let a = i && fg(i);
+		(!i || a || this.isQueued.value) && this.schedule(e, (a ? ug : lg) + Math.random() * 1e3);
 	}
-}, dg = class {
+}, hg = class {
 	constructor() {
-		this.left = R(null);
+		this.left = L(null);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = ia.secondsUntil(e);
+			this.left.value = sa.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, fg = [
+}, gg = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
 ];
-function pg(e, t) {
-	return e.type === "message" ? fg.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? gd(e) : e.type === "closed";
+function _g(e, t) {
+	return e.type === "message" ? gg.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? tf(e) : e.type === "closed";
 }
 // src/chat/chat.ts
-var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "stars"], ["survey.comment", "comment"]]), gg = class {
+var e_ = new ho("localStorage", "holdfast."), t_ = new Map([["survey.stars", "stars"], ["survey.comment", "comment"]]), n_ = class {
 	constructor(e) {
-		this.view = R("form"), this.model = R(null), this.line = R(""), this.ended = R(""), this.step = R(""), this.survey = pn(() => this.ended.value ? hg.get(this.step.value) : void 0), this.asks = pn(() => this.step.value !== "" && !this.survey.value), this.trouble = R(""), this.unread = R(0), this.peek = R(null), this.place = new ug(), this.idle = new dg(), this.question = nl(mg, `question.${Y.service}`), this.text = nl(mg, `draft.${Y.service}`), this.partner = pn(() => this.model.value ? _h(this.model.value) : null), this.canReopen = pn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new ig(mg), this.isReopening = !1, this.connection = null, this.service = e, this.push = new dh(mg, e);
-		let t = new ah(mg, Y.service), n = t.get(), r = mm(n) && n.session === Y.resume?.session ? null : Y.resume, i = Y.invited ?? r;
-		this.isInvited = !!i, this.visits = i ? new ah(mg, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !mm(this.visit) && (this.visit = this.visits.begin({
+		this.view = L("form"), this.model = L(null), this.line = L(""), this.ended = L(""), this.step = L(""), this.survey = R(() => this.ended.value ? t_.get(this.step.value) : void 0), this.asks = R(() => this.step.value !== "" && !this.survey.value), this.trouble = L(""), this.unread = L(0), this.peek = L(null), this.place = new mg(), this.idle = new hg(), this.question = al(e_, `question.${Y.service}`), this.text = al(e_, `draft.${Y.service}`), this.partner = R(() => this.model.value ? rg(this.model.value) : null), this.canReopen = R(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new cg(e_), this.isReopening = !1, this.connection = null, this.service = e, this.push = new hh(e_, e);
+		let t = new lh(e_, Y.service), n = t.get(), r = eh(n) && n.session === Y.resume?.session ? null : Y.resume, i = Y.invited ?? r;
+		this.isInvited = !!i, this.visits = i ? new lh(e_, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !eh(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
 			invited: r.session
-		})), this.visits.watch((e) => this.elsewhere(e)), pm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), z(() => this.looked()), z(() => {
-			let [e, t] = [lm.value, this.line.value === "connected"];
-			e && t && pm(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
+		})), this.visits.watch((e) => this.elsewhere(e)), _m(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), z(() => this.looked()), z(() => {
+			let [e, t] = [pm.value, this.line.value === "connected"];
+			e && t && _m(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
 		}), z(() => {
 			let t = !!(e.value?.async || e.value?.leave_message);
-			this.model.value && pm(this.visit) && ih(this.visit, this.visits, t);
+			this.model.value && _m(this.visit) && ch(this.visit, this.visits, t);
 		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked()), z(() => {
 			let e = this.ended.value === "over" ? this.visit : null;
-			return pm(e) ? tg(e, this.visits, (e) => this.open(e)) : void 0;
+			return _m(e) ? ag(e, this.visits, (e) => this.open(e)) : void 0;
 		});
 	}
 	begin(e) {
-		this.create(this.visits.begin(sh(e, this.isInvited)));
+		this.create(this.visits.begin(dh(e, this.isInvited)));
 	}
 	get email() {
 		return this.visit?.email ?? "";
 	}
 	say(e) {
-		this.canReopen.value && !this.asks.value && pm(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
+		this.canReopen.value && !this.asks.value && _m(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
 	}
 	typing(e, t) {
 		this.model.value?.thread.live && this.connection?.transmit({
@@ -3620,15 +3623,15 @@ var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "st
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), pm(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), _m(this.visit) && this.open(this.visit);
 	}
 	leaveLink() {
-		this.isInvited = !1, this.visits = new ah(mg, Y.service);
+		this.isInvited = !1, this.visits = new lh(e_, Y.service);
 	}
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = await nh(e, this.model.value?.events.peek() ?? [], t), r = n ? e : await th(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = await oh(e, this.model.value?.events.peek() ?? [], t), r = n ? e : await ah(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
 			if (!r) return this.again();
 			n || (this.visits.keep(r), this.open(r)), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), n || this.say(t));
@@ -3637,12 +3640,12 @@ var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "st
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
 		try {
-			let t = await ca(lo(() => hm(e, Y.service)), () => this.line.value = "reconnecting");
+			let t = await da(po(() => th(e, Y.service)), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
 			let { key: n, nick: r } = e, i = {
 				...t,
 				key: n,
-				..._m({
+				...rh({
 					nick: r,
 					email: e.contact?.email
 				})
@@ -3653,15 +3656,15 @@ var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "st
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), gt(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = gm(e, t), this.view.value = "form", this.line.value = "";
+		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), _t(() => {
+			this.question.value ||= e.text ?? "", this.trouble.value = nh(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new pf({
+		let { session: t, party: n } = e, r = new _f({
 			session: t,
-			store: mg,
+			store: e_,
 			isMe: (e) => e.party === n,
 			transmit: (e) => this.connection?.transmit(e),
 			reconnect: () => this.connection?.reconnect(),
@@ -3669,12 +3672,12 @@ var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "st
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), this.push.follow(e), gt(() => {
+		this.connect(e, r), this.push.follow(e), _t(() => {
 			this.model.value = r, this.ended.value = "", this.view.value = "talk";
 		});
 	}
 	connect(e, t) {
-		this.connection = new so({
+		this.connection = new uo({
 			session: e.session,
 			token: e.token,
 			thread: t.thread,
@@ -3689,66 +3692,66 @@ var mg = new fo("localStorage", "holdfast."), hg = new Map([["survey.stars", "st
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && pg(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
-		let r = fd(e);
-		r === null || e.by === t.party || ia.now() - Date.parse(e.at) > 6e4 || (_g() || (this.unread.value += 1, om.value || (this.peek.value = {
+		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && _g(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		let r = hd(e);
+		r === null || e.by === t.party || sa.now() - Date.parse(e.at) > 6e4 || (r_() || (this.unread.value += 1, um.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), hh()), queueMicrotask(() => this.looked()));
+		}), tg()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, gt(() => {
+		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, _t(() => {
 			this.model.value = null, this.step.value = "", this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
 	elsewhere(e) {
-		pm(e) && this.view.value === "form" && this.open(e);
+		_m(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		om.value && _g() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		um.value && r_() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
-}, _g = () => om.peek() && document.visibilityState === "visible" && (document.hasFocus() || !om.peek());
+}, r_ = () => um.peek() && document.visibilityState === "visible" && (document.hasFocus() || !um.peek());
 // src/i18n/names.ts
-function e_(e, t = e) {
+function i_(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var t_ = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function n_(e) {
+var a_ = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function o_(e) {
 	let t = (t) => e.isMine(t) ? $("talk.you") : e.party(t)?.nick || $("talk.someone");
-	return pd(e.events.value).flatMap((n) => {
+	return gd(e.events.value).flatMap((n) => {
 		if (n.type === "message") return [`${G(n.at)} ${t(n.by)}: ${n.text}`];
 		if (n.type === "notice" && n.kind === "url") return [`${G(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = ep(n, e);
-		return r ? [`${G(n.at)} ${t_(r)}`] : [];
+		let r = ip(n, e);
+		return r ? [`${G(n.at)} ${a_(r)}`] : [];
 	});
 }
-function r_(e, t) {
+function s_(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		pi(n),
+		gi(n),
 		"",
-		...n_(e),
+		...o_(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${$("copy.title", { day: t_(hi(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${$("copy.title", { day: a_(ea(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/focus.ts
-var i_ = () => document.querySelector("#chat .roll")?.focus({ preventScroll: !0 });
+var c_ = () => document.querySelector("#chat .roll")?.focus({ preventScroll: !0 });
 // src/chat/Survey.tsx
-function a_({ model: e }) {
+function l_({ model: e }) {
 	let t = e.events.value.findLast((e) => e.type === "message" && e.content?.type === "quick_replies"), n = e.outbox.value.some(({ frame: e, state: t }) => e.answer && t !== "refused");
 	if (!t?.content || n || e.answers.value.has(t.seq)) return null;
 	let { items: r } = t.content, i = (n, r) => {
 		e.send(r, { answer: {
 			to: t.seq,
 			picked: [n]
-		} }), i_();
+		} }), c_();
 	};
 	return X("div", {
 		class: "stars",
@@ -3756,7 +3759,7 @@ function a_({ model: e }) {
 		"aria-label": $("survey.rating"),
 		children: r.map(({ id: e = "", title: t = "" }, n) => X(Q, {
 			bare: !0,
-			icon: lc,
+			icon: fc,
 			iconLabel: $("survey.stars", {
 				count: n + 1,
 				all: r.length
@@ -3765,9 +3768,9 @@ function a_({ model: e }) {
 		}, e))
 	});
 }
-function o_({ chat: e, model: t }) {
+function u_({ chat: e, model: t }) {
 	let n = () => {
-		e.step.value = "", i_();
+		e.step.value = "", c_();
 	};
 	return X("form", {
 		class: "comment",
@@ -3776,7 +3779,7 @@ function o_({ chat: e, model: t }) {
 			let r = String(new FormData(e.currentTarget).get("comment")).trim();
 			r && t.send(r), n();
 		},
-		children: [X(dc, {
+		children: [X(mc, {
 			label: $("survey.comment"),
 			hint: $("form.optional"),
 			name: "comment",
@@ -3798,22 +3801,22 @@ function o_({ chat: e, model: t }) {
 	});
 }
 // src/chat/service.ts
-var s_ = (e) => e?.open === !1 && !!(e.leave_message || e.async), c_ = new fo("localStorage", "holdfast."), l_ = [
+var d_ = (e) => e?.open === !1 && !!(e.leave_message || e.async), f_ = new ho("localStorage", "holdfast."), p_ = [
 	"name",
 	"email",
 	"phone"
-], u_ = {
+], m_ = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, d_ = {
+}, h_ = {
 	name: "name",
 	email: "email",
 	phone: "tel"
 };
-function f_(e) {
+function g_(e) {
 	let t = e?.fields ?? [], n = (e) => t.some(({ name: t }) => t === e.name) ? [] : [{
 		...e,
 		choices: []
@@ -3830,21 +3833,21 @@ function f_(e) {
 	});
 	return [
 		...r,
-		...s_(e) && e?.reply_by_email ? i : [],
+		...d_(e) && e?.reply_by_email ? i : [],
 		...t
 	];
 }
-var p_ = (e) => /^\S+@\S+\.\S+$/.test(e);
-function m_(e, t) {
+var __ = (e) => /^\S+@\S+\.\S+$/.test(e);
+function e1(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = $("form.missing") : i === "email" && e && !p_(e) && (n[r] = $("form.email"));
+		a && !e ? n[r] = $("form.missing") : i === "email" && e && !__(e) && (n[r] = $("form.email"));
 	}
 	return n;
 }
-function h_({ chat: e, service: t, hidden: n }) {
-	let r = B({}), i = f_(t), a = e.view.value === "starting";
+function t1({ chat: e, service: t, hidden: n }) {
+	let r = B({}), i = g_(t), a = e.view.value === "starting";
 	return X("form", {
 		id: "welcome",
 		class: "form",
@@ -3852,20 +3855,20 @@ function h_({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = m_(i, c);
+			e.question.value = l, r.value = e1(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => l_.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !l_.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => p_.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !p_.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			X(dc, {
+			X(mc, {
 				label: $("form.question"),
 				id: "first",
 				name: "first",
@@ -3875,7 +3878,7 @@ function h_({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => X(g_, {
+			i.map((e) => X(n1, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3889,20 +3892,20 @@ function h_({ chat: e, service: t, hidden: n }) {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: $(a ? "line.connecting" : s_(t) ? "form.send" : "form.start")
+				children: $(a ? "line.connecting" : d_(t) ? "form.send" : "form.start")
 			})
 		]
 	});
 }
-function g_({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = nl(c_, `field.${n}`), c = sm.value[n];
-	return X(dc, {
+function n1({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = al(f_, `field.${n}`), c = dm.value[n];
+	return X(mc, {
 		label: r,
 		hint: a ? "" : $("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: u_[i],
-		autocomplete: d_[n] ?? "off",
+		type: m_[i],
+		autocomplete: h_[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3921,26 +3924,26 @@ function g_({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Waiting.tsx
-function __({ chat: e }) {
-	let t = e.model.value, n = e.partner.value || e.ended.value ? null : e.place.status.value, r = !!n && cg(n), i = !e.partner.value && e.place.isQueued.value;
+function r1({ chat: e }) {
+	let t = e.model.value, n = e.partner.value || e.ended.value ? null : e.place.status.value, r = !!n && fg(n), i = !e.partner.value && e.place.isQueued.value;
 	return X("div", {
 		id: "queue",
 		class: "place",
 		hidden: !r && !i,
 		children: [X("div", {
 			role: "status",
-			children: r ? X(t1, {
+			children: r ? X(a1, {
 				status: n,
-				email: n1(e)
-			}) : i && X(e1, { status: n })
-		}), r && t && X(r1, {
+				email: o1(e)
+			}) : i && X(i1, { status: n })
+		}), r && t && X(s1, {
 			status: n,
 			model: t,
-			known: n1(e)
+			known: o1(e)
 		}, t.session)]
 	});
 }
-function e1({ status: e }) {
+function i1({ status: e }) {
 	let { position: t, wait_s: n } = e?.queue ?? {};
 	if (!t) return X("b", { children: $("wait.moment") });
 	let r = e?.reply?.leave_after_s, i = !r && (e?.reply || e?.async);
@@ -3949,12 +3952,12 @@ function e1({ status: e }) {
 		n !== void 0 && X("p", { children: $("wait.estimate", { count: Math.max(1, Math.round(n / 60)) }) }),
 		X("p", {
 			class: "soft",
-			children: [r && `${$("wait.limit", { time: _i(r) })} `, $(i ? "wait.more" : "wait.details")]
+			children: [r && `${$("wait.limit", { time: na(r) })} `, $(i ? "wait.more" : "wait.details")]
 		})
 	] });
 }
-function t1({ status: { reply: e = {}, queue: t }, email: n }) {
-	let r = lg(e.opens_at, e.within_s);
+function a1({ status: { reply: e = {}, queue: t }, email: n }) {
+	let r = pg(e.opens_at, e.within_s);
 	return e.needs_message ? X(x, { children: [X("b", { children: $("form.leave") }), X("p", { children: r })] }) : X(x, { children: [
 		X("b", { children: r }),
 		e.deferred === "slow" && !e.opens_at && t.position && X("p", { children: $("wait.place", { count: t.position }) }),
@@ -3964,10 +3967,10 @@ function t1({ status: { reply: e = {}, queue: t }, email: n }) {
 		})
 	] });
 }
-function n1({ model: e, email: t }) {
+function o1({ model: e, email: t }) {
 	return (e.value?.events.value.map((e) => e.type === "created" ? e.data?.["customer.email"] : e.type === "data" ? e.set?.["customer.email"] : void 0))?.findLast(Boolean) ?? t;
 }
-function r1({ status: { reply: e = {} }, model: t, known: n }) {
+function s1({ status: { reply: e = {} }, model: t, known: n }) {
 	let r = B(!1), i = B("");
 	return !e.asks_email && !r.value ? e.by_email && n && !e.needs_message ? X(Q, {
 		bare: !0,
@@ -3978,14 +3981,14 @@ function r1({ status: { reply: e = {} }, model: t, known: n }) {
 		class: "address",
 		onSubmit: (a) => {
 			a.preventDefault();
-			let o = String(new FormData(a.currentTarget).get("email")).trim(), s = p_(o) && !(e.asks_email && o === n);
+			let o = String(new FormData(a.currentTarget).get("email")).trim(), s = __(o) && !(e.asks_email && o === n);
 			i.value = s ? "" : $("form.email"), s && (t.thread.post({
 				op: "data",
 				set: { "customer.email": o }
-			}), r.value = !1, i_());
+			}), r.value = !1, c_());
 		},
 		noValidate: !0,
-		children: [X(dc, {
+		children: [X(mc, {
 			label: $("reply.ask"),
 			name: "email",
 			type: "email",
@@ -4001,44 +4004,44 @@ function r1({ status: { reply: e = {} }, model: t, known: n }) {
 	});
 }
 // src/chat/Conversation.tsx
-function i1({ chat: e, title: t }) {
+function c1({ chat: e, title: t }) {
 	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.survey.value, o = !i || e.canReopen.value && a !== "comment";
 	return X("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && X(rm, {
+			n && X(sm, {
 				model: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					a === "stars" && X(a_, { model: n }),
-					X(tp, { model: n }),
-					X(mf, {
+					a === "stars" && X(l_, { model: n }),
+					X(ap, { model: n }),
+					X(ep, {
 						model: n,
 						id: "pending",
-						onEdit: (t) => e.text.value = o1(e.text.value, t)
+						onEdit: (t) => e.text.value = u1(e.text.value, t)
 					}),
-					X(rf, { model: n }),
+					X(cf, { model: n }),
 					e.ended.value === "token" && X("p", {
 						class: "event",
 						children: $("refused.gone")
 					})
 				]
 			}, n.session),
-			X(__, { chat: e }),
-			X(a1, { chat: e }),
-			n && a === "comment" && X(o_, {
+			X(r1, { chat: e }),
+			X(l1, { chat: e }),
+			n && a === "comment" && X(u_, {
 				chat: e,
 				model: n
 			}),
-			n && o && X(_c, {
+			n && o && X(nl, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: !i && X(_d, { model: n }),
+				before: !i && X(rf, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -4048,19 +4051,19 @@ function i1({ chat: e, title: t }) {
 				children: [X(Q, {
 					primary: !a,
 					id: "again",
-					icon: ac,
+					icon: cc,
 					onClick: () => e.again(),
 					children: $("menu.new")
 				}), X(Q, {
-					icon: rc,
-					onClick: () => n && r_(n, t),
+					icon: oc,
+					onClick: () => n && s_(n, t),
 					children: $("menu.save")
 				})]
 			})
 		]
 	});
 }
-function a1({ chat: e }) {
+function l1({ chat: e }) {
 	let t = e.idle.left.value;
 	return X(x, { children: [
 		X("p", {
@@ -4084,15 +4087,19 @@ function a1({ chat: e }) {
 		})
 	] });
 }
-var o1 = (e, t) => e.trim() ? `${t}
+var u1 = (e, t) => e.trim() ? `${t}
 ${e}` : t;
 // src/chat/Header.tsx
-function s1({ chat: e, title: t }) {
-	let n = e.partner.value, r = e.line.value;
+function d1({ chat: e, title: t, logo: n }) {
+	let r = e.partner.value, i = e.line.value;
 	return X("header", { children: [
-		n && X(fc, {
-			name: n.nick ?? "",
+		r ? X(hc, {
+			name: r.nick ?? "",
 			highlighted: !0
+		}) : n && X("img", {
+			class: "logo",
+			src: n,
+			alt: ""
 		}),
 		X("div", {
 			class: "grow",
@@ -4100,28 +4107,28 @@ function s1({ chat: e, title: t }) {
 				id: "title",
 				class: "cut",
 				dir: "auto",
-				children: n?.nick || t
+				children: r?.nick || t
 			}), X("p", {
 				id: "line",
 				class: "cut",
 				role: "status",
-				"data-state": r,
-				children: r === "connected" && n && !n.isAway ? `${t}, ${$("line.here")}` : r && r !== "reconnecting" ? $(`line.${r}`) : ""
+				"data-state": i,
+				children: i === "connected" && r && !r.isAway ? `${t}, ${$("line.here")}` : i && i !== "reconnecting" ? $(`line.${i}`) : ""
 			})]
 		}),
-		e.model.value && X(c1, {
+		e.model.value && X(f1, {
 			chat: e,
 			title: t
 		}),
-		ls && X(Q, {
+		fs && X(Q, {
 			bare: !0,
 			iconLabel: $("menu.close"),
-			icon: fs,
-			onClick: () => um("close")
+			icon: hs,
+			onClick: () => mm("close")
 		})
 	] });
 }
-function c1({ chat: e, title: t }) {
+function f1({ chat: e, title: t }) {
 	let n = B(!1), r = N(null), i = e.model.value, a = !!e.push.choice.value;
 	rt(() => {
 		let e = (e) => {
@@ -4143,7 +4150,7 @@ function c1({ chat: e, title: t }) {
 		children: [X(Q, {
 			bare: !0,
 			iconLabel: $("menu.open"),
-			icon: ps,
+			icon: gs,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
@@ -4154,36 +4161,36 @@ function c1({ chat: e, title: t }) {
 			children: [
 				X(Q, {
 					bare: !0,
-					icon: rc,
-					onClick: o(() => i && r_(i, t)),
+					icon: oc,
+					onClick: o(() => i && s_(i, t)),
 					children: $("menu.save")
 				}),
 				X(Q, {
 					bare: !0,
-					icon: uc,
-					"aria-pressed": ph.value,
+					icon: pc,
+					"aria-pressed": _h.value,
 					onClick: () => {
-						ph.value = !ph.value;
+						_h.value = !_h.value;
 					},
-					children: [$("menu.sound"), ph.value ? X(ms, {}) : null]
+					children: [$("menu.sound"), _h.value ? X(_s, {}) : null]
 				}),
-				lh.value && !e.ended.value && X(Q, {
+				ph.value && !e.ended.value && X(Q, {
 					bare: !0,
 					id: "notify",
-					icon: ac,
+					icon: cc,
 					"aria-pressed": a,
 					onClick: () => e.push.toggle(),
-					children: [$("notify.button"), a ? X(ms, {}) : null]
+					children: [$("notify.button"), a ? X(_s, {}) : null]
 				}),
 				e.ended.value ? X(Q, {
 					bare: !0,
-					icon: ac,
+					icon: cc,
 					onClick: o(() => e.again()),
 					children: $("menu.new")
 				}) : X(Q, {
 					bare: !0,
 					id: "end",
-					icon: ic,
+					icon: sc,
 					onClick: o(() => e.end()),
 					children: $("menu.end")
 				})
@@ -4191,11 +4198,11 @@ function c1({ chat: e, title: t }) {
 		})]
 	});
 }
-function l1({ name: e, text: t, onClose: n }) {
+function p1({ name: e, text: t, onClose: n }) {
 	return X("div", {
 		class: "peek",
 		children: [
-			X(fc, {
+			X(hc, {
 				name: e,
 				highlighted: !0
 			}),
@@ -4203,35 +4210,38 @@ function l1({ name: e, text: t, onClose: n }) {
 				type: "button",
 				class: "said",
 				"aria-label": $("peek.open"),
-				onClick: () => um("open"),
+				onClick: () => mm("open"),
 				children: [X("b", {
 					dir: "auto",
 					children: e
 				}), X("span", {
 					dir: "auto",
-					children: mu(t)
+					children: _u(t)
 				})]
 			}),
 			X(Q, {
 				bare: !0,
 				iconLabel: $("menu.close"),
-				icon: ic,
+				icon: sc,
 				onClick: n
 			})
 		]
 	});
 }
-function u1({ service: e }) {
+function m1({ service: e }) {
 	var t;
-	let n = e?.open === !1, r = s_(e);
+	let n = e?.open === !1, r = d_(e);
 	return X("div", {
 		class: "hello",
 		children: [
-			X("h2", { children: r ? $("form.leave") : n ? (t = e.opens_at) ? mi(Date.now(), t) === 0 ? $("form.opensToday", { time: G(t) }) : $("form.opens", {
-				day: hi(t),
-				time: G(t)
-			}) : $("form.closed") : $("form.hello") }),
-			r && X("p", { children: lg(e?.opens_at) }),
+			X("h2", {
+				dir: "auto",
+				children: r ? $("form.leave") : n ? (t = e.opens_at) ? _i(Date.now(), t) === 0 ? $("form.opensToday", { time: G(t) }) : $("form.opens", {
+					day: ea(t),
+					time: G(t)
+				}) : $("form.closed") : e?.appearance?.headline || $("form.hello")
+			}),
+			r && X("p", { children: pg(e?.opens_at) }),
 			e?.greeting && !n && X("p", {
 				dir: "auto",
 				children: e.greeting
@@ -4247,26 +4257,34 @@ function u1({ service: e }) {
 	});
 }
 // src/chat/main.tsx
-var d1 = document.documentElement;
-d1.classList.toggle("framed", ls), ["light", "dark"].includes(Y.theme) && d1.classList.add(Y.theme);
-function f1() {
-	let e = Y.theme ? Y.theme === "dark" : p1.matches;
-	for (let [t, n] of Object.entries(ns(Y.accent, e) ?? {})) d1.style.setProperty(t, n);
+var h1 = L(null), g1 = document.documentElement;
+g1.classList.toggle("framed", fs), ["light", "dark"].includes(Y.theme) && g1.classList.add(Y.theme);
+function _1() {
+	let e = Y.theme ? Y.theme === "dark" : e0.matches, t = Y.accent || h1.value?.appearance?.accent || "";
+	g1.style.cssText = "";
+	for (let [n, r] of Object.entries(as(t, e) ?? {})) g1.style.setProperty(n, r);
 }
-var p1 = matchMedia("(prefers-color-scheme: dark)");
-p1.addEventListener("change", f1), f1();
-var m1 = document.getElementById("page"), h1 = R(null), g1 = Y.notify || Y.unsubscribe ? null : new gg(h1), _1 = async function(e, t) {
-	let n = gr(e, t);
+var e0 = matchMedia("(prefers-color-scheme: dark)");
+e0.addEventListener("change", _1), z(_1);
+var t0 = document.getElementById("page"), n0 = Y.notify || Y.unsubscribe ? null : new n_(h1), r0 = async function(e, t) {
+	let n = ei([fr.peek() ?? "", ...e], t);
+	mr = n;
 	try {
-		await Promise.all(pr.map((e) => e(n)));
+		await Promise.all(hr.map((e) => e(n)));
 	} catch {
-		await Promise.all(pr.map((e) => e("en")));
+		await Promise.all(hr.map((e) => e("en")));
 	}
-	V.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = V.value, document.documentElement.dir = fr.includes(n) ? "rtl" : "ltr";
-}(cs, oi), e0 = async function(e) {
+	V.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = V.value, document.documentElement.dir = pr.includes(n) ? "rtl" : "ltr";
+}(ds, ci), i0 = (e) => {
+	h1.value = e, e?.track_page && mm("track"), mh(e);
+}, a0 = Y.service === "_preview" ? function(e) {
+	addEventListener("message", ({ source: t, data: n }) => fs && t === parent && n?.holdfast === "preview" && e(n.service)), addEventListener("submit", (e) => {
+		e.preventDefault(), e.stopPropagation();
+	}, !0);
+}(i0) : async function(e) {
 	let t = { language: Y.language || navigator.language };
 	try {
-		return await ca(() => J("GET /v1/services/{service}", {
+		return await da(() => J("GET /v1/services/{service}", {
 			path: { service: e },
 			query: t
 		}));
@@ -4274,40 +4292,39 @@ var m1 = document.getElementById("page"), h1 = R(null), g1 = Y.notify || Y.unsub
 		if (e instanceof q) return null;
 		throw e;
 	}
-}(Y.service).then((e) => {
-	h1.value = e, e?.track_page && um("track"), uh(e);
-});
-d1.classList.add("early"), Promise.race([Promise.all([_1, e0]), ra(500)]).then(() => d1.classList.remove("early")), m1 && function(t, n) {
+}(Y.service).then(i0);
+g1.classList.add("early"), Promise.race([Promise.all([r0, a0]), oa(500)]).then(() => g1.classList.remove("early")), t0 && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
-}(g1 ? X(
+}(n0 ? X(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = Y.title || e_(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = Y.title || i_(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = om.value ? null : e.peek.value;
-		return rt(() => um("unread", { count: i }), [i]), rt(() => {
-			document.documentElement.classList.toggle("peeks", !!a), um("peek", { on: !!a });
-		}, [!!a]), a ? X(l1, {
+		let a = um.value ? null : e.peek.value;
+		return rt(() => mm("unread", { count: i }), [i]), rt(() => {
+			document.documentElement.classList.toggle("peeks", !!a), mm("peek", { on: !!a });
+		}, [!!a]), a ? X(p1, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : X("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && um("close");
+				e.key === "Escape" && mm("close");
 			},
 			children: [
-				X(s1, {
+				X(d1, {
 					chat: e,
-					title: n
+					title: n,
+					logo: t?.appearance?.logo
 				}),
-				r && X(u1, { service: t }),
-				X(h_, {
+				r && X(m1, { service: t }),
+				X(t1, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				X(i1, {
+				X(c1, {
 					chat: e,
 					title: n
 				})
@@ -4315,16 +4332,16 @@ d1.classList.add("early"), Promise.race([Promise.all([_1, e0]), ra(500)]).then((
 		});
 	},
 	{
-		chat: g1,
+		chat: n0,
 		service: h1
 	}
 ) : X(
 	// src/chat/notify/Prompt.tsx
 	function({ service: { value: e } }) {
-		let t = B("ask"), { unsubscribe: n } = Y, r = n ? "emails" : "notify", i = Y.title || e_(Y.service, e?.title), a = async () => {
-			if (!n) return lh.value?.subscribeForOpener(e?.vapid_key ?? "");
+		let t = B("ask"), { unsubscribe: n } = Y, r = n ? "emails" : "notify", i = Y.title || i_(Y.service, e?.title), a = async () => {
+			if (!n) return ph.value?.subscribeForOpener(e?.vapid_key ?? "");
 			let { session: t, token: r } = n;
-			await ca(() => J("POST /v1/sessions/{session}/unsubscribe", {
+			await da(() => J("POST /v1/sessions/{session}/unsubscribe", {
 				path: { session: t },
 				query: { token: r }
 			}));
@@ -4343,7 +4360,7 @@ d1.classList.add("early"), Promise.race([Promise.all([_1, e0]), ra(500)]).then((
 				X(Q, {
 					primary: !0,
 					hidden: t.value === "done",
-					disabled: !n && !lh.value,
+					disabled: !n && !ph.value,
 					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
 					children: $(`${r}.button`)
 				})
@@ -4351,8 +4368,8 @@ d1.classList.add("early"), Promise.race([Promise.all([_1, e0]), ra(500)]).then((
 		});
 	},
 	{ service: h1 }
-), m1), um("ready"), window.addEventListener("hashchange", () => location.reload());
-var t0 = () => {
+), t0), mm("ready"), window.addEventListener("hashchange", () => location.reload());
+var o0 = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", t0), t0(), z(() => um("talking", { on: !!g1?.model.value && !g1.ended.value }));
+window.addEventListener("focus", o0), o0(), z(() => mm("talking", { on: !!n0?.model.value && !n0.ended.value }));

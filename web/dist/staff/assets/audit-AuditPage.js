@@ -1,9 +1,11 @@
-import { B as e, C as t, Fn as n, It as r, Ln as i, Pn as a, S as o, Xn as s, Yn as c, er as l, i as u, in as d, ln as f, mn as p, r as m, tn as h, w as g, z as _, zn as v } from "./shared.js";
-import { n as y, r as b, t as x } from "./Sheet.js";
-import { t as S } from "./Link.js";
-import { t as C } from "./saveFile.js";
+import { An as e, F as t, Fn as n, N as r, P as i, Q as a, Rn as o, Sn as s, Sr as c, Z as l, Zt as u, _r as d, ar as f, f as p, gn as m, nr as h, p as g, rr as _, s as v, sr as y, vr as b } from "./shared.js";
+import { b as x, q as S } from "./center.js";
+import { t as C } from "./Link.js";
+import { t as w } from "./Notice.js";
+import { t as T } from "./Sheet.js";
+import { i as E } from "./Versions.js";
 // src/admin/audit/i18n.ts
-var w = n({
+var D = _({
 	"filter.label": "Filters",
 	"filter.from": "From",
 	"filter.to": "Until",
@@ -13,6 +15,7 @@ var w = n({
 	time: "Time",
 	actor: "Who",
 	action: "Action",
+	"action.all": "All actions",
 	object: "Object",
 	"object.hint": "ID or name",
 	outcome: "Outcome",
@@ -29,8 +32,103 @@ var w = n({
 	shown: "Entries shown: {number}",
 	more: "Show older entries",
 	export: "Export CSV",
-	level: "The audit log needs storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => a(() => import("./audit-de.js"), [], import.meta.url) }), T = [
+	level: "The audit log needs storage level 3. Raise it under Settings › Storage."
+}, { de: () => h(() => import("./audit-de.js"), [], import.meta.url) }), O = {
+	sign_in: "Signed in",
+	sign_out: "Signed out",
+	config_change: "Changed the configuration",
+	responses_change: "Changed the standard responses",
+	response_file_add: "Added a file for responses",
+	response_import: "Imported standard responses",
+	account_link: "Requested an invitation or reset link",
+	second_factor_change: "Changed two-step verification",
+	password_change: "Changed their password",
+	identity_change: "Changed a single sign-on link",
+	agent_sign_out: "Signed an agent out everywhere",
+	agent_state: "Changed an agent's availability",
+	customer_block: "Blocked a customer",
+	customer_unblock: "Unblocked a customer",
+	follow_up_reply: "Replied to a follow-up",
+	follow_up_dismiss: "Dismissed a follow-up",
+	record_export: "Exported a list of conversations",
+	statistics_export: "Exported report data",
+	statistics_rebuild: "Rebuilt the reports",
+	audit_export: "Exported the audit log",
+	access_export: "Exported a person's data",
+	records_export: "Exported an archive",
+	records_import: "Imported an archive",
+	records_compare: "Compared an archive",
+	hold_place: "Placed a legal hold",
+	hold_release: "Released a legal hold",
+	message_redact: "Redacted a message",
+	erasure_preview: "Previewed an erasure",
+	erasure_request: "Requested an erasure",
+	erasure_certify: "Certified an erasure",
+	erasure_export: "Exported the erasures",
+	erasure_replay: "Repeated earlier erasures",
+	retention_start: "Started to delete expired data",
+	retention_pass: "Deleted expired data",
+	retention_confirm_date: "Confirmed the server's date",
+	cluster_change: "Changed the cluster",
+	store_verify: "Verified the store",
+	store_repair: "Repaired the store",
+	backup_record: "Recorded a backup",
+	repair_record: "Recorded a repair",
+	keys_rotate: "Rotated the signing keys",
+	drill: "Ran a failover drill",
+	transcript_read: "Read a transcript",
+	history_read: "Read a customer's history",
+	file_read: "Opened a file",
+	file_delete: "Deleted a file",
+	record_read: "Opened a conversation",
+	events_read: "Read a conversation's messages",
+	record_changes_read: "Listed changed conversations",
+	record_list: "Listed conversations",
+	record_search: "Searched conversations",
+	item_search: "Searched contacts' notes and items",
+	waits_read: "Listed waiting times",
+	contact_search: "Searched contacts",
+	contact_read: "Opened a contact",
+	contact_create: "Created a contact",
+	contact_edit: "Edited a contact",
+	contact_identify: "Linked a conversation to a contact",
+	contact_merge: "Merged contacts",
+	contact_split: "Split a contact",
+	contact_note: "Added a note to a contact",
+	contact_note_delete: "Deleted a contact's note",
+	contact_item: "Added an item to a contact",
+	contact_tags: "Changed a contact's tags",
+	contact_import: "Imported contacts",
+	contact_import_preview: "Previewed an import of contacts",
+	join: "Joined a conversation",
+	invite: "Invited someone to a conversation",
+	webhook_replay: "Resent webhook events",
+	integration_test: "Tested an integration",
+	admin_request: "Requested admin access",
+	gap: "Entries were lost"
+}, k = _(O, { de: () => h(() => import("./audit-actions-de.js"), [], import.meta.url) }), A = Object.keys(O);
+function j(e) {
+	if (x.value) return e;
+	let t = A.find((t) => t === e);
+	return t ? k(t) : o(e);
+}
+var M = (e) => x.value ? e : E(e).replace(/\b[\da-f]{8}(?:-[\da-f]{4}){4}([\da-f]{8})\b/g, "…$1");
+function N(e) {
+	if (x.value) return e;
+	let t = new Map();
+	return e.filter(({ node: e, request_id: n, actor: r, action: i, object: a, outcome: o }) => {
+		let s = JSON.stringify([
+			e,
+			n,
+			r,
+			i,
+			a
+		]), c = t.get(s) ?? 0;
+		return t.set(s, o === "requested" ? Math.max(0, c - 1) : c + 1), o !== "requested" || c === 0;
+	});
+}
+// src/admin/audit/Entries.tsx
+var P = [
 	"time",
 	"actor",
 	"action",
@@ -38,45 +136,45 @@ var w = n({
 	"outcome",
 	"origin"
 ];
-function E({ entries: e }) {
-	let t = new Intl.DateTimeFormat(i.value, {
+function F({ entries: e }) {
+	let t = new Intl.DateTimeFormat(f.value, {
 		dateStyle: "medium",
 		timeStyle: "medium"
 	});
-	return r("section", {
+	return u("section", {
 		class: "audit-entries",
 		tabIndex: 0,
-		"aria-label": w("entries"),
-		children: r("table", {
+		"aria-label": D("entries"),
+		children: u("table", {
 			class: "admin-table",
-			children: [r("thead", { children: r("tr", { children: T.map((e) => r("th", {
+			children: [u("thead", { children: u("tr", { children: P.map((e) => u("th", {
 				scope: "col",
-				children: w(e)
-			}, e)) }) }), r("tbody", { children: e.map((e, n) => r("tr", { children: [
-				r("td", { children: r("time", {
+				children: D(e)
+			}, e)) }) }), u("tbody", { children: e.map((e, n) => u("tr", { children: [
+				u("td", { children: u("time", {
 					dateTime: e.at,
 					children: t.format(new Date(e.at))
 				}) }),
-				r("td", { children: r(D, {
+				u("td", { children: u(I, {
 					entry: e,
 					by: "actor"
 				}) }),
-				r("td", { children: r(D, {
+				u("td", { children: u(I, {
 					entry: e,
 					by: "action"
 				}) }),
-				r("td", {
+				u("td", {
 					class: "audit-object",
-					children: [r(D, {
+					children: [u(I, {
 						entry: e,
 						by: "object"
-					}), e.detail && r("p", {
+					}), e.detail && u("p", {
 						class: "soft small-text",
-						children: r("bdi", { children: e.detail })
+						children: u("bdi", { children: M(e.detail) })
 					})]
 				}),
-				r("td", { children: r(O, { entry: e }) }),
-				r("td", {
+				u("td", { children: u(L, { entry: e }) }),
+				u("td", {
 					class: "soft small-text",
 					title: e.request_id,
 					children: [e.address, e.node].filter(Boolean).join(" · ")
@@ -85,177 +183,188 @@ function E({ entries: e }) {
 		})
 	});
 }
-function D({ entry: e, by: t }) {
+function I({ entry: e, by: t }) {
 	let n = e[t];
-	return n ? r(S, {
+	return n ? u(C, {
 		to: {
-			...u.value,
+			...g.value,
 			[t]: n
 		},
-		children: r("bdi", { children: n })
+		children: u("bdi", { children: t === "action" ? j(n) : M(n) })
 	}) : null;
 }
-function O({ entry: { action: e, outcome: t, count: n } }) {
-	return e === "gap" ? r("span", {
+function L({ entry: { action: e, outcome: t, count: n } }) {
+	return e === "gap" ? u("span", {
 		class: "audit-outcome unknown",
-		children: w("lost", { number: n })
-	}) : r("span", {
+		children: D("lost", { number: n })
+	}) : u("span", {
 		class: `audit-outcome ${t}`,
-		children: [w(`outcome.${t}`), n > 1 && ` × ${n}`]
+		children: [D(`outcome.${t}`), n > 1 && ` × ${n}`]
 	});
 }
 // src/admin/audit/requests.ts
-var k = [
+var R = [
 	"from",
 	"to",
 	"actor",
 	"action",
 	"object"
-], A = 100, j = 20;
-function M(e, t) {
+], z = 100, B = 20;
+function V(e, t) {
 	let n = new Date(`${e}T00:00`);
 	return n.setDate(n.getDate() + t), Number.isNaN(n.getTime()) ? e : n.toISOString();
 }
-async function N(e, t) {
+async function H(e, t) {
 	let n = {
 		entries: [],
 		cursor: t ?? null
 	};
-	for (let t = 0; t < j; t += 1) {
+	for (let t = 0; t < B; t += 1) {
 		let t = {
-			limit: A - n.entries.length,
+			limit: z - n.entries.length,
 			...n.cursor && { cursor: n.cursor }
-		}, r = await h("GET /v1/admin/audit", { query: {
+		}, r = await m("GET /v1/admin/audit", { query: {
 			...e,
 			...t
 		} });
-		if (n.entries.push(...r.entries), n.cursor = r.cursor, !r.cursor || n.entries.length >= A) break;
+		if (n.entries.push(...r.entries), n.cursor = r.cursor, !r.cursor || n.entries.length >= z) break;
 	}
 	return n;
 }
-async function P(e) {
-	let t = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", n = new URL(`v1/admin/audit?${new URLSearchParams({
-		...e,
+async function U(t) {
+	let r = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", i = new URL(`v1/admin/audit?${new URLSearchParams({
+		...t,
 		format: "csv",
 		bom: "true",
-		separator: t
-	})}`, p), r = () => Promise.reject(new f(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${d.peek()?.token ?? ""}` } }).catch(r);
-	if (!i.ok) throw new f(i.status, await i.json().catch(() => null));
-	return i.blob().catch(r);
+		separator: r
+	})}`, n), a = () => Promise.reject(new e(0)), o = await fetch(i, { headers: { Authorization: `Bearer ${s.peek()?.token ?? ""}` } }).catch(a);
+	if (!o.ok) throw new e(o.status, await o.json().catch(() => null));
+	return o.blob().catch(a);
 }
-function F(e) {
-	return e.code === "level_too_low" ? w("level") : e.code === "malformed_query" && e.detail || g(e);
+function W(e) {
+	return e.code === "level_too_low" ? D("level") : e.code === "malformed_query" && e.detail || t(e);
 }
 // src/admin/audit/AuditPage.tsx
-function I() {
+function G() {
 	let e = function(e) {
-		let t = Object.fromEntries(k.flatMap((t) => e[t] ? [[t, e[t]]] : []));
-		return t.from &&= M(t.from, 0), t.to &&= M(t.to, 1), t;
-	}(u.value), t = JSON.stringify(e), n = v(0), i = o(F), a = () => i.run(async () => C(await P(e), "audit.csv"));
-	return r(x, {
-		title: b("page.audit"),
+		let t = Object.fromEntries(R.flatMap((t) => e[t] ? [[t, e[t]]] : []));
+		return t.from &&= V(t.from, 0), t.to &&= V(t.to, 1), t;
+	}(g.value), t = JSON.stringify(e), n = y(0), i = r(W), a = () => i.run(async () => v(await U(e), "audit.csv"));
+	return u(T, {
+		title: S("page.audit"),
 		class: "audit",
-		actions: r(_, {
+		actions: u(l, {
 			disabled: i.busy.value,
 			onClick: () => void a(),
-			children: w("export")
+			children: D("export")
 		}),
 		children: [
-			r(L, {
+			u(K, {
 				isFiltered: Object.keys(e).length > 0,
 				onSearch: () => n.value += 1
 			}),
-			i.error.value && r(y, {
+			i.error.value && u(w, {
 				kind: "error",
 				children: i.error.value
 			}),
-			r(R, { query: e }, `${n.value}${t}`)
+			u(q, { query: e }, `${n.value}${t}`)
 		]
 	});
 }
-function L({ isFiltered: t, onSearch: n }) {
-	let i = v(!1), a = (e) => {
-		let t = Object.fromEntries(k.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: r, to: a } = t;
-		i.value = !!r && !!a && a < r, i.value || (m(t, { step: !0 }), n());
-	}, o = (e) => ({
+function K({ isFiltered: e, onSearch: t }) {
+	let n = y(!1), r = (e) => {
+		let r = Object.fromEntries(R.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: i, to: a } = r;
+		n.value = !!i && !!a && a < i, n.value || (p(r, { step: !0 }), t());
+	}, i = (e) => ({
 		name: e,
-		defaultValue: u.value[e] ?? "",
+		defaultValue: g.value[e] ?? "",
 		autocomplete: "off",
 		spellcheck: !1
-	}), d = c(null);
-	return s(() => d.current?.reset(), [u.value]), r(l, { children: [r("form", {
-		ref: d,
+	}), o = d(null), { action: s = "" } = g.value;
+	b(() => {
+		o.current?.reset();
+		let e = o.current?.querySelector("select");
+		e && (e.value = s);
+	}, [g.value]);
+	let f = [...new Set([...A, s])].filter(Boolean).map((e) => ({
+		value: e,
+		label: j(e)
+	}));
+	return f.sort((e, t) => e.label.localeCompare(t.label)), u(c, { children: [u("form", {
+		ref: o,
 		class: "admin-toolbar",
-		"aria-label": w("filter.label"),
+		"aria-label": D("filter.label"),
 		onSubmit: (e) => {
-			e.preventDefault(), a(new FormData(e.currentTarget));
+			e.preventDefault(), r(new FormData(e.currentTarget));
 		},
 		children: [
-			r(e, {
-				label: w("filter.from"),
+			u(a, {
+				label: D("filter.from"),
 				type: "date",
 				min: "1970-01-02",
-				...o("from")
+				...i("from")
 			}),
-			r(e, {
-				label: w("filter.to"),
+			u(a, {
+				label: D("filter.to"),
 				type: "date",
 				min: "1970-01-02",
-				...o("to")
+				...i("to")
 			}),
-			r(e, {
-				label: w("actor"),
-				...o("actor")
+			u(a, {
+				label: D("actor"),
+				...i("actor")
 			}),
-			r(e, {
-				label: w("action"),
-				...o("action")
+			u(a, {
+				label: D("action"),
+				name: "action",
+				emptyLabel: D("action.all"),
+				choices: f
 			}),
-			r(e, {
-				label: w("object"),
-				hint: w("object.hint"),
-				...o("object")
+			u(a, {
+				label: D("object"),
+				hint: D("object.hint"),
+				...i("object")
 			}),
-			r(_, {
+			u(l, {
 				type: "submit",
 				primary: !0,
-				children: w("filter.go")
+				children: D("filter.go")
 			}),
-			t && r(S, {
+			e && u(C, {
 				class: "button",
 				to: { page: "audit" },
-				children: w("filter.clear")
+				children: D("filter.clear")
 			})
 		]
-	}), i.value && r(y, {
+	}), n.value && u(w, {
 		kind: "error",
-		children: w("filter.order")
+		children: D("filter.order")
 	})] });
 }
-function R({ query: e }) {
-	let n = t(() => N(e), ""), i = v([]), a = o(F), s = n.data.value ? [n.data.value, ...i.value] : [], c = s.flatMap((e) => e.entries), u = s.at(-1)?.cursor, d = (t) => a.run(async () => i.value = [...i.value, await N(e, t)]);
-	if (n.problem.value) return r(y, {
+function q({ query: e }) {
+	let t = i(() => H(e), ""), n = y([]), a = r(W), o = t.data.value ? [t.data.value, ...n.value] : [], s = N(o.flatMap((e) => e.entries)), d = o.at(-1)?.cursor, f = (t) => a.run(async () => n.value = [...n.value, await H(e, t)]);
+	if (t.problem.value) return u(w, {
 		kind: "error",
-		children: F(n.problem.value.details)
+		children: W(t.problem.value.details)
 	});
-	let f = w(s.length === 0 ? "loading" : u ? "noneYet" : "none");
-	return r(l, { children: [
-		c.length > 0 && r(E, { entries: c }),
-		a.error.value && r(y, {
+	let p = D(o.length === 0 ? "loading" : d ? "noneYet" : "none");
+	return u(c, { children: [
+		s.length > 0 && u(F, { entries: s }),
+		a.error.value && u(w, {
 			kind: "error",
 			children: a.error.value
 		}),
-		r("div", {
+		u("div", {
 			class: "row audit-end",
-			children: [u && r(_, {
-				onClick: () => void d(u),
-				children: w("more")
-			}), r("p", {
+			children: [d && u(l, {
+				onClick: () => void f(d),
+				children: D("more")
+			}), u("p", {
 				class: "soft",
 				role: "status",
-				children: a.busy.value ? w("loading") : c.length > 0 ? w("shown", { number: c.length }) : f
+				children: a.busy.value ? D("loading") : s.length > 0 ? D("shown", { number: s.length }) : p
 			})]
 		})
 	] });
 }
-export { I as default };
+export { G as default };

@@ -9,6 +9,7 @@ var e = {
 	time: "Zeit",
 	actor: "Wer",
 	action: "Aktion",
+	"action.all": "Alle Aktionen",
 	object: "Objekt",
 	"object.hint": "ID oder Name",
 	outcome: "Ergebnis",
@@ -25,6 +26,6 @@ var e = {
 	shown: "Angezeigte Einträge: {number}",
 	more: "Ältere Einträge anzeigen",
 	export: "CSV exportieren",
-	level: "Das Protokoll benötigt Speicherstufe 3. Fügen Sie der Konfiguration einen Abschnitt [privacy] hinzu."
+	level: "Das Audit-Log benötigt Speicherstufe 3. Heben Sie sie unter Einstellungen › Speicher an."
 };
 export { e as default };

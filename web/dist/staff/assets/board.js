@@ -1,6 +1,6 @@
-import { Fn as e, Gn as t, Ht as n, I as r, It as i, Kt as a, Pn as o, Tn as s, Un as c, cn as l, d as u, i as d } from "./shared.js";
+import { J as e, Zt as t, dr as n, kn as r, nr as i, p as a, pr as o, qn as s, rn as c, rr as l, sn as u, x as d } from "./shared.js";
 // src/watch/i18n.ts
-var f = e({
+var f = l({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -18,12 +18,12 @@ var f = e({
 	"tile.room": "Available agents",
 	"tile.signedIn": "of {count} signed in",
 	"tile.followUps": "Needs follow-up",
-	"tile.allUnits": "in all your units",
+	"tile.allUnits": "in all your queues",
 	"tile.open": "Active conversations",
 	"tile.more": "capacity for {count} more",
 	"queues.title": "Queues",
 	"queues.order": "longest wait first",
-	"queues.none": "There are no queues in your units.",
+	"queues.none": "There are no queues that you can see.",
 	"queues.name": "Queue",
 	"queues.line": "In queue",
 	"queues.longest": "Longest",
@@ -133,7 +133,7 @@ var f = e({
 	"need.supervisor": "This page requires the supervisor role.",
 	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",
 	"wall.title": "Wallboard",
-	"wall.everything": "All units",
+	"wall.everything": "All queues",
 	"today.title": "Today",
 	"today.sample": "Sample data",
 	"today.offered": "Offered",
@@ -196,7 +196,7 @@ var f = e({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => o(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => i(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function p(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -214,16 +214,16 @@ function m({ waiting: e, open: t }) {
 	})), ...n];
 }
 function h(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: c, nameOf: l }) {
-	let d = u(o).split(/\s+/).filter(Boolean);
+	let u = d(o).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = u([
+		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = d([
 			e.nick,
 			e.queue,
 			e.service,
 			e.agent,
 			e.agent && l(e.agent)
 		].filter(Boolean).join(" "));
-		return f && p && (!n || c(e.service) === n) && d.every((e) => m.includes(e));
+		return f && p && (!n || c(e.service) === n) && u.every((e) => m.includes(e));
 	});
 }
 function g(e) {
@@ -253,26 +253,26 @@ var y = [
 	300,
 	600,
 	1800
-], b = new l("localStorage", "holdfast.watch."), x = t(b.get("limit") ?? 120), S = c(() => {
-	let e = Number(d.value.limit);
+], b = new r("localStorage", "holdfast.watch."), x = o(b.get("limit") ?? 120), S = n(() => {
+	let e = Number(a.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
 	x.value = e, b.set("limit", e);
 }
-function w(e) {
-	if (!e) return {
+function w(t) {
+	if (!t) return {
 		seconds: 0,
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((r.value - Date.parse(e)) / 1e3));
+	let n = Math.max(0, Math.floor((e.value - Date.parse(t)) / 1e3));
 	return {
-		seconds: t,
-		part: Math.min(1, t / S.value),
+		seconds: n,
+		part: Math.min(1, n / S.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(t, S.value)
+		}(n, S.value)
 	};
 }
 var T = 6e4;
@@ -293,78 +293,78 @@ function D(e, t, n) {
 }
 var O = class {
 	constructor(e) {
-		this.trend = t({}), this.store = e, this.trend.value = e.get("trend") ?? {};
+		this.trend = o({}), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: e, trend: t }) {
-	let { queues: n, agents: o, open: c, more: l } = e, u = n.reduce((e, t) => e + t.waiting, 0), d = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(d?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = n.map(({ queue: e }) => D(t, e, r.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return i("dl", {
+function k({ board: n, trend: r }) {
+	let { queues: i, agents: a, open: o, more: c } = n, l = i.reduce((e, t) => e + t.waiting, 0), d = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(d?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = i.map(({ queue: t }) => D(r, t, e.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return t("dl", {
 		class: "card tiles",
 		children: [
-			i(A, {
+			t(A, {
 				name: f("tile.line"),
-				value: String(u),
+				value: String(l),
 				more: y === void 0 ? "" : f("tile.hourAgo", { count: y })
 			}),
-			i(A, {
+			t(A, {
 				name: f("tile.longest"),
 				value: d ? s(p.seconds) : "–",
 				more: d ? f("tile.where", {
-					queue: a(d.queue),
+					queue: u(d.queue),
 					time: s(S.value)
 				}) : f("tile.nobody"),
 				heat: p.heat
 			}),
-			i(A, {
+			t(A, {
 				name: f("tile.room"),
 				value: String(h.length),
 				more: f("tile.signedIn", { count: m.length }),
-				heat: u > 0 && h.length === 0 ? "hot" : ""
+				heat: l > 0 && h.length === 0 ? "hot" : ""
 			}),
-			i(A, {
+			t(A, {
 				name: f("tile.open"),
-				value: String(c.length + l.open),
+				value: String(o.length + c.open),
 				more: f("tile.more", { count: g })
 			}),
-			!!e.follow_ups && i(A, {
+			!!n.follow_ups && t(A, {
 				name: f("tile.followUps"),
-				value: String(e.follow_ups),
+				value: String(n.follow_ups),
 				more: f("tile.allUnits")
 			})
 		]
 	});
 }
-function A({ name: e, value: t, more: n, heat: r = "" }) {
-	return i("div", {
-		class: `tile ${r}`,
+function A({ name: e, value: n, more: r, heat: i = "" }) {
+	return t("div", {
+		class: `tile ${i}`,
 		children: [
-			i("dt", { children: e }),
-			i("dd", {
+			t("dt", { children: e }),
+			t("dd", {
 				class: "figure",
-				children: t
+				children: n
 			}),
-			i("dd", { children: n })
+			t("dd", { children: r })
 		]
 	});
 }
 // src/watch/board/unit.ts
 function j(e, t) {
-	let r = n.value;
-	if (!t || !r) return e;
-	let i = new Set(r.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+	let n = c.value;
+	if (!t || !n) return e;
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), o = ({ service: e }) => i.has(e);
 	return {
 		...e,
-		queues: e.queues.filter(({ queue: e }) => i.has(e)),
-		agents: e.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: e.waiting.filter(s),
-		open: e.open.filter(s),
+		queues: e.queues.filter(({ queue: e }) => r.has(e)),
+		agents: e.agents.filter(({ agent: e }) => a.has(e)),
+		waiting: e.waiting.filter(o),
+		open: e.open.filter(o),
 		today: e.today && {
 			...e.today,
-			queues: e.today.queues.filter(({ queue: e }) => i.has(e))
+			queues: e.today.queues.filter(({ queue: e }) => r.has(e))
 		}
 	};
 }

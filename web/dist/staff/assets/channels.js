@@ -1,91 +1,37 @@
-import { $ as e, $n as t, A as n, B as r, Bt as i, C as a, Cn as o, Dn as s, E as c, En as l, Et as u, Fn as d, Gn as f, Ht as p, I as m, In as h, It as g, J as _, Jn as v, Jt as ee, K as y, Kn as b, Nt as x, Pn as te, Pt as ne, Q as S, S as C, T as re, Un as w, Ut as ie, Vt as ae, W as oe, X as T, Xn as se, Y as ce, Yn as E, Zn as le, _n as D, an as O, er as k, et as ue, fn as de, g as et, h as tt, hn as nt, jn as rt, k as it, kn as at, nn as ot, nr as st, ot as ct, qn as lt, rn as ut, st as dt, tn as A, vt as en, w as tn, xt as nn, y as rn, yt as an, z as j, zn as M, zt as N } from "./shared.js";
-import { C as on, O as sn, S as cn, b as ln, d as un, f as dn, h as er, l as tr, o as nr, p as rr, s as ir, u as ar } from "./talk.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./contact-NewMessage.js","./shared.js","./shared.css"])))=>i.map(i=>d[i]);
+import { $n as e, A as t, B as n, Bt as r, D as i, Dt as a, Gn as o, H as s, I as c, J as l, Jn as u, Jt as d, L as f, Mt as p, N as m, Nn as h, O as g, P as _, Pt as ee, Q as v, Rn as y, Sr as b, V as te, Yn as ne, Yt as re, Z as x, Zn as ie, Zt as S, _r as C, bn as ae, bt as oe, ct as w, dr as T, dt as se, en as E, ft as ce, gn as D, gr as le, hr as ue, in as de, ir as O, it as k, jt as et, ln as tt, mr as A, nn as nt, nr as j, nt as rt, ot as it, pr as at, rn as ot, rr as st, sr as M, st as ct, tn as N, ut as P, vr as lt, wn as ut, wr as dt, xn as en, xr as tn, yr as nn, yt as rn } from "./shared.js";
+import { C as an, O as on, S as sn, b as cn, d as ln, f as un, h as dn, l as er, o as tr, p as nr, s as rr, u as ir } from "./talk.js";
 // src/channels/Badge.tsx
-var or = new Map([
-	["whatsapp", en],
-	["twilio", u],
-	["smpp", u],
-	["telegram", an],
-	["instagram", _]
-]);
+var ar = new Map([
+	["whatsapp", et],
+	["twilio", r],
+	["smpp", r],
+	["email", a],
+	["telegram", p],
+	["instagram", it]
+]), or = (e) => ar.get(e) ?? k;
 function sr({ channel: e, ...t }) {
-	let n = e ? or.get(i(e)?.kind) ?? y : ne;
-	return g(n, { ...t });
+	let n = e ? or(N(e)?.kind) : re;
+	return S(n, { ...t });
 }
 function cr({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = ae(e);
-	return g("span", {
+	let n = nt(e);
+	return S("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && g(sr, {
+		children: [!t && S(sr, {
 			channel: e,
 			size: "small"
-		}), g("span", {
+		}), S("span", {
 			class: "cut",
 			dir: "auto",
 			children: n
 		})]
 	});
 }
-// src/channels/composer/fallback.ts
-var P = (e) => e.filter((e) => e?.trim()).join("\n");
-function F(e, t, n) {
-	let r = t?.items[0];
-	if (!t || !r) return null;
-	switch (t.type) {
-		case "quick_replies":
-		case "list":
-		case "time": return lr(t, n) ? null : {
-			kind: "menu",
-			text: P([sn(e, t), dr(t.items)])
-		};
-		case "cards": return ur(t, n) ? null : {
-			kind: "cards",
-			text: ei(sn(e, t), t)
-		};
-		case "link": return n.link && r.url ? null : ti(e, r);
-		case "media": return r.file || ni(r.url) && n.files.length > 0 ? null : ti(e, r);
-		case "form": return n.forms ? null : {
-			kind: "form",
-			text: e
-		};
-	}
-}
-function lr({ type: e, items: t, multiple: n }, r) {
-	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
-	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
-}
-function ur({ items: e }, { cards: t }) {
-	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
-}
-function dr(e, t = 1) {
-	return P(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
-}
-function ei(e, { items: t }) {
-	let n = 1;
-	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
-		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, P([
-			e,
-			t,
-			r,
-			...o,
-			dr(a, n - a.length)
-		]);
-	})].filter(Boolean).join("\n\n");
-}
-function ti(e, { title: t, text: n, url: r }) {
-	return {
-		kind: "link",
-		text: P([e, ...[
-			t,
-			n,
-			r
-		].filter((t) => t && !e.includes(t))])
-	};
-}
-var ni = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
+// src/channels/email.ts
+var lr = "customer.subject", ur = "system.cc", F = (e) => e.replace(/^unverified:/, ""), I = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -112,7 +58,7 @@ var ni = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	"reason.rejected": "The provider rejected the message.",
 	"reason.expired": "It could not be sent in time.",
 	"reason.unconfigured": "The channel is no longer configured.",
-	"reason.automatic_limit": "The hourly limit of automatic messages was reached.",
+	"reason.automatic_limit": "Automatic messages to this address are paused to prevent a loop.",
 	"reason.cancelled": "It was canceled or no longer needed.",
 	"message.edited": "Edited",
 	"message.unsent": "The customer unsent this message",
@@ -183,6 +129,14 @@ var ni = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	"new.title": "New message",
 	"new.channel": "Channel",
 	"new.phone": "Phone number",
+	"email.to": "To: {address}",
+	"email.subject": "Subject: {subject}",
+	"email.cc": "Cc recipients will not get your reply: {addresses}",
+	"email.unverified": "Unverified sender: someone else may have used this address.",
+	"email.hint": "Write an email. Alt+Enter sends it.",
+	"email.by": "By email",
+	"email.unfold": "Show quoted text",
+	"email.fold": "Hide quoted text",
 	"new.address": "Address",
 	"new.name": "Customer's name",
 	"new.optional": "optional",
@@ -204,47 +158,132 @@ var ni = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e), I = {
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, L = d(I, { de: () => te(() => import("./channels-de.js"), [], import.meta.url) });
+}, L = st(I, { de: () => j(() => import("./channels-de.js"), [], import.meta.url) });
+// src/channels/composer/EmailHeader.tsx
+function dr({ channel: e, data: t }) {
+	let n = e?.kind === "email" ? e.address : "", [r, i] = [t[lr], t[ur]];
+	return S("p", {
+		class: "channel-status email-header",
+		children: [
+			n && S("span", {
+				class: "cut",
+				children: L("email.to", { address: O(F(n)) })
+			}),
+			n && r && S("span", {
+				class: "cut",
+				title: r,
+				children: L("email.subject", { subject: `Re: ${O(r)}` })
+			}),
+			n !== F(n) && S("span", {
+				class: "caution",
+				children: L("email.unverified")
+			}),
+			i && S("span", {
+				class: "caution cut",
+				title: i,
+				children: L("email.cc", { addresses: O(i) })
+			})
+		]
+	});
+}
+// src/channels/composer/fallback.ts
+var R = (e) => e.filter((e) => e?.trim()).join("\n");
+function z(e, t, n) {
+	let r = t?.items[0];
+	if (!t || !r) return null;
+	switch (t.type) {
+		case "quick_replies":
+		case "list":
+		case "time": return ei(t, n) ? null : {
+			kind: "menu",
+			text: R([on(e, t), B(t.items)])
+		};
+		case "cards": return ti(t, n) ? null : {
+			kind: "cards",
+			text: ni(on(e, t), t)
+		};
+		case "link": return n.link && r.url ? null : V(e, r);
+		case "media": return r.file || ri(r.url) && n.files.length > 0 ? null : V(e, r);
+		case "form": return n.forms ? null : {
+			kind: "form",
+			text: e
+		};
+	}
+}
+function ei({ type: e, items: t, multiple: n }, r) {
+	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
+	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
+}
+function ti({ items: e }, { cards: t }) {
+	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
+}
+function B(e, t = 1) {
+	return R(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+}
+function ni(e, { items: t }) {
+	let n = 1;
+	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
+		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
+		return n += a.length, R([
+			e,
+			t,
+			r,
+			...o,
+			B(a, n - a.length)
+		]);
+	})].filter(Boolean).join("\n\n");
+}
+function V(e, { title: t, text: n, url: r }) {
+	return {
+		kind: "link",
+		text: R([e, ...[
+			t,
+			n,
+			r
+		].filter((t) => t && !e.includes(t))])
+	};
+}
+var ri = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e);
 // src/channels/composer/limits.ts
-function ri(e, t) {
+function ii(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/markup.ts
-function R(e, t) {
-	return t === "open" ? e : (on(), cn(e, t === "whatsapp" ? "whatsapp" : "plain"));
+function H(e, t) {
+	return t === "open" ? e : (an(), sn(e, t === "whatsapp" ? "whatsapp" : "plain"));
 }
 // src/channels/composer/sms.ts
-var ii = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, z = /[\f^{}\\[~\]|€]/, ai = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function oi(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !ii.test(e) && !z.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => z.test(e)).length);
+var ai = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, U = /[\f^{}\\[~\]|€]/, oi = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function si(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !ai.test(e) && !U.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => U.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of ai(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of oi(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var B = (e) => e === "twilio" || e === "smpp";
+var W = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function si({ obstacle: e, onTemplate: t }) {
+function ci({ obstacle: e, onTemplate: t }) {
 	let n = e === "optedOut";
-	return g("div", {
+	return S("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			g(n ? x : S, {}),
-			g("p", { children: n ? L("closed.optedOut") : g(k, { children: [
-				g("b", { children: L(`closed.${e}`) }),
+			S(n ? d : P, {}),
+			S("p", { children: n ? L("closed.optedOut") : S(b, { children: [
+				S("b", { children: L(`closed.${e}`) }),
 				" ",
 				L(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!n && t && g(j, {
+			!n && t && S(x, {
 				small: !0,
 				onClick: t,
 				children: L("template.choose")
@@ -252,8 +291,8 @@ function si({ obstacle: e, onTemplate: t }) {
 		]
 	});
 }
-function ci({ channel: e, text: t, content: n }) {
-	let { window: r, quota: i, kind: a, capabilities: o } = e, s = R(t, a), c = r?.closes_at, u = c && function(e, t) {
+function li({ channel: e, text: t, content: n }) {
+	let { window: r, quota: i, kind: a, capabilities: o } = e, s = H(t, a), c = r?.closes_at, d = c && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -265,69 +304,75 @@ function ci({ channel: e, text: t, content: n }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(c, m.value);
-	return g("p", {
+	}(c, l.value);
+	return S("p", {
 		class: "channel-status",
 		children: [
-			c && u && g("span", {
-				class: u.unit === "minutes" ? "running-out" : "",
-				title: l(c),
-				children: L(`window.${u.unit}`, { count: u.count })
+			c && d && S("span", {
+				class: d.unit === "minutes" ? "running-out" : "",
+				title: u(c),
+				children: L(`window.${d.unit}`, { count: d.count })
 			}),
-			i && g("span", {
+			i && S("span", {
 				class: i.left <= 1 ? "running-out" : "",
 				children: L("window.quota", i)
 			}),
-			B(a) && g(V, { text: (o && F(s, n, o)?.text) ?? s })
+			W(a) && S(ui, { text: (o && z(s, n, o)?.text) ?? s })
 		]
 	});
 }
-function V({ text: e }) {
+function ui({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: n } = oi(e.trim());
-	return g(k, { children: [g("span", { children: L("sms.segments", { count: t }) }), n && g("span", { children: L("sms.ucs2", { character: h(function(e) {
+	let { segments: t, forcesUcs2: n } = si(e.trim());
+	return S(b, { children: [S("span", { children: L("sms.segments", { count: t }) }), n && S("span", { children: L("sms.ucs2", { character: O(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
 	}(n)) }) })] });
 }
-function li({ channel: e, text: t, content: n, hasFile: r }) {
-	let { capabilities: i, kind: a } = e, o = R(t, a), s = o === t ? null : {
+function di({ channel: e, text: t, content: n, hasFile: r }) {
+	let { capabilities: i, kind: a } = e, o = H(t, a), s = o === t ? null : {
 		kind: a === "whatsapp" ? "markup" : "plain",
 		text: o
-	}, c = (i && F(o, n, i)) ?? s;
-	return g(k, { children: [c && g("figure", {
+	}, c = (i && z(o, n, i)) ?? s;
+	return S(b, { children: [c && S("figure", {
 		class: "channel-preview",
-		children: [g("figcaption", { children: L(`fallback.${c.kind}`) }), g("p", {
+		children: [S("figcaption", { children: L(`fallback.${c.kind}`) }), S("p", {
 			dir: "auto",
 			tabIndex: 0,
 			children: c.text
 		})]
-	}), r && i?.files.length === 0 && g("p", {
+	}), r && i?.files.length === 0 && S("p", {
 		class: "channel-status",
 		children: L("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var H = /\{\{\s*(\d+)\s*\}\}/g, ui = (e) => Math.max(0, ...Array.from(e.matchAll(H), ([, e]) => Number(e))), di = (e, t) => e.replace(H, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e), U = (e) => ({
+var ea = /\{\{\s*(\d+)\s*\}\}/g, ta = (e) => Math.max(0, ...Array.from(e.matchAll(ea), ([, e]) => Number(e))), na = (e, t) => e.replace(ea, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e);
+function ra(e, t) {
+	let n = e.split(/\{\{\s*nick\s*\}\}/);
+	return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
+}
+// src/channels/composer/Templates.tsx
+var ia = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function W({ templates: e }) {
-	let t = M(""), n = M({}), i = e.find((e) => e.key === t.value) ?? e[0];
-	if (!i) return null;
-	let a = (e) => `${i.key} ${e}`, o = i.values.map((e, t) => n.value[a(t)] ?? e);
-	return g(k, { children: [
-		g(r, {
+function aa({ templates: e }) {
+	let t = M(""), n = M({}), r = e.find((e) => e.key === t.value) ?? e[0];
+	if (!r) return null;
+	let i = (e) => `${r.key} ${e}`, a = r.values.map((e, t) => n.value[i(t)] ?? e);
+	return S(b, { children: [
+		S(v, {
 			name: "template",
 			label: L("template.open"),
-			value: i.key,
+			value: r.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${D(e.key)} (${s(e.language.replace("_", "-"))})`
+				label: `${y(e.key)} (${ne(e.language.replace("_", "-"))})`
 			})),
 			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		o.map((e, t) => g(r, {
+		a.map((e, t) => S(v, {
 			name: "value",
 			label: L("template.value", { number: t + 1 }),
 			value: e,
@@ -335,78 +380,78 @@ function W({ templates: e }) {
 			autocomplete: "off",
 			onInput: ({ currentTarget: e }) => n.value = {
 				...n.value,
-				[a(t)]: e.value
+				[i(t)]: e.value
 			}
-		}, a(t))),
-		g("figure", {
+		}, i(t))),
+		S("figure", {
 			class: "channel-preview",
-			children: [g("figcaption", { children: L("template.preview") }), g("p", {
+			children: [S("figcaption", { children: L("template.preview") }), S("p", {
 				dir: "auto",
-				children: di(i.text, o)
+				children: na(r.text, a)
 			})]
 		})
 	] });
 }
-function ea({ templates: e, onSend: t, onClose: n }) {
-	return g(c, {
+function oa({ templates: e, onSend: t, onClose: n }) {
+	return S(f, {
 		title: L("template.title"),
 		action: L("template.send"),
 		onSubmit: (e) => {
-			t(U(e)), n();
+			t(ia(e)), n();
 		},
 		onClose: n,
-		children: g(W, { templates: e })
+		children: S(aa, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var ta = [
+var sa = [
 	1,
 	7,
 	30,
 	90,
 	365
-], na = 7;
-function ra({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let i = { session: e }, s = a(() => A("GET /v1/sessions/{session}/block", { path: i }), e, r), u = M(!1), { busy: d, error: f, run: p } = C(), m = (e) => p(async () => {
+], ca = 7;
+function la({ session: e, name: t, isOnChannel: n, revision: r }) {
+	let i = { session: e }, a = _(() => D("GET /v1/sessions/{session}/block", { path: i }), e, r), s = M(!1), { busy: l, error: d, run: p } = m(), h = (e) => p(async () => {
 		let t = await e();
-		s.cancel(), s.data.value = t, u.value = !1;
-	}), _ = (e) => () => {
-		f.value = "", u.value = e;
-	}, v = (e) => m(() => O("PUT /v1/sessions/{session}/block", {
+		a.cancel(), a.data.value = t, s.value = !1;
+	}), g = (e) => () => {
+		d.value = "", s.value = e;
+	}, ee = (e) => h(() => ut("PUT /v1/sessions/{session}/block", {
 		path: i,
 		body: { for: `${e.get("days")}d` }
-	})), ee = () => m(() => O("DELETE /v1/sessions/{session}/block", { path: i }));
-	if (!s.data.value) return null;
-	let { until: y } = s.data.value;
-	return g(k, { children: [g("div", {
+	})), v = () => h(() => ut("DELETE /v1/sessions/{session}/block", { path: i }));
+	if (!a.data.value) return null;
+	let { until: y } = a.data.value;
+	return S(b, { children: [S("div", {
 		class: y ? "block-control blocked" : "block-control",
-		children: [y && g("span", {
+		children: [y && S("span", {
 			class: "grow",
-			title: l(y),
+			title: u(y),
 			children: L("block.until", { time: o(y) })
-		}), g(j, {
+		}), S(x, {
 			small: !0,
-			...y ? {} : { icon: oe },
-			onClick: y ? ee : _(!0),
+			...y ? {} : { icon: rt },
+			onClick: y ? v : g(!0),
 			children: L(y ? "block.lift" : "block.open")
 		})]
-	}), u.value ? g(c, {
-		title: L("block.title", { name: h(t) }),
+	}), s.value ? S(f, {
+		title: L("block.title", { name: O(t) }),
 		action: L("block.open"),
-		disabled: d.value,
-		error: f.value,
-		onSubmit: v,
-		onClose: _(!1),
-		children: [g("p", { children: L(n ? "block.channel" : "block.web") }), g(ia, {})]
-	}) : g(re, { text: f.value })] });
+		disabled: l.value,
+		error: d.value,
+		onSubmit: ee,
+		onClose: g(!1),
+		children: [S("p", { children: L(n ? "block.channel" : "block.web") }), S(ua, {})]
+	}) : S(c, { text: d.value })] });
 }
-function ia() {
-	let e = M(String(na));
-	return g(r, {
+function ua() {
+	let e = M(String(ca));
+	return S(v, {
 		name: "days",
 		label: L("block.for"),
 		value: e.value,
-		choices: ta.map((e) => ({
+		choices: sa.map((e) => ({
 			value: String(e),
 			label: L("block.days", { count: e })
 		})),
@@ -414,126 +459,28 @@ function ia() {
 	});
 }
 // src/channels/contact/recipient.ts
-var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, K = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
-function aa(e, t) {
+var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, da = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
+function eo(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
 	return G(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var q = ({ kind: e }) => e === "whatsapp" || B(e), oa = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => q(e) && aa(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(q) ?? e[0];
-// src/channels/contact/NewMessage.tsx
-function sa({ recipient: e, onOpen: t }) {
-	return !ie() || K(p.value?.channels, e).length === 0 ? null : g(j, {
+var K = ({ kind: e }) => e === "whatsapp" || W(e), to = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => K(e) && eo(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(K) ?? e[0];
+// src/channels/contact/NewMessageButton.tsx
+function no({ recipient: e, onOpen: t }) {
+	return !de() || da(ot.value?.channels, e).length === 0 ? null : S(x, {
 		small: !0,
-		icon: y,
+		icon: k,
 		onClick: () => t(e),
 		children: L("new.title")
 	});
 }
-function ca(e) {
-	return e.code === "session_open" ? L("new.open") : e.code === "not_allowed" && e.field === "to" ? L("new.blocked") : tn(e);
-}
-function la({ recipient: e, onStarted: t, onClose: n }) {
-	let { busy: i, error: a, run: o } = C(ca), s = K(p.value?.channels, e), l = M(""), u = M({}), d = M(rn(e.name)), f = M(""), m = E({
-		body: "",
-		key: ""
-	}), h = s.find((e) => e.channel === l.value) ?? oa(s, e);
-	return h ? g(c, {
-		title: L("new.title"),
-		action: L("new.send"),
-		disabled: i.value,
-		error: a.value,
-		onSubmit: async (e) => {
-			let r = e.has("template") ? U(e) : { text: f.value.trim() }, i = {
-				channel: h.channel,
-				to: String(e.get("to")),
-				nick: d.value.trim(),
-				...r
-			};
-			m.current.body !== JSON.stringify(i) && (m.current = {
-				body: JSON.stringify(i),
-				key: nt()
-			}), await o(async () => {
-				let { session: e } = await A("POST /v1/sessions", {
-					header: { "Idempotency-Key": m.current.key },
-					body: i
-				});
-				n(), t(e);
-			});
-		},
-		onClose: n,
-		children: [
-			g(r, {
-				label: L("new.channel"),
-				value: h.channel,
-				choices: s.map((e) => ({
-					value: e.channel,
-					label: ae(e.channel)
-				})),
-				onChange: ({ currentTarget: e }) => {
-					l.value = e.value, a.value = "";
-				}
-			}),
-			g(r, {
-				name: "to",
-				label: L(q(h) ? "new.phone" : "new.address"),
-				value: u.value[h.channel] ?? aa(h, e),
-				required: !0,
-				dir: "ltr",
-				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => u.value = {
-					...u.value,
-					[h.channel]: e.value
-				}
-			}),
-			g(r, {
-				label: L("new.name"),
-				hint: L("new.optional"),
-				value: d.value,
-				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => d.value = e.value
-			}),
-			g(da, {
-				channel: h,
-				name: d.value.trim(),
-				text: f.value,
-				onText: (e) => f.value = e
-			}, h.channel)
-		]
-	}) : null;
-}
-var ua = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
-	...n,
-	values: Array.from({ length: ui(n.text) }, (n, r) => function(e, t) {
-		let n = e.split(/\{\{\s*nick\s*\}\}/);
-		return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
-	}(e[r] ?? "", t))
-}));
-function da({ channel: e, name: t, text: n, onText: i }) {
-	let a = e.templates.length > 0, o = M(a && e.has_window);
-	return g(k, { children: [a && g("fieldset", {
-		class: "switch first-message",
-		children: [g("legend", {
-			class: "unseen",
-			children: L("new.kind")
-		}), [!0, !1].map((e) => g("label", { children: [g("input", {
-			type: "radio",
-			name: "kind",
-			checked: o.value === e,
-			onChange: () => o.value = e
-		}), L(e ? "template.open" : "new.text")] }, e))]
-	}), o.value ? g(W, { templates: ua(e, t) }) : g(k, { children: [g(r, {
-		label: L("new.message"),
-		lines: 4,
-		value: n,
-		required: !0,
-		onInput: ({ currentTarget: e }) => i(e.value)
-	}), g("p", {
-		class: "channel-status",
-		children: [e.has_window && g("span", { children: L("new.needsWindow") }), B(e.kind) && g(V, { text: R(n, e.kind) })]
-	})] })] });
-}
+// src/channels/deferred.ts
+var ro = t(async () => (await j(async () => {
+	let { NewMessageDialog: e } = await import("./contact-NewMessage.js");
+	return { NewMessageDialog: e };
+}, __vite__mapDeps([0,1,2]), import.meta.url)).NewMessageDialog);
 // src/channels/redaction/ranges.ts
-function eo(e, { from: t, to: n }) {
+function io(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -541,12 +488,12 @@ function eo(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function to(e, t) {
+function ao(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = no(n + r, r).length - 1, a = no(e, r)[i];
+	let { before: n, text: r } = t, i = oo(n + r, r).length - 1, a = oo(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -555,32 +502,32 @@ function to(e, t) {
 		to: a + r.length
 	};
 }
-function no(e, t) {
+function oo(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var ro = f(0), io = (e) => e instanceof tt && ie() && (ut.value || ot.value);
-function ao(e) {
-	let t = getSelection();
-	if (!t?.rangeCount) return null;
-	let n = t.getRangeAt(0), r = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(n.commonAncestorContainer));
-	if (!r) return null;
-	let i = new Range();
-	return i.setStart(r, 0), i.setEnd(n.startContainer, n.startOffset), {
-		before: i.toString(),
-		text: n.toString()
+var so = at(0), co = (e) => e instanceof i && de() && (en.value || ae.value);
+function lo(e, t = "") {
+	let n = getSelection();
+	if (!n?.rangeCount) return null;
+	let r = n.getRangeAt(0), i = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(r.commonAncestorContainer));
+	if (!i) return null;
+	let a = new Range();
+	return a.setStart(i, 0), a.setEnd(r.startContainer, r.startOffset), {
+		before: t + a.toString(),
+		text: r.toString()
 	};
 }
-async function oo(e, { versions: t, field: n }, r) {
+async function uo(e, { versions: t, field: n }, r) {
 	let i = n ? { field: n } : {};
 	for (let n of t) {
 		let a = n === t.at(-1) ? r : [], o = {
 			session: e.session,
 			seq: n
 		};
-		await A("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await D("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: o,
 			body: a.length ? {
 				...i,
@@ -590,64 +537,64 @@ async function oo(e, { versions: t, field: n }, r) {
 			...i,
 			of: n,
 			ranges: a
-		}), ro.value += 1;
+		}), so.value += 1;
 	}
 }
-function so({ model: e, message: t, onClose: r }) {
-	let { versions: i, text: a, selected: o } = t, s = le(), l = E(null), u = M(to(a, o)), { busy: d, error: f, run: p } = C(), m = a.replaceAll("\r", " ");
-	se(() => {
-		l.current?.focus(), l.current?.setSelectionRange(u.peek().from, u.peek().to);
+function es({ model: e, message: t, onClose: n }) {
+	let { versions: r, text: i, selected: a } = t, o = nn(), c = C(null), l = M(ao(i, a)), { busy: u, error: d, run: p } = m(), h = i.replaceAll("\r", " ");
+	lt(() => {
+		c.current?.focus(), c.current?.setSelectionRange(l.peek().from, l.peek().to);
 	}, []);
-	let h = ({ currentTarget: e }) => {
-		u.value = {
+	let g = ({ currentTarget: e }) => {
+		l.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, _ = eo(a, u.value);
-	return g(c, {
+	}, _ = io(i, l.value);
+	return S(f, {
 		title: L(t.field ? "redact.titleField" : "redact.title"),
 		action: L(_.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
-		disabled: d.value,
-		error: f.value,
-		onSubmit: () => void p(() => oo(e, t, _).then(r)),
-		onClose: r,
+		disabled: u.value,
+		error: d.value,
+		onSubmit: () => void p(() => uo(e, t, _).then(n)),
+		onClose: n,
 		children: [
-			g("div", {
+			S("div", {
 				class: "labelled",
-				children: [g("label", {
+				children: [S("label", {
 					class: "label",
-					for: s,
+					for: o,
 					children: L("redact.select")
-				}), g("textarea", {
-					id: s,
-					ref: l,
+				}), S("textarea", {
+					id: o,
+					ref: c,
 					class: "field",
 					rows: 4,
 					dir: "auto",
 					inputMode: "none",
 					spellcheck: !1,
 					"aria-readonly": "true",
-					value: m,
+					value: h,
 					onBeforeInput: (e) => e.preventDefault(),
-					onInput: ({ currentTarget: e }) => e.value = m,
-					onSelect: h,
-					onKeyUp: h,
-					onClick: h
+					onInput: ({ currentTarget: e }) => e.value = h,
+					onSelect: g,
+					onKeyUp: g,
+					onClick: g
 				})]
 			}),
-			g("div", {
+			S("div", {
 				class: "labelled",
-				children: [g("span", {
+				children: [S("span", {
 					class: "label",
 					children: L("redact.result")
-				}), g("p", {
+				}), S("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: n(a, _)
+					children: s(i, _)
 				})]
 			}),
-			i.length > 1 && !t.field && g("p", { children: L("redact.versions") }),
-			g("p", {
+			r.length > 1 && !t.field && S("p", { children: L("redact.versions") }),
+			S("p", {
 				class: "soft",
 				children: L("redact.warning")
 			})
@@ -655,7 +602,7 @@ function so({ model: e, message: t, onClose: r }) {
 	});
 }
 // src/channels/redaction/targets.ts
-function co(e, t, { edits: n = [], caption: r, file: i } = {}) {
+function ts(e, t, { edits: n = [], caption: r, file: i } = {}) {
 	let a = (t, n) => n ? {
 		versions: [e.seq],
 		text: n,
@@ -673,7 +620,7 @@ function co(e, t, { edits: n = [], caption: r, file: i } = {}) {
 		field: "name"
 	} : a("name", e.name) : e.type === "notice" ? e.kind === "url" ? a("url", e.url) : e.kind === "file" ? a("name", e.name) : null : null : null;
 }
-function lo(e) {
+function ns(e) {
 	let t = (e, t, n = {}) => Object.entries(n).map(([n, r]) => ({
 		versions: [e],
 		text: r,
@@ -685,29 +632,29 @@ function lo(e) {
 	}).filter(({ text: e }) => /[^*]/.test(e));
 }
 // src/channels/redaction/RedactDataMenu.tsx
-function uo({ model: e }) {
+function rs({ model: e }) {
 	let t = M(null);
-	if (!io(e) || !N()) return null;
-	let n = lo(e.events.value);
-	return g(k, { children: [n.length > 0 && g(et, {
+	if (!co(e) || !E()) return null;
+	let n = ns(e.events.value);
+	return S(b, { children: [n.length > 0 && S(g, {
 		label: L("redact.data"),
-		icon: ct,
-		children: g("div", {
+		icon: rn,
+		children: S("div", {
 			class: "redact-values",
-			children: n.map((e) => g(j, {
+			children: n.map((e) => S(x, {
 				bare: !0,
 				onClick: () => t.value = e,
-				children: g("span", {
+				children: S("span", {
 					class: "cut",
 					children: [
 						e.field.replace(/^\w+\./, ""),
 						": ",
-						g("bdi", { children: e.text })
+						S("bdi", { children: e.text })
 					]
 				})
 			}, `${e.versions} ${e.field}`))
 		})
-	}), t.value && g(so, {
+	}), t.value && S(es, {
 		model: e,
 		message: {
 			...t.value,
@@ -717,19 +664,19 @@ function uo({ model: e }) {
 	})] });
 }
 // src/channels/session.ts
-var es = ([e]) => e?.type === "created" && e.channel || "", J = (e) => A("GET /v1/sessions/{session}/channel", { path: { session: e } }), ts = [
+var is = ([e]) => e?.type === "created" && e.channel || "", q = (e) => D("GET /v1/sessions/{session}/channel", { path: { session: e } }), as = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function ns({ session: e, events: t, outbox: n }) {
-	let r = es(t.value), i = t.value.findLast((e) => it(e) !== null || ts.includes(e.type)), o = n.value.findLast(({ state: e }) => e === "refused"), s = r && `${i?.seq} ${o?.n}`;
-	return a(async () => r ? J(e) : null, `${e} ${r}`, s).data.value;
+function os({ session: e, events: t, outbox: r }) {
+	let i = is(t.value), a = t.value.findLast((e) => n(e) !== null || as.includes(e.type)), o = r.value.findLast(({ state: e }) => e === "refused"), s = i && `${a?.seq} ${o?.n}`;
+	return _(async () => i ? q(e) : null, `${e} ${i}`, s).data.value;
 }
-var rs = (e) => b(() => w(() => ri(e, m.value)), [e]).value;
+var ss = (e) => A(() => T(() => ii(e, l.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function is(e) {
+function cs(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -753,28 +700,28 @@ function is(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: as(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: ls(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function as(e, { by: t, emoji: n }) {
+function ls(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
 // src/channels/timeline/delivery.ts
-var Y = [
+var J = [
 	void 0,
 	"sent",
 	"delivered",
 	"read"
-], X = (e, t) => e && Y.indexOf(e) > Y.indexOf(t) ? e : t;
-function os(e) {
+], Y = (e, t) => e && J.indexOf(e) > J.indexOf(t) ? e : t;
+function us(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ss(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ds(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -782,22 +729,22 @@ function os(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, cs(e, r)), r.type === "delivery_status" && ls(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, ec(e, r)), r.type === "delivery_status" && tc(t, r);
 	}
 	let r = [...t.values()].find(({ status: e }) => e === "retrying");
 	for (let e of t.values()) r && e.status === "sending" && e.position > r.position && (e.isBlocked = !0);
 	return t;
 }
-function ss(e, t) {
+function ds(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function cs(e, t) {
+function ec(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
 		fallback: e.fallback || t.fallback
-	}, s = n === "sent" ? X(e.reached, "sent") : e.reached;
+	}, s = n === "sent" ? Y(e.reached, "sent") : e.reached;
 	if (e.status === "failed") return {
 		...o,
 		reached: s
@@ -809,7 +756,7 @@ function cs(e, t) {
 		reason: "timeout"
 	};
 	let l = {
-		sent: r ? "sending" : X(s, "sent"),
+		sent: r ? "sending" : Y(s, "sent"),
 		unknown: "sending",
 		retrying: "retrying",
 		failed: "failed",
@@ -823,7 +770,7 @@ function cs(e, t) {
 		code: a
 	};
 }
-function ls(e, t) {
+function tc(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -832,12 +779,12 @@ function ls(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, us(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, us(n, r));
+		else if (e.set(n, nc(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, nc(n, r));
 	}
 }
-function us(e, t) {
-	let n = X(e.reached, t);
-	return (e.status === "failed" || e.status === "skipped" ? !e.reached : Y.some((t) => t === e.status)) ? {
+function nc(e, t) {
+	let n = Y(e.reached, t);
+	return (e.status === "failed" || e.status === "skipped" ? !e.reached : J.some((t) => t === e.status)) ? {
 		...e,
 		status: n,
 		reached: n,
@@ -849,21 +796,21 @@ function us(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var ds = new WeakMap();
-function Z(e) {
-	let t = ds.get(e) ?? w(() => {
+var rc = new WeakMap();
+function X(e) {
+	let t = rc.get(e) ?? T(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...is(t),
-			channel: es(t),
+			...cs(t),
+			channel: is(t),
 			service: n,
-			deliveries: os(t)
+			deliveries: us(t)
 		};
 	});
-	return ds.set(e, t), t;
+	return rc.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-var ec = [
+var ic = [
 	"referral_title",
 	"referral_text",
 	"referral_ref",
@@ -872,13 +819,17 @@ var ec = [
 	"referral_type",
 	"referral_id"
 ];
-function tc(e, t) {
+function Z(e, t) {
 	switch (e.type) {
 		case "message_deleted": return L("message.unsent");
 		case "attachment_pending": return e.name || L("file.unnamed");
 		case "data": {
-			let t = ec.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
-			return t.length > 0 ? L("event.entry", { entry: t.map(h).join(" · ") }) : void 0;
+			let n = e.set[ur];
+			if (n) return `Cc: ${O(n)}`;
+			let r = e.set[lr];
+			if (r && N(X(t).peek().channel)?.kind === "email") return L("email.subject", { subject: O(r) });
+			let i = ic.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
+			return i.length > 0 ? L("event.entry", { entry: i.map(O).join(" · ") }) : void 0;
 		}
 		case "opt_out_changed": return L(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
@@ -897,120 +848,140 @@ function tc(e, t) {
 		default: e.type;
 	}
 }
-var nc = new Map([
+var ac = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
 function Q(e, t) {
-	if (!("external" in e && e.external)) return nr(e, t);
-	let n = nc.get(i(Z(t).peek().channel)?.kind);
+	if (!("external" in e && e.external)) return tr(e, t);
+	let n = ac.get(N(X(t).peek().channel)?.kind);
 	return n ? L("message.fromApp", { app: n }) : L("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function rc({ model: e, seq: t }) {
-	let { bySeq: n, amendments: r } = Z(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
-	return g("blockquote", {
+function oc({ model: e, seq: t }) {
+	let { bySeq: r, amendments: i } = X(e).value, a = r.get(t), o = a?.type === "attachment_pending" ? i.get(t)?.file ?? a : a, s = e.party(a?.by);
+	return S("blockquote", {
 		class: "quote",
 		children: [
-			g("span", {
+			S("span", {
 				class: "unseen",
 				children: [L("quote.label"), " "]
 			}),
-			o?.nick && g("b", { children: er(o) }),
-			g("span", {
+			s?.nick && S("b", { children: dn(s) }),
+			S("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (it(a) ?? tc(a, e))) ?? L("quote.missing")
+				children: (o && (n(o) ?? Z(o, e))) ?? L("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function ic({ event: e, failure: t }) {
-	let n = t && (`file.failed.${t}` in I ? t : "unavailable");
-	return g(k, { children: [g("p", {
+function sc({ event: t, failure: n }) {
+	let r = n && (`file.failed.${n}` in I ? n : "unavailable");
+	return S(b, { children: [S("p", {
 		class: "row",
 		children: [
-			g(dt, { size: "large" }),
-			g("span", {
+			S(oe, { size: "large" }),
+			S("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || L("file.unnamed")
+				children: t.name || L("file.unnamed")
 			}),
-			e.bytes !== void 0 && g("span", {
+			t.bytes !== void 0 && S("span", {
 				class: "soft",
-				children: rt(e.bytes)
+				children: e(t.bytes)
 			})
 		]
-	}), g("p", {
-		class: `small-text ${n ? "trouble" : "soft"}`,
-		children: L(n ? `file.failed.${n}` : "file.pending")
+	}), S("p", {
+		class: `small-text ${r ? "trouble" : "soft"}`,
+		children: L(r ? `file.failed.${r}` : "file.pending")
 	})] });
 }
-function ac({ model: e, seq: n, name: r }) {
-	let i = M(""), a = M(!1), o = E(null), s = (t) => e.files?.link(n, t).then((e) => i.value = e.playable ? `${e.url}${t ? `#${Date.now()}` : ""}` : "", () => i.value = "");
-	return t(() => void s(!1), [n]), a.value ? g("p", {
+function cc({ model: e, seq: t, name: n }) {
+	let r = M(""), i = M(!1), a = C(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return tn(() => void o(!1), [t]), i.value ? S("p", {
 		class: "small-text soft",
 		children: L("file.unplayable")
-	}) : i.value ? g("audio", {
+	}) : r.value ? S("audio", {
 		controls: !0,
 		preload: "metadata",
-		src: i.value,
-		"aria-label": r,
+		src: r.value,
+		"aria-label": n,
 		onError: ({ currentTarget: e }) => {
-			a.value = o.current !== null, o.current = {
+			i.value = a.current !== null, a.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, a.value || s(!0);
+			}, i.value || o(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
-			let t = o.current;
-			o.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
+			let t = a.current;
+			a.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
 		}
 	}) : null;
 }
+// src/channels/timeline/Fold.tsx
+var lc = (e) => te(e) !== e.text, uc = (e) => e.type === "message" && e.new_text ? [...e.text].slice(0, e.new_text.start).join("") : "";
+function dc(e) {
+	if (e.kind !== "message" || e.event.type !== "message") return e;
+	let { new_text: t, ...n } = e.event;
+	return {
+		...e,
+		event: n
+	};
+}
+function el({ isUnfolded: e }) {
+	return S(x, {
+		bare: !0,
+		small: !0,
+		class: "quote-toggle",
+		"aria-expanded": e.value,
+		onClick: () => e.value = !e.value,
+		children: L(e.value ? "email.fold" : "email.unfold")
+	});
+}
 // src/channels/timeline/Status.tsx
-var oc = {
-	sending: S,
-	retrying: S,
-	sent: ce,
-	delivered: T,
-	read: T,
-	skipped: e,
-	failed: x
+var tl = {
+	sending: P,
+	retrying: P,
+	sent: ct,
+	delivered: w,
+	read: w,
+	skipped: se,
+	failed: d
 };
-function sc({ delivery: e, lacksReceipts: t, onResend: n, onCancel: r }) {
-	let { status: i, reached: a, reason: o, code: s, duplicated: c, fallback: l, isBlocked: u } = e, d = oc[i], f = i === "sent" && t, p = i === "failed", m = o && `reason.${o}` in I ? L(`reason.${o}`) : "";
-	return g(k, { children: [
-		l && g("span", { children: L("status.fallback") }),
-		c && a && g("span", { children: [
-			g(ue, { size: "small" }),
+function nl({ delivery: e, lacksReceipts: t, onResend: n, onCancel: r }) {
+	let { status: i, reached: a, reason: o, code: s, duplicated: c, fallback: l, isBlocked: u } = e, d = tl[i], f = i === "sent" && t, p = i === "failed", m = o && `reason.${o}` in I ? L(`reason.${o}`) : "";
+	return S(b, { children: [
+		l && S("span", { children: L("status.fallback") }),
+		c && a && S("span", { children: [
+			S(ce, { size: "small" }),
 			" ",
 			L("status.duplicated")
 		] }),
-		p && a && a !== "sent" && g("span", { children: L(`status.${a}`) }),
-		g("span", {
+		p && a && a !== "sent" && S("span", { children: L(`status.${a}`) }),
+		S("span", {
 			class: `delivery ${i}`,
 			title: f ? L("status.final") : s && L("status.code", { code: s }),
 			children: [
-				g(d, { size: "small" }),
+				S(d, { size: "small" }),
 				" ",
 				L(`status.${i}`),
 				m && `${i === "retrying" ? "." : ":"} ${m}`,
-				f && g("span", {
+				f && S("span", {
 					class: "unseen",
 					children: [". ", L("status.final")]
 				})
 			]
 		}),
-		p && n && g(j, {
+		p && n && S(x, {
 			small: !0,
 			onClick: n,
 			children: L("status.resend")
 		}),
-		(i === "retrying" || u) && r && g(j, {
+		(i === "retrying" || u) && r && S(x, {
 			small: !0,
 			onClick: r,
 			children: L("status.cancel")
@@ -1018,67 +989,80 @@ function sc({ delivery: e, lacksReceipts: t, onResend: n, onCancel: r }) {
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var cc = st({});
-function lc(e) {
-	let { row: t, model: n } = e, r = v(cc), i = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !i && !(r.onRedact && co(t.event, N()))) return g(dn, { ...e });
-	let { event: a } = t, { amendments: o, deliveries: s, channel: c } = Z(n).value, l = a.type === "message_deleted", u = !l && o.get(a.seq) || {}, d = s.get(a.seq), f = n.party(a.by)?.role === "customer" && !("external" in a && a.external), p = t.kind === "file" ? t.event : u.file, m = c !== "" && a.audience === "all", h = [
+var rl = dt({});
+function il(e) {
+	let { row: t, model: n } = e, r = le(rl), i = M(!1), a = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !a && !(r.onRedact && ts(t.event, E()))) return S(un, { ...e });
+	let { event: o } = t, { amendments: s, deliveries: c, channel: l } = X(n).value, u = o.type === "message_deleted", d = !u && s.get(o.seq) || {}, f = c.get(o.seq), p = n.party(o.by)?.role === "customer" && !("external" in o && o.external), m = t.kind === "file" ? t.event : d.file, h = l !== "" && o.audience === "all", g = o.type === "message" && lc(o), _ = [
 		"entry",
-		f ? "inbound" : "outbound",
-		m && "on-channel",
-		u.isRetracted && "retracted"
+		p ? "inbound" : "outbound",
+		h && "on-channel",
+		d.isRetracted && "retracted"
 	];
-	return g("div", {
-		class: h.filter(Boolean).join(" "),
-		"data-status": d?.status,
+	return S("div", {
+		class: _.filter(Boolean).join(" "),
+		"data-status": f?.status,
 		children: [
-			"reply_to" in a && a.reply_to !== void 0 && g(rc, {
+			"reply_to" in o && o.reply_to !== void 0 && S(oc, {
 				model: n,
-				seq: a.reply_to
+				seq: o.reply_to
 			}),
-			g("div", {
+			S("div", {
 				class: "entry-row",
 				children: [
-					p ? g(uc, {
-						file: p,
+					m ? S(al, {
+						file: m,
 						model: n,
-						isGone: u.isGone === !0
-					}) : i ? g(el, {
-						event: a,
+						isGone: d.isGone === !0
+					}) : a ? S(sl, {
+						event: o,
 						model: n,
-						amendment: u
-					}) : g(dn, { ...e }),
-					r.onQuote && m && !l && g(j, {
+						amendment: d
+					}) : S(un, {
+						...e,
+						row: i.value ? dc(t) : t
+					}),
+					r.onQuote && h && !u && S(x, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: nn,
+						icon: ee,
 						iconLabel: L("message.reply"),
-						onClick: () => r.onQuote?.(a.seq)
+						onClick: () => r.onQuote?.(o.seq)
 					}),
-					r.canWrite && !c && !u.isRetracted && a.type === "message" && n.isMine(a.by) && g(rl, {
-						event: a,
+					r.canWrite && !l && !d.isRetracted && o.type === "message" && n.isMine(o.by) && S(ul, {
+						event: o,
 						model: n
 					}),
-					r.onRedact && g(nl, {
-						event: a,
-						amendment: u,
+					r.onRedact && S(ll, {
+						event: o,
+						amendment: d,
+						isUnfolded: i.value,
 						onRedact: r.onRedact
 					})
 				]
 			}),
-			u.caption && g(dc, { text: u.caption }),
-			g("div", {
+			d.caption && S(ol, { text: d.caption }),
+			r.Below && p && S(r.Below, {
+				model: n,
+				event: o
+			}),
+			S("div", {
 				class: "entry-notes",
-				children: [g(tl, {
-					event: a,
-					amendment: u
-				}), d && g(sc, {
-					delivery: d,
-					lacksReceipts: r.lacksReceipts === !0,
-					onResend: r.canWrite ? () => $(n, "resend", a.seq) : void 0,
-					onCancel: r.canWrite ? () => $(n, "retract", a.seq) : void 0
-				})]
+				children: [
+					S(cl, {
+						event: o,
+						amendment: d
+					}),
+					!l && o.type === "message" && o.email && S("span", { children: L("email.by") }),
+					g && S(el, { isUnfolded: i }),
+					f && S(nl, {
+						delivery: f,
+						lacksReceipts: r.lacksReceipts === !0,
+						onResend: r.canWrite ? () => $(n, "resend", o.seq) : void 0,
+						onCancel: r.canWrite ? () => $(n, "retract", o.seq) : void 0
+					})
+				]
 			})
 		]
 	});
@@ -1090,140 +1074,141 @@ function $(e, t, n) {
 		seq: n
 	}));
 }
-function uc({ file: e, model: t, isGone: n }) {
-	return g(rr, {
+function al({ file: e, model: t, isGone: n }) {
+	return S(nr, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
 		author: Q(e, t),
-		whisper: ar(e, t),
-		children: !n && e.mime.startsWith("audio/") && g(ac, {
+		whisper: ir(e, t),
+		children: !n && e.mime.startsWith("audio/") && S(cc, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function dc({ text: e }) {
-	return g("div", {
+function ol({ text: e }) {
+	return S("div", {
 		class: "entry-row",
-		children: g("div", {
+		children: S("div", {
 			class: "message theirs customer",
-			children: g("div", {
+			children: S("div", {
 				class: "what",
-				children: g("p", {
+				children: S("p", {
 					class: "text",
 					dir: "auto",
-					children: g(ln, { text: e })
+					children: S(cn, { text: e })
 				})
 			})
 		})
 	});
 }
-function el({ event: e, model: t, amendment: n }) {
-	return g("div", {
+function sl({ event: e, model: t, amendment: n }) {
+	return S("div", {
 		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [g("div", {
+		children: [S("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? g(k, { children: [g("p", {
+			children: e.type === "attachment_pending" ? S(b, { children: [S("p", {
 				class: "author",
 				children: Q(e, t)
-			}), g(ic, {
+			}), S(sc, {
 				event: e,
 				failure: n.failure
-			})] }) : g("p", {
+			})] }) : S("p", {
 				class: "text soft",
 				children: L("message.unsent")
 			})
-		}), g("span", {
+		}), S("span", {
 			class: "at",
-			children: g("time", {
+			children: S("time", {
 				dateTime: e.at,
-				title: l(e.at),
-				children: at(e.at)
+				title: u(e.at),
+				children: ie(e.at)
 			})
 		})]
 	});
 }
-function tl({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return g(k, { children: [
-		[...t ?? []].map(([e, t]) => g("span", {
+function cl({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
+	return S(b, { children: [
+		[...t ?? []].map(([e, t]) => S("span", {
 			class: "reaction",
-			children: [g("span", {
+			children: [S("span", {
 				class: "unseen",
 				children: [L("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && g("span", { children: L("message.edited") }),
-		r && g("span", { children: L("message.retracted") }),
-		e.type === "message" && e.template && g("span", { children: L("message.template", { name: D(e.template.key) }) })
+		n && S("span", { children: L("message.edited") }),
+		r && S("span", { children: L("message.retracted") }),
+		e.type === "message" && e.template && S("span", { children: L("message.template", { name: y(e.template.key) }) })
 	] });
 }
-function nl({ event: e, amendment: t, onRedact: n }) {
-	let r = co(e, N(), t);
-	return r ? g(j, {
+function ll({ event: e, amendment: t, isUnfolded: n, onRedact: r }) {
+	let i = ts(e, E(), t);
+	return i ? S(x, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: ct,
+		icon: rn,
 		iconLabel: L("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
-		onClick: ({ currentTarget: e }) => n({
-			...r,
-			selected: ao(e.closest(".entry"))
+		onClick: ({ currentTarget: t }) => r({
+			...i,
+			selected: lo(t.closest(".entry"), n ? "" : uc(e))
 		})
 	}) : null;
 }
-function rl({ event: e, model: n }) {
-	let r = M(!1), i = M(0), a = ee(Z(n).peek().service)?.retract_within_s ?? 0, o = Date.parse(e.at) + a * 1e3, s = a > 0 && i.value !== o ? o - de.now() : 0;
-	return t(() => {
-		let e = s > 0 ? setTimeout(() => i.value = o, s) : void 0;
+function ul({ event: e, model: t }) {
+	let n = M(!1), r = M(0), i = tt(X(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - h.now() : 0;
+	return tn(() => {
+		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
 		return () => clearTimeout(e);
-	}, [o]), s <= 0 ? null : g(j, {
-		bare: !r.value,
+	}, [a]), o <= 0 ? null : S(x, {
+		bare: !n.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			r.value && $(n, "retract", e.seq), r.value = !r.value;
+			n.value && $(t, "retract", e.seq), n.value = !n.value;
 		},
-		onBlur: () => r.value = !1,
-		children: L(r.value ? "message.retractSure" : "message.retract")
+		onBlur: () => n.value = !1,
+		children: L(n.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function il({ model: e, describe: t = ir, canWrite: n, onQuote: r, ...i }) {
-	let { session: o } = e, { channel: s } = Z(e).value, c = b(() => w(() => Z(e).value.events), [e]), l = lt((e, n) => {
-		let r = tc(e, n);
+function dl({ model: e, describe: t = rr, canWrite: n, onQuote: r, Below: i, ...a }) {
+	let { session: o } = e, { channel: s } = X(e).value, c = A(() => T(() => X(e).value.events), [e]), l = ue((e, n) => {
+		let r = Z(e, n);
 		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: u } = a(async () => s ? J(o) : null, `${o} ${s}`), d = u.value?.capabilities != null && !u.value.receipts, f = M(null), p = io(e) ? (t) => f.value = {
+	}, [t]), { data: u } = _(async () => s ? q(o) : null, `${o} ${s}`), d = u.value?.capabilities != null && !u.value.receipts, f = M(null), p = co(e) ? (t) => f.value = {
 		model: e,
 		message: t
 	} : void 0;
-	return g(cc.Provider, {
+	return S(rl.Provider, {
 		value: {
 			canWrite: n,
 			onQuote: r,
+			Below: i,
 			lacksReceipts: d,
 			onRedact: p
 		},
-		children: [g(un, {
-			...i,
+		children: [S(ln, {
+			...a,
 			model: e,
 			events: c,
-			Row: lc,
+			Row: il,
 			describe: l,
 			author: Q,
-			whisper: (e, t) => ar(e.event, t),
-			original: tr
-		}), f.value && g(so, {
+			whisper: (e, t) => ir(e.event, t),
+			original: er
+		}), f.value && S(es, {
 			...f.value,
 			onClose: () => f.value = null
 		})]
 	});
 }
-function al({ frame: e }) {
-	return e.template ? L("message.template", { name: D(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
+function eu({ frame: e }) {
+	return e.template ? L("message.template", { name: y(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
 }
-export { sr as C, cr as S, si as _, J as a, L as b, uo as c, la as d, K as f, U as g, W as h, is as i, ro as l, ea as m, al as n, rs as o, ra as p, rc as r, ns as s, il as t, sa as u, ci as v, F as x, li as y };
+export { dr as A, ci as C, W as D, ui as E, or as F, F as M, cr as N, H as O, sr as P, ta as S, di as T, la as _, cs as a, ia as b, os as c, ro as d, no as f, K as g, da as h, X as i, L as j, z as k, rs as l, to as m, eu as n, q as o, eo as p, oc as r, ss as s, dl as t, so as u, oa as v, li as w, ra as x, aa as y };

@@ -14,6 +14,7 @@ var e = {
 	"field.email": "E-Mail",
 	"field.phone": "Telefon",
 	"field.name": "Name",
+	"field.subject": "Betreff",
 	"field.page": "Seite",
 	"field.language": "Sprache",
 	"tags.title": "Tags des Kontakts",

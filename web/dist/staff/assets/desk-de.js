@@ -1,11 +1,12 @@
 // src/desk/i18n/de.ts
 var e = {
-	"title.calm": "Holdfast Platz",
+	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} wartet",
 	"title.unread": {
-		one: "({count}) Holdfast Platz",
-		other: "({count}) Holdfast Platz"
+		one: "({count}) Holdfast Desk",
+		other: "({count}) Holdfast Desk"
 	},
+	"notify.reply": "Neue Nachricht: {name}",
 	"notify.offer": "{name} wartet auf Sie",
 	"own.ready": "Bereit",
 	"own.notReady": "Nicht bereit",
@@ -85,6 +86,8 @@ var e = {
 	"transfer.queue": "Warteschlange",
 	"transfer.colleague": "Kollege",
 	"transfer.name": "Name",
+	"transfer.agentAway": "{name} kann gerade nicht annehmen. Das Gespräch wartet oder geht an jemand anderen.",
+	"transfer.queueAway": "In dieser Warteschlange kann gerade niemand annehmen. Das Gespräch muss warten.",
 	"transfer.note": "Ein Wort für den, der übernimmt",
 	"transfer.unknown": "Keine Warteschlange und kein Kollege heißt {name}. Es gibt: {names}.",
 	"more.title": "Mehr",
@@ -251,6 +254,7 @@ var e = {
 	"followUp.email": "Der Kunde erhält Ihre Antwort per E-Mail und im Chatfenster.",
 	"followUp.template": "Das Antwortfenster ist geschlossen. Sie können nur eine genehmigte Vorlage senden.",
 	"followUp.no_email_address": "Es gibt keine nutzbare E-Mail-Adresse. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
+	"followUp.no_public_url": "Ohne öffentliche URL sendet dieser Service keine E-Mails. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
 	"followUp.no_mail_server": "E-Mail ist nicht eingerichtet. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
 	"followUp.email_bounced": "Die E-Mail-Adresse wurde abgelehnt. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
 	"followUp.email_failed": "Die letzte E-Mail ist gescheitert. Scheitert auch Ihre Antwort, erscheint das Gespräch wieder hier.",

@@ -1,10 +1,10 @@
-import { $ as e, $n as t, B as n, Bn as r, C as i, Cn as a, Ct as o, En as s, Fn as c, Gn as l, Ht as u, In as d, It as f, Kn as p, Kt as m, Ln as h, Lt as g, Pn as ee, Qt as _, Rn as te, Rt as ne, Sn as v, St as re, Tn as y, Ut as b, Vt as ie, Wt as ae, Yn as oe, Yt as x, _n as se, _t as S, a as ce, bt as le, c as ue, cn as de, dn as et, dt as tt, er as C, g as w, gn as nt, i as T, in as E, k as rt, kn as D, ln as O, mn as it, nt as at, o as ot, qt as k, r as A, rn as j, sn as st, tn as M, tr as ct, tt as lt, v as ut, wn as dt, xn as en, y as tn, yn as nn, z as N, zn as P } from "./shared.js";
-import { S as rn, c as an, i as on, l as F, p as sn, t as cn } from "./channels.js";
-import { a as ln, s as un, t as I } from "./contacts.js";
-import { n as dn, r as er, t as tr } from "./labels.js";
-import { a as nr, b as rr, r as ir, t as ar } from "./talk.js";
+import { $t as e, An as t, At as n, B as r, Bn as i, Cr as a, Dn as o, E as s, Fn as c, Ft as l, Gn as u, It as d, Jn as f, Kn as p, Ln as ee, Mn as te, Nt as ne, O as m, P as re, Q as h, Qt as g, Rn as ie, Sn as ae, Sr as _, T as oe, Un as se, Wn as v, Z as y, Zn as b, Zt as x, _ as ce, _r as le, an as ue, ar as S, cn as C, cr as de, dt as et, f as w, gn as T, h as tt, ht as nt, in as E, ir as D, kn as rt, m as it, mr as at, mt as ot, nn as st, nr as ct, or as lt, p as O, pn as k, pr as A, qn as j, rn as M, rr as ut, sn as N, sr as P, un as F, wt as dt, xn as I, xr as L } from "./shared.js";
+import { N as en, _ as tn, a as nn, l as rn, t as an, u as R } from "./channels.js";
+import { f as z, l as on, t as sn } from "./contacts.js";
+import { a as cn, b as ln, r as un, t as dn } from "./talk.js";
+import { n as er, r as tr, t as nr } from "./labels.js";
 // src/history/contribution.ts
-function or(e, t, n) {
+function rr(e, t, n) {
 	if (e.startsWith("longest_")) return t.numerator >= n.numerator ? t : n;
 	let r = t.numerator + n.numerator, i = (t.denominator ?? 0) + (n.denominator ?? 0);
 	return t.denominator === void 0 && n.denominator === void 0 ? { numerator: r } : {
@@ -12,19 +12,19 @@ function or(e, t, n) {
 		denominator: i
 	};
 }
-function sr({ numerator: e, denominator: t = 1 }, n) {
+function ir({ numerator: e, denominator: t = 1 }, n) {
 	let r = e / t;
 	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
-	if (n === "milliseconds") return y(Math.round(r / 1e3));
+	if (n === "milliseconds") return j(Math.round(r / 1e3));
 	let i = n === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(h.value, {
+	return new Intl.NumberFormat(S.value, {
 		style: i,
 		maximumFractionDigits: 1
 	}).format(r);
 }
-function cr(e, t) {
+function ar(e, t) {
 	try {
-		return new Intl.DateTimeFormat(h.value, {
+		return new Intl.DateTimeFormat(S.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
 			timeZone: t
@@ -34,7 +34,7 @@ function cr(e, t) {
 	}
 }
 // src/history/i18n.ts
-var L = c({
+var B = ut({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -166,20 +166,20 @@ var L = c({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => ee(() => import("./history-de.js"), [], import.meta.url) }), lr = "system.sample", ur = l(!1), dr = (e) => e.some((e) => e.type === "created" && lr in e.data || e.type === "data" && lr in e.set), ei = [
+}, { de: () => ct(() => import("./history-de.js"), [], import.meta.url) }), or = "system.sample", sr = A(!1), cr = (e) => e.some((e) => e.type === "created" && or in e.data || e.type === "data" && or in e.set), lr = [
 	"agent",
 	"queue",
 	"service",
 	"channel",
 	"tag",
 	"missed_deadline"
-], R = {
+], V = {
 	conversations: [
 		"q",
 		"from",
 		"to",
 		"contact",
-		...ei,
+		...lr,
 		"state",
 		"disposition"
 	],
@@ -199,159 +199,159 @@ var L = c({
 		"service_level",
 		"unit",
 		"bot",
-		...ei
+		...lr
 	]
-}, ti = [
+}, ur = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], z = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ni = (e) => z(e) === "figure" && e.zone || "", B = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
-function V(e) {
-	let t = (t) => t === "tag" ? B(e) : [e[t] ?? ""].filter(Boolean);
-	return R[z(e)].flatMap((e) => t(e).map((t) => [e, t]));
+], H = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", dr = (e) => H(e) === "figure" && e.zone || "", U = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+function W(e) {
+	let t = (t) => t === "tag" ? U(e) : [e[t] ?? ""].filter(Boolean);
+	return V[H(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var ri = [
+var ei = [
 	"open",
 	"offline",
 	"closed"
-], H = /^\d{4}-\d{2}-\d{2}$/, ii = (e) => H.test(e);
-function ai(e, t = 0) {
-	if (!H.test(e)) return null;
+], G = /^\d{4}-\d{2}-\d{2}$/, ti = (e) => G.test(e);
+function ni(e, t = 0) {
+	if (!G.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function oi(e) {
+function ri(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function si(e) {
+function ii(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${oi(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${ri(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
-function U(e, t) {
-	let n = ai(t, +(e === "to"));
-	return n ? si(n) : "";
+function K(e, t) {
+	let n = ni(t, +(e === "to"));
+	return n ? ii(n) : "";
 }
-function W(e, t) {
-	if (H.test(t)) return t;
+function q(e, t) {
+	if (G.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : oi(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : ri(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function ci(e) {
+function ai(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function li(e) {
-	let t = new URLSearchParams(), n = z(e) !== "figure";
-	for (let r of R[z(e)]) {
+function oi(e) {
+	let t = new URLSearchParams(), n = H(e) !== "figure";
+	for (let r of V[H(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = ci(i);
+				let [e, n] = ai(i);
 				t.set(`contact.${e}`, n);
-			} else n && H.test(i) && (r === "from" || r === "to") ? t.set(r, U(r, i)) : t.set(r, i);
+			} else n && G.test(i) && (r === "from" || r === "to") ? t.set(r, K(r, i)) : t.set(r, i);
 		}
 	}
 	return t;
 }
-function G({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(H.test(t) && t === e);
+function J({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(G.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var ui = 1e3, K = () => u.value && !b() ? "contact" : "q";
-function di() {
-	let e = oe(null), n = K(), r = T.value[n] ?? "", i = n === "contact" ? "find" : z(T.value) === "items" ? "items" : "text";
-	t(() => {
-		e.current && e.current.value !== r && (e.current.value = r);
-	}, [r]);
-	let a = () => A({
-		[n]: e.current?.value.trim() ?? "",
+var si = 1e3, ci = () => M.value && !E() ? "contact" : "q";
+function li() {
+	let e = le(null), t = ci(), n = O.value[t] ?? "", r = t === "contact" ? "find" : H(O.value) === "items" ? "items" : "text";
+	L(() => {
+		e.current && e.current.value !== n && (e.current.value = n);
+	}, [n]);
+	let i = () => w({
+		[t]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
 	}, { step: !0 });
-	return f("form", {
+	return x("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), a();
+			e.preventDefault(), i();
 		},
 		children: [
-			f(o, {}),
-			f("input", {
+			x(d, {}),
+			x("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				maxLength: ui,
-				"aria-label": L(`${i}.label`),
-				placeholder: L(`${i}.hint`),
+				maxLength: si,
+				"aria-label": B(`${r}.label`),
+				placeholder: B(`${r}.hint`),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && r && a();
+					!e.value && n && i();
 				}
 			}),
-			f(N, {
+			x(y, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: L("find.go")
+				children: B("find.go")
 			}),
-			n === "q" && f(ea, {})
+			t === "q" && x(ui, {})
 		]
 	});
 }
-function ea() {
-	return f(w, {
-		label: L("help.title"),
-		icon: tt,
+function ui() {
+	return x(m, {
+		label: B("help.title"),
+		icon: dt,
 		form: !0,
 		class: "bare",
-		children: f("div", {
+		children: x("div", {
 			class: "search-help",
-			children: [f("dl", { children: [
+			children: [x("dl", { children: [
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => f("div", { children: [f("dt", { children: f("code", { children: L(`help.${e}Example`) }) }), f("dd", { children: L(`help.${e}`) })] }, e)) }), f("p", {
+			].map((e) => x("div", { children: [x("dt", { children: x("code", { children: B(`help.${e}Example`) }) }), x("dd", { children: B(`help.${e}`) })] }, e)) }), x("p", {
 				class: "soft",
-				children: L("help.more")
+				children: B("help.more")
 			})]
 		})
 	});
 }
 // src/history/finder/Chips.tsx
-var ta = (e, t) => {
-	let n = W(e, t);
+var di = (e, t) => {
+	let n = q(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(h.value, i).format(r);
-}, na = (e) => e === "web" ? L("filter.web") : ie(e);
-function ra(e, t, n = "") {
+	return new Intl.DateTimeFormat(S.value, i).format(r);
+}, ea = (e) => e === "web" ? B("filter.web") : st(e);
+function ta(e, t, n = "") {
 	switch (e) {
 		case "from":
-		case "to": return L(`filter.${e}Is`, { day: n && !ii(t) ? cr(t, n) : ta(e, t) });
+		case "to": return B(`filter.${e}Is`, { day: n && !ti(t) ? ar(t, n) : di(e, t) });
 		case "agent":
 		case "bot": return g(t);
-		case "queue": return m(t);
-		case "service": return x(t);
-		case "unit": return se(t);
-		case "channel": return na(t);
-		case "tag": return _(t);
+		case "queue": return N(t);
+		case "service": return F(t);
+		case "unit": return ie(t);
+		case "channel": return ea(t);
+		case "tag": return k(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? L(`state.${t}`) : t;
+		].includes(t) ? B(`state.${t}`) : t;
 		case "missed_deadline": {
-			let e = ti.find((e) => e === t);
-			return e ? L(`missed.${e}`) : t;
+			let e = ur.find((e) => e === t);
+			return e ? B(`missed.${e}`) : t;
 		}
-		case "disposition": return k(t);
-		case "time": return t === "business" ? L("figure.business") : "";
+		case "disposition": return C(t);
+		case "time": return t === "business" ? B("figure.business") : "";
 		case "metric":
 		case "part":
 		case "of":
@@ -361,83 +361,83 @@ function ra(e, t, n = "") {
 		case "zone": return t;
 	}
 }
-function ia() {
-	let t = V(T.value).filter(([e]) => e !== K());
-	return f(C, { children: t.map(([t, n]) => {
-		let r = ra(t, n), i = L("filter.away", { filter: `${L(`filter.${t}`)} ${d(r)}` });
-		return f("button", {
+function na() {
+	let e = W(O.value).filter(([e]) => e !== ci());
+	return x(_, { children: e.map(([e, t]) => {
+		let n = ta(e, t), r = B("filter.away", { filter: `${B(`filter.${e}`)} ${D(n)}` });
+		return x("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": i,
-			title: i,
-			onClick: () => A(function(e, t, n) {
-				let r = t === "tag" ? B(e).filter((e) => e !== n) : [];
+			"aria-label": r,
+			title: r,
+			onClick: () => w(function(e, t, n) {
+				let r = t === "tag" ? U(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(T.value, t, n), { step: !0 }),
-			children: [f("span", {
+			}(O.value, e, t), { step: !0 }),
+			children: [x("span", {
 				dir: "auto",
-				children: r
-			}), f(e, { size: "small" })]
-		}, `${t} ${n}`);
+				children: n
+			}), x(et, { size: "small" })]
+		}, `${e} ${t}`);
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function aa({ text: e }) {
-	let { contacts: t } = un(e), n = P(null), r = () => n.value = null;
-	return f(C, { children: [t.length > 0 && f("ul", {
+function ra({ text: e }) {
+	let { contacts: t } = sn(e), r = P(null), i = () => r.value = null;
+	return x(_, { children: [t.length > 0 && x("ul", {
 		class: "contact-hits",
-		"aria-label": L("contacts.title"),
-		children: t.map((e) => f("li", { children: f("button", {
+		"aria-label": B("contacts.title"),
+		children: t.map((e) => x("li", { children: x("button", {
 			type: "button",
 			class: "button bare",
-			onClick: () => n.value = e,
+			onClick: () => r.value = e,
 			children: [
-				f(S, {}),
-				f("b", {
+				x(n, {}),
+				x("b", {
 					class: "cut",
 					dir: "auto",
-					children: dn(e)
+					children: er(e)
 				}),
-				f("span", {
+				x("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: tr(e)
+					children: nr(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), n.value && f(I, {
-		summary: n.value,
+	}), r.value && x(z, {
+		summary: r.value,
 		onOpen: ({ session: e }) => {
-			r(), A({ session: e }, { step: !0 });
+			i(), w({ session: e }, { step: !0 });
 		},
-		onClose: r
+		onClose: i
 	})] });
 }
 // src/history/finder/Figure.tsx
-function oa() {
-	let e = T.value;
-	return f(C, { children: [f("header", {
+function ia() {
+	let e = O.value;
+	return x(_, { children: [x("header", {
 		class: "figure-heading",
-		children: [f("div", {
+		children: [x("div", {
 			class: "grow",
-			children: [f("p", {
+			children: [x("p", {
 				class: "small-text soft",
-				children: L("figure.title")
-			}), f("h2", {
+				children: B("figure.title")
+			}), x("h2", {
 				dir: "auto",
-				children: e.label ?? se(e.metric ?? "")
+				children: e.label ?? ie(e.metric ?? "")
 			})]
-		}), f(N, {
+		}), x(y, {
 			small: !0,
-			onClick: () => A(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
-			children: L("figure.leave")
+			onClick: () => w(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
+			children: B("figure.leave")
 		})]
-	}), f("ul", {
+	}), x("ul", {
 		class: "chips",
-		"aria-label": L("figure.filters"),
-		children: V(e).map(([t, n]) => {
-			let r = ra(t, n, e.zone);
-			return r && f("li", {
+		"aria-label": B("figure.filters"),
+		children: W(e).map(([t, n]) => {
+			let r = ta(t, n, e.zone);
+			return r && x("li", {
 				class: "chip",
 				dir: "auto",
 				children: r
@@ -446,7 +446,7 @@ function oa() {
 	})] });
 }
 // src/history/finder/Filters.tsx
-var sa = [
+var aa = [
 	"contact",
 	"queue",
 	"service",
@@ -454,132 +454,132 @@ var sa = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], ca = 8;
-function la() {
-	return f(w, {
-		label: L("filter.add"),
-		icon: le,
+], oa = 8;
+function sa() {
+	return x(m, {
+		label: B("filter.add"),
+		icon: ne,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: f(ua, { held: T.value }, JSON.stringify(T.value))
+		children: x(ca, { held: O.value }, JSON.stringify(O.value))
 	});
 }
-function ua({ held: e }) {
-	let t = P(e.agent ? g(e.agent) : ""), r = P(""), i = (u.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function ca({ held: e }) {
+	let t = P(e.agent ? g(e.agent) : ""), n = P(""), r = (M.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), a = z(e) === "items", o = (t) => {
-		let n = new FormData(t), o = (e) => String(n.get(e) ?? "").trim(), s = o("agent"), c = nr(i, s);
-		if (s && i.length && !c) {
-			r.value = L("filter.unknown", { name: d(s) });
+	})), i = H(e) === "items", a = (t) => {
+		let a = new FormData(t), o = (e) => String(a.get(e) ?? "").trim(), s = o("agent"), c = cn(r, s);
+		if (s && r.length && !c) {
+			n.value = B("filter.unknown", { name: D(s) });
 			return;
 		}
 		t.closest("[popover]")?.hidePopover();
-		let l = sa.filter((e) => n.has(e)).map((e) => [e, o(e)]);
-		A({
+		let l = aa.filter((e) => a.has(e)).map((e) => [e, o(e)]);
+		w({
 			...Object.fromEntries(l),
-			from: U("from", o("from")),
-			to: U("to", o("to")),
-			...a ? {} : { agent: c?.value ?? s },
-			tag: [...B(e), o("tag")].filter(Boolean).join(","),
+			from: K("from", o("from")),
+			to: K("to", o("to")),
+			...i ? {} : { agent: c?.value ?? s },
+			tag: [...U(e), o("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
-	return f("form", {
-		"aria-label": L("filter.title"),
+	return x("form", {
+		"aria-label": B("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), o(e.currentTarget);
+			e.preventDefault(), a(e.currentTarget);
 		},
 		children: [
-			f("div", {
+			x("div", {
 				class: "two",
-				children: [f(n, {
-					label: L("filter.from"),
+				children: [x(h, {
+					label: B("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: W("from", e.from ?? "")
-				}), f(n, {
-					label: L("filter.to"),
+					defaultValue: q("from", e.from ?? "")
+				}), x(h, {
+					label: B("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: W("to", e.to ?? "")
+					defaultValue: q("to", e.to ?? "")
 				})]
 			}),
-			!a && K() === "q" && f(n, {
-				label: L("filter.contact"),
-				hint: L("find.hint"),
+			!i && ci() === "q" && x(h, {
+				label: B("filter.contact"),
+				hint: B("find.hint"),
 				name: "contact",
 				defaultValue: e.contact ?? ""
 			}),
-			!a && j.value && f(eo, {
-				agents: i,
+			!i && I.value && x(ua, {
+				agents: r,
 				text: t,
-				trouble: r
+				trouble: n
 			}),
-			!a && f(da, { held: e }),
-			f(N, {
+			!i && x(la, { held: e }),
+			x(y, {
 				type: "submit",
 				primary: !0,
-				children: L("filter.go")
+				children: B("filter.go")
 			})
 		]
 	});
 }
-function da({ held: e }) {
-	let t = u.value, n = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), r = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], i = B(e), a = i.length < ca ? ne().filter((e) => !i.includes(e)) : [], o = L("filter.any");
-	return f("div", {
+function la({ held: t }) {
+	let n = M.value, r = [...new Set(n?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(n?.channels ?? []).map(({ channel: e }) => e)], a = U(t), o = a.length < oa ? e().filter((e) => !a.includes(e)) : [], s = B("filter.any");
+	return x("div", {
 		class: "two",
 		children: [
-			f(q, {
+			x(Y, {
 				name: "queue",
-				held: e,
-				any: o,
-				all: t?.queues.map(({ queue: e }) => [e, m(e)])
+				held: t,
+				any: s,
+				all: n?.queues.map(({ queue: e }) => [e, N(e)])
 			}),
-			f(q, {
+			x(Y, {
 				name: "service",
-				held: e,
-				any: o,
-				all: t?.services.map(({ service: e }) => [e, x(e)])
+				held: t,
+				any: s,
+				all: n?.services.map(({ service: e }) => [e, F(e)])
 			}),
-			f(q, {
+			x(Y, {
 				name: "state",
-				held: e,
-				any: o,
-				all: ri.map((e) => [e, L(`state.${e}`)])
+				held: t,
+				any: s,
+				all: ei.map((e) => [e, B(`state.${e}`)])
 			}),
-			f(q, {
+			x(Y, {
 				name: "disposition",
-				held: e,
-				any: o,
-				all: n.length ? n.map((e) => [e, k(e)]) : void 0
+				held: t,
+				any: s,
+				all: r.length ? r.map((e) => [e, C(e)]) : void 0
 			}),
-			b() && f(C, { children: [f(q, {
+			E() && x(_, { children: [x(Y, {
 				name: "channel",
-				held: e,
-				any: o,
-				all: r.map((e) => [e, na(e)])
-			}), f(q, {
+				held: t,
+				any: s,
+				all: i.map((e) => [e, ea(e)])
+			}), x(Y, {
 				name: "missed_deadline",
-				held: e,
-				any: o,
-				all: ti.map((e) => [e, L(`deadline.${e}`)])
+				held: t,
+				any: s,
+				all: ur.map((e) => [e, B(`deadline.${e}`)])
 			})] }),
-			a.length > 0 && f(q, {
+			o.length > 0 && x(Y, {
 				name: "tag",
 				held: {},
-				any: o,
-				all: a.map((e) => [e, _(e)])
+				any: s,
+				all: o.map((e) => [e, k(e)])
 			})
 		]
 	});
 }
-function eo({ agents: e, text: t, trouble: n }) {
-	return f(ir, {
+function ua({ agents: e, text: t, trouble: n }) {
+	return x(un, {
 		name: "agent",
-		label: L("filter.agent"),
+		label: B("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -588,179 +588,179 @@ function eo({ agents: e, text: t, trouble: n }) {
 		trouble: n.value
 	});
 }
-function q({ name: e, held: t, any: r, all: i }) {
-	let a = t[e] ?? "", o = L(`filter.${e}`);
-	if (!i) return f(n, {
-		label: o,
+function Y({ name: e, held: t, any: n, all: r }) {
+	let i = t[e] ?? "", a = B(`filter.${e}`);
+	if (!r) return x(h, {
+		label: a,
 		name: e,
-		defaultValue: a
+		defaultValue: i
 	});
-	let s = i.map(([e = "", t = e]) => ({
+	let o = r.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return a && !s.some((e) => e.value === a) && s.push({
-		value: a,
-		label: a
-	}), f(n, {
-		label: o,
+	return i && !o.some((e) => e.value === i) && o.push({
+		value: i,
+		label: i
+	}), x(h, {
+		label: a,
 		name: e,
-		choices: s,
-		emptyLabel: r,
-		value: a
-	}, s.length);
+		choices: o,
+		emptyLabel: n,
+		value: i
+	}, o.length);
 }
 // src/history/opening.ts
-var to = 20, no = 5, ro = 3, io = 200;
-function ao(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = on(e).events.find((e) => rt(e) && t.some(({ party: t }) => t === e.by)), r = ((n && rt(n)) ?? "").slice(0, io);
+var da = 20, eo = 5, to = 3, no = 200;
+function ro(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = nn(e).events.find((e) => r(e) && t.some(({ party: t }) => t === e.by)), i = ((n && r(n)) ?? "").slice(0, no);
 	return {
 		nick: t[0]?.nick ?? "",
-		text: r,
-		isSample: dr(e)
+		text: i,
+		isSample: cr(e)
 	};
 }
-async function oo(e, t) {
+async function io(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < no && t(); r += 1) {
-		let t = await M("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < eo && t(); r += 1) {
+		let t = await T("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: to,
+				limit: da,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || ao(n).text) break;
+		if (n.push(...t.events), !t.more || ro(n).text) break;
 		i = t.next;
 	}
-	return ao(n);
+	return ro(n);
 }
-var J = [];
+var ao = [];
 // src/history/finder/ResultLink.tsx
-function so({ parameter: e, id: t, title: n, at: r, children: i }) {
-	let a = T.value[e], o = dt(r, Date.now()) < 2, c = ni(T.value);
-	return f("li", { children: f("a", {
+function oo({ parameter: e, id: t, title: n, at: r, children: i }) {
+	let a = O.value[e], o = p(r, Date.now()) < 2, s = dr(O.value);
+	return x("li", { children: x("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
-			...T.value,
+			...O.value,
 			[e]: t
 		})}`,
 		"aria-current": a === t ? "true" : void 0,
 		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), A({ [e]: t }, { step: !a }));
+			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), w({ [e]: t }, { step: !a }));
 		},
 		children: [
-			f("b", {
+			x("b", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			f("time", {
+			x("time", {
 				dateTime: r,
-				title: c || s(r),
-				children: c ? cr(r, c) : o ? `${v(r)}, ${D(r)}` : v(r)
+				title: s || f(r),
+				children: s ? ar(r, s) : o ? `${v(r)}, ${b(r)}` : v(r)
 			}),
 			i
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function Y({ snippets: e }) {
-	return f(C, { children: e.map(({ parts: e }, t) => f("span", {
+function so({ snippets: e }) {
+	return x(_, { children: e.map(({ parts: e }, t) => x("span", {
 		class: "snippet",
 		dir: "auto",
-		children: e.map(({ text: e, match: t }, n) => t ? f("mark", { children: e }, n) : e)
+		children: e.map(({ text: e, match: t }, n) => t ? x("mark", { children: e }, n) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var co = ({ contact: e, identity: t, session: n }, r = "") => ut(e.name || tn(r) || e.email || e.phone || t || Object.values(e)[0], n), lo = [
+var co = ({ contact: e, identity: t, session: n }, r = "") => oe(e.name || s(r) || e.email || e.phone || t || Object.values(e)[0], n), lo = [
 	"new",
 	"open",
 	"offline"
 ];
-function uo({ head: e, contribution: n }) {
-	let { session: r, service: i, queue: a, agents: o, disposition: s, started: c, messages: l, state: u } = e, d = P(null);
-	t(() => {
+function uo({ head: e, contribution: t }) {
+	let { session: n, service: r, queue: i, agents: a, disposition: o, started: s, messages: c, state: l } = e, u = P(null);
+	L(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < ro ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => et(() => oo(e, t))).catch(() => null);
-			return J.push(n), n;
-		}(r, () => e).then((t) => {
-			e && t && (d.value = t, t.isSample && (ur.value = !0));
+			let n = (ao.length < to ? Promise.resolve() : ao.shift() ?? Promise.resolve()).then(() => te(() => io(e, t))).catch(() => null);
+			return ao.push(n), n;
+		}(n, () => e).then((t) => {
+			e && t && (u.value = t, t.isSample && (sr.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
-		r,
-		l,
-		F.value
+		n,
+		c,
+		R.value
 	]);
-	let p = a ? m(a) : x(i), h = s && k(s) || (lo.includes(u) ? L(`state.${u}`) : ""), ee = co(e, d.value?.nick);
-	return f(so, {
+	let d = i ? N(i) : F(r), f = o && C(o) || (lo.includes(l) ? B(`state.${l}`) : ""), p = co(e, u.value?.nick);
+	return x(oo, {
 		parameter: "session",
-		id: r,
-		title: ee,
-		at: c,
+		id: n,
+		title: p,
+		at: s,
 		children: [
-			e.snippets?.length ? f(Y, { snippets: e.snippets }) : f("span", {
+			e.snippets?.length ? x(so, { snippets: e.snippets }) : x("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: d.value?.text
+				children: u.value?.text
 			}),
-			f("span", {
+			x("span", {
 				class: "cut",
 				children: [
-					f(rn, { channel: e.channel }),
+					x(en, { channel: e.channel }),
 					" ",
-					[p, o.map(g).join(", ")].filter(Boolean).join(", ")
+					[d, a.map(g).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			f("span", {
+			x("span", {
 				class: "end",
 				dir: "auto",
-				children: n ? f("b", { children: n }) : h || L("finds.messages", { count: l })
+				children: t ? x("b", { children: t }) : f || B("finds.messages", { count: c })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
 function es({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return f(so, {
+	return x(oo, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? f(Y, { snippets: r }) : f("span", {
+			r.length > 0 ? x(so, { snippets: r }) : x("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
 			}),
-			f("span", {
+			x("span", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			f("span", {
+			x("span", {
 				class: "end",
-				children: er(e.kind)
+				children: tr(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var ts = 500, ns = 1e6, X = l(null);
+var ts = 500, ns = 1e6, X = A(null);
 async function Z(e) {
-	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${E.peek()?.token ?? ""}` }, r = await fetch(new URL(e, it), { headers: n }).catch(() => null);
-		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new O(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new O(r?.status ?? 0);
-		await nt(250 * 2 ** t);
+	for (let n = 1;; n += 1) {
+		let r = { Authorization: `Bearer ${ae.peek()?.token ?? ""}` }, i = await fetch(new URL(e, c), { headers: r }).catch(() => null);
+		if (i?.ok) return i;
+		if (i && i.status < 500 && i.status !== 429) throw new t(i.status, await i.json().catch(() => null));
+		if (n === 8) throw new t(i?.status ?? 0);
+		await ee(250 * 2 ** n);
 	}
 }
-var rs = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof O && !t.retryable ? Z(e) : Promise.reject(t));
+var rs = (e) => Z(`${e}&bom=true`).catch((n) => n instanceof t && !n.retryable ? Z(e) : Promise.reject(n));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -771,7 +771,7 @@ function Q(e, t, n) {
 var is = (e) => e.slice(e.indexOf("\n") + 1), as = (e) => e.split("\n").length - 1;
 async function os(e, t) {
 	X.value = { rows: 0 };
-	let n = li(e);
+	let n = oi(e);
 	n.set("limit", String(ts)), n.set("format", t);
 	let r = [];
 	try {
@@ -804,186 +804,186 @@ async function ss(e, t) {
 // src/history/finder/SaveList.tsx
 function cs() {
 	let e = P(!1), t = (t) => {
-		e.value = !1, os(T.value, t).catch(() => e.value = !0);
+		e.value = !1, os(O.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? f("span", {
+	return X.value ? x("span", {
 		class: "row",
 		role: "status",
-		children: [L("save.goes", { count: X.value.rows }), f(N, {
+		children: [B("save.goes", { count: X.value.rows }), x(y, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
-			children: L("save.stop")
+			children: B("save.stop")
 		})]
-	}) : f(C, { children: [e.value && f("span", {
+	}) : x(_, { children: [e.value && x("span", {
 		role: "alert",
-		children: L("save.failed")
-	}), f(w, {
-		label: L("save.title"),
-		icon: at,
+		children: B("save.failed")
+	}), x(m, {
+		label: B("save.title"),
+		icon: nt,
 		worded: !0,
-		children: [f(N, {
+		children: [x(y, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: L("save.csv")
-		}), f(N, {
+			children: B("save.csv")
+		}), x(y, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: L("save.json")
+			children: B("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
 function ls() {
-	return f("fieldset", {
+	return x("fieldset", {
 		class: "switch views",
-		children: [f("legend", {
+		children: [x("legend", {
 			class: "unseen",
-			children: L("view.title")
-		}), ["conversations", "items"].map((e) => f("label", { children: [f("input", {
+			children: B("view.title")
+		}), ["conversations", "items"].map((e) => x("label", { children: [x("input", {
 			type: "radio",
 			name: "view",
-			checked: z(T.value) === e,
-			onChange: () => A({
+			checked: H(O.value) === e,
+			onChange: () => w({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
 			}, { step: !0 })
-		}), L(`view.${e}`)] }, e))]
+		}), B(`view.${e}`)] }, e))]
 	});
 }
 // src/history/finder/Finder.tsx
 function us({ finds: e }) {
-	let t = !G(T.value), n = t ? e.results.value : [], r = z(T.value), o = function(e) {
-		let t = i(async () => e ? M("GET /v1/statistics/metrics", {}) : null, e).data.value;
+	let t = !J(O.value), n = t ? e.results.value : [], r = H(O.value), i = function(e) {
+		let t = re(async () => e ? T("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
-	}(T.value.metric ?? "");
-	return f("section", {
+	}(O.value.metric ?? "");
+	return x("section", {
 		class: "finder",
-		"aria-label": L("finds.title"),
+		"aria-label": B("finds.title"),
 		children: [
-			f(r === "figure" ? oa : ds, {}),
-			f("div", {
+			x(r === "figure" ? ia : ds, {}),
+			x("div", {
 				class: "count-line",
 				children: [
-					f("span", {
+					x("span", {
 						role: "status",
 						children: t && ec(e)
 					}),
-					ur.value && f("span", {
+					sr.value && x("span", {
 						class: "chip sample",
-						children: L("sample")
+						children: B("sample")
 					}),
-					n.length > 0 && r === "conversations" && f(cs, {})
+					n.length > 0 && r === "conversations" && x(cs, {})
 				]
 			}),
-			f("div", {
+			x("div", {
 				role: "status",
-				children: [e.completeFrom.value && f("p", {
+				children: [e.completeFrom.value && x("p", {
 					class: "notice",
-					children: L("finds.incomplete", { time: a(e.completeFrom.value) })
-				}), e.unlisted.value > 0 && f("p", {
+					children: B("finds.incomplete", { time: u(e.completeFrom.value) })
+				}), e.unlisted.value > 0 && x("p", {
 					class: "notice",
-					children: L("figure.unlisted", { count: e.unlisted.value })
+					children: B("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
-			f("div", {
+			x("div", {
 				class: "roll-list",
 				children: [
-					f(tc, { finds: e }),
-					f("ul", { children: n.map((e) => "head" in e ? f(uo, {
+					x(tc, { finds: e }),
+					x("ul", { children: n.map((e) => "head" in e ? x(uo, {
 						head: e.head,
-						contribution: e.share && sr(e.share, o)
-					}, e.id) : f(es, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && f(nc, { finds: e })
+						contribution: e.share && ir(e.share, i)
+					}, e.id) : x(es, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && x(nc, { finds: e })
 				]
 			})
 		]
 	});
 }
 function ds() {
-	let { q: e, contact: t } = T.value, n = z(T.value) === "items";
-	return f(C, { children: [
-		f(di, {}),
-		(n || b() && j.value) && f(ls, {}),
-		b() && !n && f(aa, { text: t ?? e ?? "" }),
-		f("div", {
+	let { q: e, contact: t } = O.value, n = H(O.value) === "items";
+	return x(_, { children: [
+		x(li, {}),
+		(n || E() && I.value) && x(ls, {}),
+		E() && !n && x(ra, { text: t ?? e ?? "" }),
+		x("div", {
 			class: "chips",
-			children: [f(ia, {}), f(la, {})]
+			children: [x(na, {}), x(sa, {})]
 		})
 	] });
 }
 function ec({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
-	if (e.value === "asks") return L(r.value ? "finds.slow" : "finds.asks");
+	if (e.value === "asks") return B(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? L("finds.some", { count: i }) : L(z(T.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? B("finds.some", { count: i }) : B(H(O.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
 function tc({ finds: e }) {
-	let t = z(T.value), n = V(T.value).length > 0, r = n && t !== "figure" && f(N, {
-		onClick: () => A(Object.fromEntries(R[t].map((e) => [e, ""])), { step: !0 }),
-		children: L("filter.allAway")
+	let t = H(O.value), n = W(O.value).length > 0, r = n && t !== "figure" && x(y, {
+		onClick: () => w(Object.fromEntries(V[t].map((e) => [e, ""])), { step: !0 }),
+		children: B("filter.allAway")
 	});
-	if (G(T.value)) return f($, {
-		title: L("finds.backwards"),
-		how: L("finds.backwardsHow"),
+	if (J(O.value)) return x($, {
+		title: B("finds.backwards"),
+		how: B("finds.backwardsHow"),
 		more: r
 	});
 	if (e.state.value === "refused") {
 		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
 		if (i === "search_unavailable") {
-			let t = f(N, {
+			let t = x(y, {
 				onClick: () => void e.reload(),
-				children: L("sheet.again")
+				children: B("sheet.again")
 			});
-			return f($, {
-				title: L("finds.unavailable"),
-				how: L("finds.unavailableHow"),
+			return x($, {
+				title: B("finds.unavailable"),
+				how: B("finds.unavailableHow"),
 				more: t
 			});
 		}
-		let o = L("finds.refusedHow", { detail: d((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? L("finds.badText") : o;
-		return f($, {
-			title: L("finds.refused"),
+		let o = B("finds.refusedHow", { detail: D((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? B("finds.badText") : o;
+		return x($, {
+			title: B("finds.refused"),
 			how: s,
 			more: r
 		});
 	}
 	if (e.state.value !== "all" || e.results.value.length > 0) return null;
-	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : T.value.q ? "text.noneHow" : `${a}.${i}How`;
-	return f($, {
-		title: L(`${a}.${i}`),
-		how: L(o),
+	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : O.value.q ? "text.noneHow" : `${a}.${i}How`;
+	return x($, {
+		title: B(`${a}.${i}`),
+		how: B(o),
 		more: r
 	});
 }
 function $({ title: e, how: t, more: n }) {
-	return f("div", {
+	return x("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			f("p", { children: f("b", { children: e }) }),
-			f("p", { children: t }),
+			x("p", { children: x("b", { children: e }) }),
+			x("p", { children: t }),
 			n
 		]
 	});
 }
 function nc({ finds: e }) {
-	let n = oe(null);
-	return t(() => {
-		if (!n.current) return;
-		let t = new IntersectionObserver(([t]) => {
+	let t = le(null);
+	return L(() => {
+		if (!t.current) return;
+		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
-		return t.observe(n.current), () => t.disconnect();
-	}, []), f("div", {
-		ref: n,
+		return n.observe(t.current), () => n.disconnect();
+	}, []), x("div", {
+		ref: t,
 		class: "more",
-		children: f(N, {
+		children: x(y, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: L("finds.more")
+			children: B("finds.more")
 		})
 	});
 }
@@ -999,7 +999,7 @@ async function ac(e, t, n) {
 	};
 	switch (e) {
 		case "conversations": {
-			let { records: e, erased: t, ...n } = await M("GET /v1/records", { query: i });
+			let { records: e, erased: t, ...n } = await T("GET /v1/records", { query: i });
 			return {
 				...n,
 				results: e.map((e) => ({
@@ -1009,7 +1009,7 @@ async function ac(e, t, n) {
 			};
 		}
 		case "items": {
-			let { items: e, ...t } = await M("GET /v1/contacts/items", { query: i });
+			let { items: e, ...t } = await T("GET /v1/contacts/items", { query: i });
 			return {
 				...t,
 				results: e.map((e) => ({
@@ -1024,7 +1024,7 @@ async function ac(e, t, n) {
 				from: "",
 				to: "",
 				...i
-			}, { conversations: t, ...n } = await M("GET /v1/statistics/conversations", { query: e });
+			}, { conversations: t, ...n } = await T("GET /v1/statistics/conversations", { query: e });
 			return {
 				...n,
 				results: t.map(({ record: e, ...t }) => ({
@@ -1042,17 +1042,17 @@ function oc(e, t, n) {
 		let t = r.get(e.id);
 		t ? "head" in t && t.share && "head" in e && e.share && r.set(e.id, {
 			...t,
-			share: or(n, t.share, e.share)
+			share: rr(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
 	return n ? [...r.values()].sort((e, t) => sc(t) - sc(e)) : [...r.values()];
 }
 var sc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), cc = class {
 	constructor() {
-		this.results = l([]), this.state = l("asks"), this.refusal = l(null), this.total = l(null), this.completeFrom = l(""), this.unlisted = l(0), this.isSlow = l(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
+		this.results = A([]), this.state = A("asks"), this.refusal = A(null), this.total = A(null), this.completeFrom = A(""), this.unlisted = A(0), this.isSlow = A(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
 	}
 	async search(e) {
-		let [t, n] = [z(e), li(e).toString()];
+		let [t, n] = [H(e), oi(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1063,18 +1063,18 @@ var sc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), cc = clas
 	}
 	async load() {
 		this.turn += 1;
-		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
+		let { turn: e, cursor: n, view: r } = this, i = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await et(() => ac(n, r, t), (t) => {
+			let t = await te(() => ac(r, i, n), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
-			this.results.value = oc(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
-		} catch (t) {
-			if (!(t instanceof O) || e !== this.turn) return;
-			t.status === 401 && st(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			this.results.value = oc(n ? this.results.peek() : [], t.results, i.get("metric") ?? ""), n || (this.total.value = t.total ?? null), this.unlisted.value = (n ? this.unlisted.peek() : 0) + (t.erased ?? 0) + (t.hidden ?? 0), this.completeFrom.value = t.complete_from ?? "", this.cursor = t.cursor, this.state.value = t.cursor ? "more" : "all", this.refusal.value = null;
+		} catch (n) {
+			if (!(n instanceof t) || e !== this.turn) return;
+			n.status === 401 && o(n.code), this.refusal.value = n.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
@@ -1104,120 +1104,120 @@ function il(e, t) {
 	}
 	return n;
 }
-function al(e, n) {
-	t(() => {
-		let t = document.querySelector("main > .sheet");
-		if (!t || !("highlights" in CSS)) return;
+function al(e, t) {
+	L(() => {
+		let n = document.querySelector("main > .sheet");
+		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
 			let r = new Highlight();
-			for (let i of t.querySelectorAll(e)) for (let e of il(i, n)) r.add(e);
+			for (let i of n.querySelectorAll(e)) for (let e of il(i, t)) r.add(e);
 			CSS.highlights.set(lc, r);
 		};
 		r();
 		let i = new MutationObserver(r);
-		return i.observe(t, {
+		return i.observe(n, {
 			childList: !0,
 			subtree: !0
 		}), () => {
 			i.disconnect(), CSS.highlights.delete(lc);
 		};
-	}, [e, n.join("\n")]);
+	}, [e, t.join("\n")]);
 }
 // src/history/sheet/ItemSheet.tsx
 function ol({ found: e }) {
-	return f("section", {
+	return x("section", {
 		class: "sheet",
-		"aria-label": L("items.sheet"),
-		children: e ? f(sl, { found: e }, e.item.item_id) : f("div", {
+		"aria-label": B("items.sheet"),
+		children: e ? x(sl, { found: e }, e.item.item_id) : x("div", {
 			class: "empty",
 			role: "status",
-			children: f("p", { children: L("items.choose") })
+			children: x("p", { children: B("items.choose") })
 		})
 	});
 }
-function sl({ found: { item: e, at: t, contact_id: n, contact_name: r, snippets: i } }) {
-	let a = P(!1), o = () => a.value = !1;
-	return al(".item-text", i.flatMap(tl)), f(C, { children: [
-		f("header", { children: [
-			f(N, {
+function sl({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets: a } }) {
+	let o = P(!1), s = () => o.value = !1;
+	return al(".item-text", a.flatMap(tl)), x(_, { children: [
+		x("header", { children: [
+			x(y, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: L("sheet.back"),
-				onClick: () => A({ item: "" }),
-				children: f(re, { class: "back-arrow" })
+				iconLabel: B("sheet.back"),
+				onClick: () => w({ item: "" }),
+				children: x(l, { class: "back-arrow" })
 			}),
-			f("h2", {
+			x("h2", {
 				class: "cut",
 				dir: "auto",
-				children: r || L("finds.customer")
+				children: i || B("finds.customer")
 			}),
-			f("span", {
+			x("span", {
 				class: "soft cut grow",
 				children: [
-					er(e.kind),
+					tr(e.kind),
 					v(t),
-					D(t)
+					b(t)
 				].join(", ")
 			}),
-			f(N, {
+			x(y, {
 				bare: !0,
-				icon: S,
-				onClick: () => a.value = !0,
-				children: L("contacts.open")
+				icon: n,
+				onClick: () => o.value = !0,
+				children: B("contacts.open")
 			})
 		] }),
-		f("article", {
+		x("article", {
 			class: "item-text",
 			tabIndex: 0,
-			children: [f("h3", {
+			children: [x("h3", {
 				dir: "auto",
 				children: e.title
-			}), f("p", {
+			}), x("p", {
 				dir: "auto",
-				children: f(rr, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: x(ln, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		a.value && f(I, {
+		o.value && x(z, {
 			summary: {
-				contact_id: n,
-				names: r ? [r] : [],
+				contact_id: r,
+				names: i ? [i] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				o(), A({
+				s(), w({
 					tab: "",
 					item: "",
 					session: e
 				}, { step: !0 });
 			},
-			onClose: o
+			onClose: s
 		})
 	] });
 }
 // src/history/sheet/ContactButton.tsx
 function cl({ head: e, name: t }) {
-	let n = P(!1), r = () => n.value = !1;
-	return f(C, { children: [f(N, {
+	let r = P(!1), i = () => r.value = !1;
+	return x(_, { children: [x(y, {
 		bare: !0,
-		icon: S,
-		onClick: () => n.value = !0,
-		children: L("contacts.open")
-	}), n.value && f(I, {
+		icon: n,
+		onClick: () => r.value = !0,
+		children: B("contacts.open")
+	}), r.value && x(z, {
 		summary: {
 			contact_id: e.contact_id,
 			names: [t],
 			identifiers: []
 		},
-		actions: f(sn, {
+		actions: x(tn, {
 			session: e.session,
 			name: t,
 			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			r(), A({ session: e }, { step: !0 });
+			i(), w({ session: e }, { step: !0 });
 		},
-		onClose: r
+		onClose: i
 	})] });
 }
 // src/history/sheet/Matches.tsx
@@ -1226,54 +1226,54 @@ var ll = [
 	"note",
 	"notice"
 ];
-function ul(e, n) {
-	let { session: r } = e, { seqs: a = [], words: o = [] } = i(async () => n ? M("GET /v1/records/{session}/matches", {
-		path: { session: r },
-		query: { q: n }
-	}) : null, `${r} ${n}`).data.value ?? {}, s = new Set(e.events.value.filter(({ type: e }) => ll.includes(e)).map(({ seq: e }) => e)), c = a.filter((e) => s.has(e)), l = P(0), u = c[l.value];
+function ul(e, t) {
+	let { session: n } = e, { seqs: r = [], words: i = [] } = re(async () => t ? T("GET /v1/records/{session}/matches", {
+		path: { session: n },
+		query: { q: t }
+	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => ll.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = P(0), c = o[s.value];
 	al([
 		"header h2",
 		".figures dd",
-		...c.map((e) => `[data-seq="${e}"]`)
-	].join(), o), t(() => {
-		l.value = 0;
-	}, [n]), t(() => {
-		let e = document.querySelector(`.sheet [data-seq="${u}"]`);
+		...o.map((e) => `[data-seq="${e}"]`)
+	].join(), i), L(() => {
+		s.value = 0;
+	}, [t]), L(() => {
+		let e = document.querySelector(`.sheet [data-seq="${c}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
-	}, [u]);
-	let d = (e) => l.value = (l.value + e + c.length) % c.length, [f = 1e400] = c, p = 2 * e.events.value.filter((e) => e.seq >= f).length;
+	}, [c]);
+	let l = (e) => s.value = (s.value + e + o.length) % o.length, [u = 1e400] = o, d = 2 * e.events.value.filter((e) => e.seq >= u).length;
 	return {
-		count: c.length,
-		index: l.value,
-		rows: p,
-		move: d
+		count: o.length,
+		index: s.value,
+		rows: d,
+		move: l
 	};
 }
 function dl({ steps: { count: e, index: t, move: n } }) {
-	return e === 0 ? null : f("div", {
+	return e === 0 ? null : x("div", {
 		class: "match-steps",
 		children: [
-			f("span", {
+			x("span", {
 				role: "status",
-				children: L("match.position", {
+				children: B("match.position", {
 					index: t + 1,
 					count: e
 				})
 			}),
-			f(N, {
+			x(y, {
 				bare: !0,
 				small: !0,
 				class: "previous",
-				icon: lt,
-				iconLabel: L("match.previous"),
+				icon: ot,
+				iconLabel: B("match.previous"),
 				disabled: e < 2,
 				onClick: () => n(-1)
 			}),
-			f(N, {
+			x(y, {
 				bare: !0,
 				small: !0,
-				icon: lt,
-				iconLabel: L("match.next"),
+				icon: ot,
+				iconLabel: B("match.next"),
 				disabled: e < 2,
 				onClick: () => n(1)
 			})
@@ -1307,184 +1307,184 @@ function tu(e) {
 // src/history/sheet/Sheet.tsx
 function nu({ session: e }) {
 	let n = P(null), r = P(null), i = P(0);
-	t(() => {
-		let t = e !== "";
-		return r.value = null, n.peek()?.head.session !== e && (n.value = null), t && Promise.all([M("GET /v1/records/{session}", { path: { session: e } }), ar(e)]).then(([r, a]) => {
-			t && (n.value = {
-				head: r,
-				model: a,
+	L(() => {
+		let a = e !== "";
+		return r.value = null, n.peek()?.head.session !== e && (n.value = null), a && Promise.all([T("GET /v1/records/{session}", { path: { session: e } }), dn(e)]).then(([t, r]) => {
+			a && (n.value = {
+				head: t,
+				model: r,
 				at: Date.now(),
 				key: `${e} ${i.peek()}`
 			});
 		}, (e) => {
-			let i = !(e instanceof O) || e.retryable;
-			t && (r.value = i ? "silent" : e.code === "session_erased" ? "erased" : "gone", i || (n.value = null));
+			let i = !(e instanceof t) || e.retryable;
+			a && (r.value = i ? "silent" : e.code === "session_erased" ? "erased" : "gone", i || (n.value = null));
 		}), () => {
-			t = !1;
+			a = !1;
 		};
 	}, [
 		e,
 		i.value,
-		F.value
+		R.value
 	]);
 	let a = () => i.value += 1, { value: o } = n;
-	return f("section", {
+	return x("section", {
 		class: "sheet",
-		"aria-label": L("sheet.title"),
-		children: o ? f(ru, {
+		"aria-label": B("sheet.title"),
+		children: o ? x(ru, {
 			read: o,
 			onAgain: a
-		}, o.key) : f("div", {
+		}, o.key) : x("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && f(N, {
+				e && x(y, {
 					bare: !0,
 					class: "back",
-					onClick: () => A({ session: "" }),
-					children: L("sheet.back")
+					onClick: () => w({ session: "" }),
+					children: B("sheet.back")
 				}),
-				f("p", { children: L(r.value ? `sheet.${r.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				r.value === "silent" && f(N, {
+				x("p", { children: B(r.value ? `sheet.${r.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				r.value === "silent" && x(y, {
 					onClick: a,
-					children: L("sheet.again")
+					children: B("sheet.again")
 				})
 			]
 		})
 	});
 }
 function ru({ read: { head: e, model: t, at: n }, onAgain: r }) {
-	let { session: i, started: a, queue: o, service: s, state: c } = e, l = tu(t.events.value), u = co(e, l.nick), d = ul(t, T.value.q ?? ""), p = o ? m(o) : x(s);
-	return f(C, { children: [
-		f("header", { children: [
-			f(N, {
+	let { session: i, started: a, queue: o, service: s, state: c } = e, u = tu(t.events.value), d = co(e, u.nick), f = ul(t, O.value.q ?? ""), p = o ? N(o) : F(s);
+	return x(_, { children: [
+		x("header", { children: [
+			x(y, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: L("sheet.back"),
-				onClick: () => A({ session: "" }),
-				children: f(re, { class: "back-arrow" })
+				iconLabel: B("sheet.back"),
+				onClick: () => w({ session: "" }),
+				children: x(l, { class: "back-arrow" })
 			}),
-			f("h2", {
+			x("h2", {
 				class: "cut",
 				dir: "auto",
-				children: u
+				children: d
 			}),
-			f(rn, { channel: e.channel }),
-			f("span", {
+			x(en, { channel: e.channel }),
+			x("span", {
 				class: "soft cut grow",
 				children: [
 					p,
 					v(a),
-					D(a)
+					b(a)
 				].join(", ")
 			}),
-			dr(t.events.value) && f("span", {
+			cr(t.events.value) && x("span", {
 				class: "chip sample",
-				children: L("sample")
+				children: B("sample")
 			}),
-			b() && j.value && f(cl, {
+			E() && I.value && x(cl, {
 				head: e,
-				name: u
+				name: d
 			}),
-			f(an, { model: t }),
-			f(ln, { of: { session: i } }),
-			f(w, {
-				label: L("save.title"),
-				icon: at,
+			x(rn, { model: t }),
+			x(on, { of: { session: i } }),
+			x(m, {
+				label: B("save.title"),
+				icon: nt,
 				worded: !0,
-				children: ["json", "xml"].map((e) => f(N, {
+				children: ["json", "xml"].map((e) => x(y, {
 					bare: !0,
 					onClick: () => void ss(i, e).catch(r),
-					children: L("save.one", { kind: e.toUpperCase() })
+					children: B("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		f(iu, {
+		x(iu, {
 			head: e,
-			all: l
+			all: u
 		}),
-		c !== "closed" && f("p", {
+		c !== "closed" && x("p", {
 			class: "notice",
-			children: [f("span", {
+			children: [x("span", {
 				class: "grow",
-				children: L("sheet.open", { time: en(n) })
-			}), f(N, {
+				children: B("sheet.open", { time: se(n) })
+			}), x(y, {
 				small: !0,
 				onClick: r,
-				children: L("sheet.reread")
+				children: B("sheet.reread")
 			})]
 		}),
-		f(dl, { steps: d }),
-		f(cn, {
+		x(dl, { steps: f }),
+		x(an, {
 			model: t,
-			pinned: d.rows
+			pinned: f.rows
 		})
 	] });
 }
 function iu({ head: e, all: t }) {
-	let n = (e) => e.map((e) => d(g(e))).join(", "), r = t.coaches.length ? L("sum.coached", {
+	let n = (e) => e.map((e) => D(g(e))).join(", "), r = t.coaches.length ? B("sum.coached", {
 		agents: n(t.agents),
 		coaches: n(t.coaches)
 	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
-		["sum.waited", t.waited === null ? "" : y(t.waited)],
-		["sum.talked", t.talked === null ? "" : y(t.talked)],
-		["sum.result", k(e.disposition ?? t.result)],
+		["sum.waited", t.waited === null ? "" : j(t.waited)],
+		["sum.talked", t.talked === null ? "" : j(t.talked)],
+		["sum.result", C(e.disposition ?? t.result)],
 		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(_).join(", ")],
-		["sum.person", i.map(([, e]) => d(e)).join(", ")]
+		["sum.tags", (e.tags ?? []).map(k).join(", ")],
+		["sum.person", i.map(([, e]) => D(e)).join(", ")]
 	];
-	return a.every(([, e]) => !e) ? null : f("dl", {
+	return a.every(([, e]) => !e) ? null : x("dl", {
 		class: "figures",
-		children: a.filter(([, e]) => e).map(([e, t]) => f("div", { children: [f("dt", { children: L(e) }), f("dd", {
+		children: a.filter(([, e]) => e).map(([e, t]) => x("div", { children: [x("dt", { children: B(e) }), x("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
 function au({ who: e }) {
-	let n = p(() => new ce(e, {
-		store: new de("sessionStorage", "holdfast.history."),
+	let t = at(() => new it(e, {
+		store: new rt("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void ae()
-	}), []), i = p(() => new cc(), []);
-	t(() => (n.start(), () => n.stop()), []), r(() => {
-		G(T.value) || i.search(T.value);
-	}), t(() => {
-		F.peek() && T.peek().q && i.reload();
-	}, [F.value]);
-	let a = z(T.value) === "items", o = a ? "" : T.value.session ?? "", s = i.results.value.find(({ id: e }) => e === T.value.item), c = s && "found" in s ? s.found : void 0;
-	return f(ue, {
+		onConnect: () => void ue()
+	}), []), n = at(() => new cc(), []);
+	L(() => (t.start(), () => t.stop()), []), de(() => {
+		J(O.value) || n.search(O.value);
+	}), L(() => {
+		R.peek() && O.peek().q && n.reload();
+	}, [R.value]);
+	let r = H(O.value) === "items", i = r ? "" : O.value.session ?? "", a = n.results.value.find(({ id: e }) => e === O.value.item), o = a && "found" in a ? a.found : void 0;
+	return x(ce, {
 		page: "history",
-		socket: n,
-		status: f("span", { children: ou() }),
-		children: f("main", {
-			class: `past ${o || c ? "reads" : ""}`,
+		socket: t,
+		status: x("span", { children: ou() }),
+		children: x("main", {
+			class: `past ${i || o ? "reads" : ""}`,
 			children: [
-				f("h1", {
+				x("h1", {
 					class: "unseen",
-					children: L("title")
+					children: B("title")
 				}),
-				f(us, { finds: i }),
-				a ? f(ol, { found: c }) : f(nu, { session: o })
+				x(us, { finds: n }),
+				r ? x(ol, { found: o }) : x(nu, { session: i })
 			]
 		})
 	});
 }
 function ou() {
-	let e = new Intl.DateTimeFormat(h.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ni(T.value);
-	return i && i !== n ? L("status.zones", {
+	let e = new Intl.DateTimeFormat(S.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = dr(O.value);
+	return i && i !== n ? B("status.zones", {
 		list: i,
 		zone: r
-	}) : L("status.zone", { zone: r });
+	}) : B("status.zone", { zone: r });
 }
 // src/history/main.tsx
 var su = document.getElementById("page");
-await te(navigator.languages, nn), su && ct(f(
+await lt(navigator.languages, i), su && a(x(
 	// src/history/History.tsx
 	function() {
-		let e = E.value;
-		return e ? f(au, { who: e }, e.agent) : f(ot, {});
+		let e = ae.value;
+		return e ? x(au, { who: e }, e.agent) : x(tt, {});
 	},
 	{}
 ), su);

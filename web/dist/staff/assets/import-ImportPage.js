@@ -1,16 +1,9 @@
-import { $n as e, B as t, Fn as n, Gn as r, In as i, It as a, Ln as o, Pn as s, Un as c, Wn as l, Yn as u, dn as d, er as f, hn as p, in as m, ln as h, nt as g, tn as _, un as v, x as y, z as b, zn as x } from "./shared.js";
-import { n as S, r as C, t as w } from "./Sheet.js";
-import { t as T } from "./saveFile.js";
-// src/admin/parts/csv.ts
-function E(e, t) {
-	let n = new Intl.NumberFormat(o.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
-		let t = e.replace(/^[=+@-]/, "'$&");
-		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
-	};
-	T(`﻿${t.map((e) => `${e.map(r).join(n)}\r
-`).join("")}`, e);
-}
-var D = (e) => E("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]), O = {
+import { An as e, In as t, M as n, Mn as r, Q as i, Sn as a, Sr as o, Z as s, Zt as c, _r as l, a as u, dr as d, fr as f, gn as p, ht as m, ir as h, jn as g, nr as _, o as v, pr as y, rr as b, sr as x, xr as S } from "./shared.js";
+import { c as C, q as w } from "./center.js";
+import { t as T } from "./Notice.js";
+import { t as E } from "./Sheet.js";
+// src/admin/import/i18n/en.ts
+var D = {
 	kind: "What to import",
 	"kind.agents": "Agents",
 	"kind.contacts": "Contacts",
@@ -136,346 +129,13 @@ var D = (e) => E("passwords.csv", [["name", "password"], ...e.map(({ name: e, pa
 	"cause.several_contacts": "{message}",
 	"cause.unknown_name": "{message}",
 	"cause.invalid": "{message}"
-}, k = n(O, { de: () => s(() => import("./import-de.js"), [], import.meta.url) }), A = (e) => e in O;
-function j(e) {
+}, O = b(D, { de: () => _(() => import("./import-de.js"), [], import.meta.url) }), k = (e) => e in D;
+function A(e) {
 	let t = e.indexOf(".") + 1, n = `field.${t ? e.slice(0, t) : e}`;
-	return A(n) ? k(n, { name: e.slice(t) }) : e;
-}
-// src/admin/import/Format.tsx
-var M = [
-	["utf-8", "UTF-8"],
-	["windows-1252", "Windows-1252 (ä, é, ñ)"],
-	["macintosh", "Macintosh (ä, é, ñ)"],
-	["ibm850", "MS-DOS 850 (ä, é, ñ)"],
-	["windows-1250", "Windows-1250 (č, ł, ő)"],
-	["windows-1257", "Windows-1257 (ā, ė, ų)"],
-	["windows-1254", "Windows-1254 (ğ, ı, ş)"],
-	["windows-1251", "Windows-1251 (Кириллица)"],
-	["windows-1253", "Windows-1253 (Ελληνικά)"],
-	["windows-1255", "Windows-1255 (עברית)"],
-	["windows-1256", "Windows-1256 (العربية)"],
-	["windows-1258", "Windows-1258 (Tiếng Việt)"],
-	["windows-874", "Windows-874 (ไทย)"],
-	["shift_jis", "Shift JIS (日本語)"],
-	["gbk", "GBK (简体中文)"],
-	["big5", "Big5 (繁體中文)"],
-	["euc-kr", "EUC-KR (한국어)"],
-	["utf-16le", "UTF-16 LE"],
-	["utf-16be", "UTF-16 BE"]
-], N = [
-	"temporary",
-	"single_sign_on",
-	"reset"
-];
-function P({ job: e, preview: n }) {
-	let r = e.choices.value, o = N.filter((e) => e !== "single_sign_on" || n.single_sign_on), s = n.sheet === void 0, c = n.separator === "	" ? k("format.tab") : `"${n.separator}"`;
-	return a("section", {
-		"aria-labelledby": "import-format",
-		children: [
-			a("h2", {
-				id: "import-format",
-				children: k("format")
-			}),
-			a("p", {
-				class: "soft",
-				children: k(s ? "format.found" : "format.header", {
-					row: n.header_row,
-					separator: c
-				})
-			}),
-			a("div", {
-				class: "admin-toolbar",
-				children: [
-					s && a(t, {
-						label: k("encoding"),
-						choices: M.map(([e, t]) => ({
-							value: e,
-							label: t
-						})),
-						value: e.isReading.value ? r.encoding ?? n.encoding : n.encoding,
-						onChange: (t) => e.choose({ encoding: t.currentTarget.value })
-					}),
-					e.kind !== "responses" && n.units.length > 1 && a(t, {
-						label: k("unit"),
-						choices: n.units.map((e) => ({
-							value: e,
-							label: e
-						})),
-						value: r.unit ?? n.unit,
-						onChange: (t) => e.choose({ unit: t.currentTarget.value })
-					}),
-					e.kind === "agents" && a(t, {
-						label: k("passwords"),
-						choices: o.map((e) => ({
-							value: e,
-							label: k(`passwords.${e}`)
-						})),
-						value: r.passwords,
-						onChange: (t) => e.choose({ passwords: t.currentTarget.value })
-					})
-				]
-			}),
-			s && n.samples.length > 0 && a(S, {
-				kind: n.encoding_guessed ? "warning" : "info",
-				children: [n.encoding_guessed && a("p", { children: k("encoding.guessed") }), a("p", { children: [
-					k("encoding.samples"),
-					" ",
-					a("b", { children: n.samples.map(i).join(" · ") })
-				] })]
-			})
-		]
-	});
-}
-function F({ header: e, field: t }, { fields: n, columns: r }) {
-	let i = [...e.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim(), a = (e) => {
-		if (e === "attribute.") return i;
-		if (e === "email." || e === "phone.") {
-			let n = r.map((t) => t.field?.startsWith(e) ? Number(t.field.slice(e.length)) : 1);
-			return t?.startsWith(e) ? "" : String(Math.max(...n) + 1);
-		}
-		let n = i.toLowerCase();
-		return (e === "text." ? /^[a-z]{2,3}(-[a-z0-9]+)*$/ : /^[a-z0-9-]+$/).test(n) ? n : "";
-	}, o = n.map((e) => e.endsWith(".") ? a(e) && e + a(e) : e);
-	return [...new Set([...o, t ?? ""])].filter(Boolean);
-}
-function I({ job: e, preview: t }) {
-	let { columns: n } = e.choices.value, r = t.columns.some(({ sample: e }) => e), o = t.columns.filter(({ sample: e }) => e || !r || t.errors.length > 0), s = o.filter(({ field: e }) => !e).length;
-	return a("section", {
-		"aria-labelledby": "import-columns",
-		children: [
-			a("h2", {
-				id: "import-columns",
-				children: k("columns")
-			}),
-			s > 0 && a(S, {
-				kind: "warning",
-				children: k("columns.ignored", { count: s })
-			}),
-			a("table", {
-				class: "admin-table import-columns",
-				children: [a("thead", { children: a("tr", { children: [
-					a("th", {
-						scope: "col",
-						children: k("column")
-					}),
-					a("th", {
-						scope: "col",
-						children: k("column.header")
-					}),
-					a("th", {
-						scope: "col",
-						children: k("column.sample")
-					}),
-					a("th", {
-						scope: "col",
-						children: k("column.field")
-					})
-				] }) }), a("tbody", { children: o.map((r) => a("tr", { children: [
-					a("th", {
-						scope: "row",
-						children: r.letter
-					}),
-					a("td", { children: i(r.header) }),
-					a("td", {
-						class: "soft",
-						children: i(r.sample)
-					}),
-					a("td", { children: a("select", {
-						class: "field",
-						"aria-label": k("column.fieldOf", { letter: r.letter }),
-						value: n[r.letter] ?? r.field ?? "",
-						onChange: (t) => e.choose({ columns: {
-							...n,
-							[r.letter]: t.currentTarget.value
-						} }),
-						children: [a("option", {
-							value: "",
-							children: k("column.ignore")
-						}), F(r, t).map((e) => a("option", {
-							value: e,
-							children: j(e)
-						}, e))]
-					}) })
-				] }, r.letter)) })]
-			})
-		]
-	});
-}
-// src/admin/import/job.ts
-var L = [
-	"agents",
-	"contacts",
-	"responses"
-], R = 10 << 20, z = 500, B = 3e5, V = class {
-	constructor(e) {
-		this.choices = r({
-			passwords: "temporary",
-			columns: {}
-		}), this.preview = r(null), this.sheets = r([]), this.isReading = r(!1), this.skipsInvalid = r(!1), this.error = r(""), this.progress = r(null), this.isRetrying = r(!1), this.result = r(null), this.hasSavedPasswords = r(!1), this.rows = c(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = c(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = c(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = p(), this.kind = e;
-	}
-	async open(e) {
-		this.generation += 1, this.preview.value = null, this.sheets.value = [], this.isReading.value = !1, this.choices.value = {
-			passwords: this.choices.peek().passwords,
-			columns: {}
-		};
-		let t = e.size > R, n = t ? null : await e.arrayBuffer().catch(() => null);
-		if (this.file = n && new Blob([n], { type: "application/octet-stream" }), this.file) return this.read();
-		this.error.value = k(t ? "file.tooLarge" : "file.unreadable");
-	}
-	choose(e) {
-		return this.choices.value = {
-			...this.choices.peek(),
-			...e
-		}, this.read();
-	}
-	async read() {
-		this.generation += 1;
-		let { generation: e, kind: t, file: n } = this;
-		if (!n) return;
-		let { columns: r, ...i } = this.choices.peek(), a = Object.entries(r).map(([e, t]) => [`column.${e}`, t || " "]), o = {
-			...i,
-			...Object.fromEntries(a)
-		};
-		this.isReading.value = !0, this.error.value = "";
-		let s = {
-			token: m.peek()?.token ?? "",
-			path: { kind: t },
-			query: o,
-			file: n,
-			timeoutMs: B
-		}, c = await v("POST /v1/admin/import/{kind}/preview", s).catch((t) => (e === this.generation && (this.error.value = H(t)), null));
-		e === this.generation && (this.preview.value = c, c && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = p());
-	}
-	async apply() {
-		let e = this.preview.peek();
-		if (e && this.progress.peek() === null) {
-			this.error.value = "";
-			try {
-				this.result.value = await this.send(e.version);
-			} catch (e) {
-				let t = e instanceof h && e.code === "version_conflict";
-				t && await this.read(), this.error.value = t ? k("outdated") : H(e);
-			} finally {
-				this.progress.value = null, this.isRetrying.value = !1;
-			}
-		}
-	}
-	async send(e) {
-		let t = this.rows.peek().map(({ row: e, values: t }) => ({
-			row: e,
-			values: t
-		})), n = this.kind === "contacts" ? z : t.length, r = {
-			imported: 0,
-			rejected: [],
-			passwords: []
-		};
-		for (let i = 0; i < t.length; i += n) {
-			this.progress.value = i;
-			let a = {
-				path: { kind: this.kind },
-				header: {
-					"If-Match": String(e),
-					"Idempotency-Key": `${this.key}-${i}`
-				},
-				body: {
-					rows: t.slice(i, i + n),
-					passwords: this.choices.peek().passwords
-				},
-				timeoutMs: B
-			}, o = await d(() => _("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
-			this.isRetrying.value = !1, r = {
-				...o,
-				imported: r.imported + o.imported,
-				rejected: [...r.rejected, ...o.rejected]
-			};
-		}
-		return r;
-	}
-}, H = (e) => e instanceof h && !e.retryable && e.status !== 401 ? e.message : y(e), U = 50;
-function W({ column: e, field: t, cause: n, value: r, message: i }) {
-	let a = t ? j(t) : "";
-	return `${e ? k(a ? "problem.column" : "problem.letter", {
-		letter: e,
-		field: a
-	}) : a && `${a}:`} ${k(`cause.${n}`, {
-		value: r,
-		message: i
-	})}`.trim();
-}
-function G({ rows: e, order: t, label: n }) {
-	let r = x(0), i = Math.min(r.value, Math.max(0, Math.ceil(e.length / U) - 1)) * U, o = e.slice(i, i + U), s = [...new Set([...t, ...o.flatMap(({ values: e }) => Object.keys(e))])], c = (e) => r.value = Math.max(0, i / U + e);
-	return e.length === 0 ? a("p", {
-		class: "soft",
-		children: k("preview.empty")
-	}) : a(f, { children: [a("section", {
-		class: "import-rows",
-		tabIndex: 0,
-		"aria-label": n,
-		children: a("table", {
-			class: "admin-table",
-			children: [a("thead", { children: a("tr", { children: [
-				a("th", {
-					scope: "col",
-					children: k("row")
-				}),
-				a("th", {
-					scope: "col",
-					children: k("status")
-				}),
-				s.map((e) => a("th", {
-					scope: "col",
-					children: j(e)
-				}, e))
-			] }) }), a("tbody", { children: o.map(({ row: e, status: t, values: n, changed: r, problems: i }) => a("tr", {
-				class: t,
-				children: [
-					a("th", {
-						scope: "row",
-						children: e
-					}),
-					a("td", {
-						class: "import-status",
-						children: [
-							a("b", { children: k(`status.${t}`) }),
-							t === "changed" && a("p", {
-								class: "soft",
-								children: k("changes", { fields: r.map(j).join(", ") })
-							}),
-							i.map((e) => a("p", { children: W(e) }, W(e)))
-						]
-					}),
-					s.map((e) => a("td", { children: a("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
-				]
-			}, e)) })]
-		})
-	}), e.length > U && a("div", {
-		class: "import-pages",
-		children: [
-			a(b, {
-				small: !0,
-				"aria-disabled": i === 0,
-				onClick: () => c(-1),
-				children: k("pages.previous")
-			}),
-			a("span", {
-				role: "status",
-				children: k("pages.position", {
-					from: i + 1,
-					to: i + o.length,
-					count: e.length
-				})
-			}),
-			a(b, {
-				small: !0,
-				"aria-disabled": i + U >= e.length,
-				onClick: () => c(1),
-				children: k("pages.next")
-			})
-		]
-	})] });
+	return k(n) ? O(n, { name: e.slice(t) }) : e;
 }
 // src/admin/import/templates.ts
-var K = {
+var j = {
 	agents: {
 		name: "ann.lee",
 		nick: "Ann",
@@ -499,48 +159,381 @@ var K = {
 		"text.en": "Hello!",
 		"text.de": "Guten Tag!"
 	}
-}, q = [
+}, M = (e) => !(C.value && /^units?$/.test(e)), N = [
+	["utf-8", "UTF-8"],
+	["windows-1252", "Windows-1252 (ä, é, ñ)"],
+	["macintosh", "Macintosh (ä, é, ñ)"],
+	["ibm850", "MS-DOS 850 (ä, é, ñ)"],
+	["windows-1250", "Windows-1250 (č, ł, ő)"],
+	["windows-1257", "Windows-1257 (ā, ė, ų)"],
+	["windows-1254", "Windows-1254 (ğ, ı, ş)"],
+	["windows-1251", "Windows-1251 (Кириллица)"],
+	["windows-1253", "Windows-1253 (Ελληνικά)"],
+	["windows-1255", "Windows-1255 (עברית)"],
+	["windows-1256", "Windows-1256 (العربية)"],
+	["windows-1258", "Windows-1258 (Tiếng Việt)"],
+	["windows-874", "Windows-874 (ไทย)"],
+	["shift_jis", "Shift JIS (日本語)"],
+	["gbk", "GBK (简体中文)"],
+	["big5", "Big5 (繁體中文)"],
+	["euc-kr", "EUC-KR (한국어)"],
+	["utf-16le", "UTF-16 LE"],
+	["utf-16be", "UTF-16 BE"]
+], P = [
+	"temporary",
+	"single_sign_on",
+	"reset"
+];
+function F({ job: e, preview: t }) {
+	let n = e.choices.value, r = P.filter((e) => e !== "single_sign_on" || t.single_sign_on), a = t.sheet === void 0, o = t.separator === "	" ? O("format.tab") : `"${t.separator}"`;
+	return c("section", {
+		"aria-labelledby": "import-format",
+		children: [
+			c("h2", {
+				id: "import-format",
+				children: O("format")
+			}),
+			c("p", {
+				class: "soft",
+				children: O(a ? "format.found" : "format.header", {
+					row: t.header_row,
+					separator: o
+				})
+			}),
+			c("div", {
+				class: "admin-toolbar",
+				children: [
+					a && c(i, {
+						label: O("encoding"),
+						choices: N.map(([e, t]) => ({
+							value: e,
+							label: t
+						})),
+						value: e.isReading.value ? n.encoding ?? t.encoding : t.encoding,
+						onChange: (t) => e.choose({ encoding: t.currentTarget.value })
+					}),
+					e.kind !== "responses" && t.units.length > 1 && c(i, {
+						label: O("unit"),
+						choices: t.units.map((e) => ({
+							value: e,
+							label: e
+						})),
+						value: n.unit ?? t.unit,
+						onChange: (t) => e.choose({ unit: t.currentTarget.value })
+					}),
+					e.kind === "agents" && c(i, {
+						label: O("passwords"),
+						choices: r.map((e) => ({
+							value: e,
+							label: O(`passwords.${e}`)
+						})),
+						value: n.passwords,
+						onChange: (t) => e.choose({ passwords: t.currentTarget.value })
+					})
+				]
+			}),
+			a && t.samples.length > 0 && c(T, {
+				kind: t.encoding_guessed ? "warning" : "info",
+				children: [t.encoding_guessed && c("p", { children: O("encoding.guessed") }), c("p", { children: [
+					O("encoding.samples"),
+					" ",
+					c("b", { children: t.samples.map(h).join(" · ") })
+				] })]
+			})
+		]
+	});
+}
+function I({ header: e, field: t }, { fields: n, columns: r }) {
+	let i = [...e.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim(), a = (e) => {
+		if (e === "attribute.") return i;
+		if (e === "email." || e === "phone.") {
+			let n = r.map((t) => t.field?.startsWith(e) ? Number(t.field.slice(e.length)) : 1);
+			return t?.startsWith(e) ? "" : String(Math.max(...n) + 1);
+		}
+		let n = i.toLowerCase();
+		return (e === "text." ? /^[a-z]{2,3}(-[a-z0-9]+)*$/ : /^[a-z0-9-]+$/).test(n) ? n : "";
+	}, o = n.filter(M).map((e) => e.endsWith(".") ? a(e) && e + a(e) : e);
+	return [...new Set([...o, t ?? ""])].filter(Boolean);
+}
+function L({ job: e, preview: t }) {
+	let { columns: n } = e.choices.value, r = t.columns.some(({ sample: e }) => e), i = t.columns.filter(({ sample: e }) => e || !r || t.errors.length > 0), a = i.filter(({ field: e }) => !e).length;
+	return c("section", {
+		"aria-labelledby": "import-columns",
+		children: [
+			c("h2", {
+				id: "import-columns",
+				children: O("columns")
+			}),
+			a > 0 && c(T, {
+				kind: "warning",
+				children: O("columns.ignored", { count: a })
+			}),
+			c("table", {
+				class: "admin-table import-columns",
+				children: [c("thead", { children: c("tr", { children: [
+					c("th", {
+						scope: "col",
+						children: O("column")
+					}),
+					c("th", {
+						scope: "col",
+						children: O("column.header")
+					}),
+					c("th", {
+						scope: "col",
+						children: O("column.sample")
+					}),
+					c("th", {
+						scope: "col",
+						children: O("column.field")
+					})
+				] }) }), c("tbody", { children: i.map((r) => c("tr", { children: [
+					c("th", {
+						scope: "row",
+						children: r.letter
+					}),
+					c("td", { children: h(r.header) }),
+					c("td", {
+						class: "soft",
+						children: h(r.sample)
+					}),
+					c("td", { children: c("select", {
+						class: "field",
+						"aria-label": O("column.fieldOf", { letter: r.letter }),
+						value: n[r.letter] ?? r.field ?? "",
+						onChange: (t) => e.choose({ columns: {
+							...n,
+							[r.letter]: t.currentTarget.value
+						} }),
+						children: [c("option", {
+							value: "",
+							children: O("column.ignore")
+						}), I(r, t).map((e) => c("option", {
+							value: e,
+							children: A(e)
+						}, e))]
+					}) })
+				] }, r.letter)) })]
+			})
+		]
+	});
+}
+// src/admin/import/job.ts
+var R = [
+	"agents",
+	"contacts",
+	"responses"
+], z = 10 << 20, B = 500, V = 3e5, H = class {
+	constructor(e) {
+		this.choices = y({
+			passwords: "temporary",
+			columns: {}
+		}), this.preview = y(null), this.sheets = y([]), this.isReading = y(!1), this.skipsInvalid = y(!1), this.error = y(""), this.progress = y(null), this.isRetrying = y(!1), this.result = y(null), this.hasSavedPasswords = y(!1), this.rows = d(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = d(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = d(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = t(), this.kind = e;
+	}
+	async open(e) {
+		this.generation += 1, this.preview.value = null, this.sheets.value = [], this.isReading.value = !1, this.choices.value = {
+			passwords: this.choices.peek().passwords,
+			columns: {}
+		};
+		let t = e.size > z, n = t ? null : await e.arrayBuffer().catch(() => null);
+		if (this.file = n && new Blob([n], { type: "application/octet-stream" }), this.file) return this.read();
+		this.error.value = O(t ? "file.tooLarge" : "file.unreadable");
+	}
+	choose(e) {
+		return this.choices.value = {
+			...this.choices.peek(),
+			...e
+		}, this.read();
+	}
+	async read() {
+		this.generation += 1;
+		let { generation: e, kind: n, file: r } = this;
+		if (!r) return;
+		let { columns: i, ...o } = this.choices.peek(), s = Object.entries(i).map(([e, t]) => [`column.${e}`, t || " "]), c = {
+			...o,
+			...Object.fromEntries(s)
+		};
+		this.isReading.value = !0, this.error.value = "";
+		let l = {
+			token: a.peek()?.token ?? "",
+			path: { kind: n },
+			query: c,
+			file: r,
+			timeoutMs: V
+		}, u = await g("POST /v1/admin/import/{kind}/preview", l).catch((t) => (e === this.generation && (this.error.value = U(t)), null));
+		e === this.generation && (this.preview.value = u, u && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = t());
+	}
+	async apply() {
+		let t = this.preview.peek();
+		if (t && this.progress.peek() === null) {
+			this.error.value = "";
+			try {
+				this.result.value = await this.send(t.version);
+			} catch (t) {
+				let n = t instanceof e && t.code === "version_conflict";
+				n && await this.read(), this.error.value = n ? O("outdated") : U(t);
+			} finally {
+				this.progress.value = null, this.isRetrying.value = !1;
+			}
+		}
+	}
+	async send(e) {
+		let t = this.rows.peek().map(({ row: e, values: t }) => ({
+			row: e,
+			values: t
+		})), n = this.kind === "contacts" ? B : t.length, i = {
+			imported: 0,
+			rejected: [],
+			passwords: []
+		};
+		for (let a = 0; a < t.length; a += n) {
+			this.progress.value = a;
+			let o = {
+				path: { kind: this.kind },
+				header: {
+					"If-Match": String(e),
+					"Idempotency-Key": `${this.key}-${a}`
+				},
+				body: {
+					rows: t.slice(a, a + n),
+					passwords: this.choices.peek().passwords
+				},
+				timeoutMs: V
+			}, s = await r(() => p("POST /v1/admin/import/{kind}/apply", o), () => this.isRetrying.value = !0);
+			this.isRetrying.value = !1, i = {
+				...s,
+				imported: i.imported + s.imported,
+				rejected: [...i.rejected, ...s.rejected]
+			};
+		}
+		return i;
+	}
+}, U = (t) => t instanceof e && !t.retryable && t.status !== 401 ? t.message : n(t), W = 50;
+function G({ column: e, field: t, cause: n, value: r, message: i }) {
+	let a = t ? A(t) : "";
+	return `${e ? O(a ? "problem.column" : "problem.letter", {
+		letter: e,
+		field: a
+	}) : a && `${a}:`} ${O(`cause.${n}`, {
+		value: r,
+		message: i
+	})}`.trim();
+}
+function K({ rows: e, order: t, label: n }) {
+	let r = x(0), i = Math.min(r.value, Math.max(0, Math.ceil(e.length / W) - 1)) * W, a = e.slice(i, i + W), l = [...new Set([...t, ...a.flatMap(({ values: e }) => Object.keys(e)).filter(M)])], u = (e) => r.value = Math.max(0, i / W + e);
+	return e.length === 0 ? c("p", {
+		class: "soft",
+		children: O("preview.empty")
+	}) : c(o, { children: [c("section", {
+		class: "import-rows",
+		tabIndex: 0,
+		"aria-label": n,
+		children: c("table", {
+			class: "admin-table",
+			children: [c("thead", { children: c("tr", { children: [
+				c("th", {
+					scope: "col",
+					children: O("row")
+				}),
+				c("th", {
+					scope: "col",
+					children: O("status")
+				}),
+				l.map((e) => c("th", {
+					scope: "col",
+					children: A(e)
+				}, e))
+			] }) }), c("tbody", { children: a.map(({ row: e, status: t, values: n, changed: r, problems: i }) => c("tr", {
+				class: t,
+				children: [
+					c("th", {
+						scope: "row",
+						children: e
+					}),
+					c("td", {
+						class: "import-status",
+						children: [
+							c("b", { children: O(`status.${t}`) }),
+							t === "changed" && c("p", {
+								class: "soft",
+								children: O("changes", { fields: r.map(A).join(", ") })
+							}),
+							i.map((e) => c("p", { children: G(e) }, G(e)))
+						]
+					}),
+					l.map((e) => c("td", { children: c("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
+				]
+			}, e)) })]
+		})
+	}), e.length > W && c("div", {
+		class: "import-pages",
+		children: [
+			c(s, {
+				small: !0,
+				"aria-disabled": i === 0,
+				onClick: () => u(-1),
+				children: O("pages.previous")
+			}),
+			c("span", {
+				role: "status",
+				children: O("pages.position", {
+					from: i + 1,
+					to: i + a.length,
+					count: e.length
+				})
+			}),
+			c(s, {
+				small: !0,
+				"aria-disabled": i + W >= e.length,
+				onClick: () => u(1),
+				children: O("pages.next")
+			})
+		]
+	})] });
+}
+// src/admin/import/ImportPage.tsx
+var q = [
 	"new",
 	"changed",
 	"unchanged",
 	"invalid"
-], J = r(new V("agents")), Y = m.peek()?.agent;
-l(() => {
-	let e = m.value?.agent ?? Y;
-	e !== Y && (J.value = new V("agents")), Y = e;
+], J = y(new H("agents")), Y = a.peek()?.agent;
+f(() => {
+	let e = a.value?.agent ?? Y;
+	e !== Y && (J.value = new H("agents")), Y = e;
 }), addEventListener("beforeunload", (e) => J.peek().isUnfinished.peek() && e.preventDefault());
 function X() {
 	let e = J.value, [t, n] = [e.preview.value, e.result.value];
-	return a(w, {
-		title: C("page.import"),
+	return c(E, {
+		title: w("page.import"),
 		class: "import",
-		children: n ? a(ee, {
+		children: n ? c(ee, {
 			job: e,
 			result: n
-		}) : a(f, { children: [
-			a("fieldset", {
+		}) : c(o, { children: [
+			c("fieldset", {
 				disabled: e.progress.value !== null,
 				children: [
-					a(Z, { job: e }),
-					t && a(P, {
+					c(Z, { job: e }),
+					t && c(F, {
 						job: e,
 						preview: t
 					}),
-					t && a(I, {
+					t && c(L, {
 						job: e,
 						preview: t
 					})
 				]
 			}),
-			t && a(Q, {
+			t && c(Q, {
 				job: e,
 				preview: t
 			}),
-			e.error.value && a(S, {
+			e.error.value && c(T, {
 				kind: "error",
 				children: e.error.value
 			}),
-			t && t.errors.length === 0 && a($, {
+			t && t.errors.length === 0 && c($, {
 				job: e,
 				invalid: t.counts.invalid
 			})
@@ -548,30 +541,30 @@ function X() {
 	});
 }
 function Z({ job: e }) {
-	let n = K[e.kind], r = e.preview.value?.counts;
-	return a("section", { children: [
-		a("p", { children: k("intro") }),
-		a("div", {
+	let t = Object.fromEntries(Object.entries(j[e.kind]).filter(([e]) => M(e))), n = e.preview.value?.counts;
+	return c("section", { children: [
+		c("p", { children: O("intro") }),
+		c("div", {
 			class: "admin-toolbar",
 			children: [
-				a(t, {
-					label: k("kind"),
-					choices: L.map((e) => ({
+				c(i, {
+					label: O("kind"),
+					choices: R.map((e) => ({
 						value: e,
-						label: k(`kind.${e}`)
+						label: O(`kind.${e}`)
 					})),
 					value: e.kind,
-					onChange: (e) => J.value = new V(e.currentTarget.value)
+					onChange: (e) => J.value = new H(e.currentTarget.value)
 				}),
-				a(t, {
+				c(i, {
 					type: "file",
-					label: k("file"),
-					hint: k("file.hint"),
+					label: O("file"),
+					hint: O("file.hint"),
 					onClick: (e) => e.currentTarget.value = "",
 					onChange: ({ currentTarget: { files: t } }) => t?.[0] && e.open(t[0])
 				}, e.kind),
-				e.sheets.value.length > 1 && a(t, {
-					label: k("sheet"),
+				e.sheets.value.length > 1 && c(i, {
+					label: O("sheet"),
 					choices: e.sheets.value.map((e) => ({
 						value: e,
 						label: e
@@ -582,124 +575,124 @@ function Z({ job: e }) {
 						columns: {}
 					})
 				}),
-				a(b, {
-					icon: g,
-					onClick: () => E(`${e.kind}.csv`, [Object.keys(n).map(j), Object.values(n)]),
-					children: k("template")
+				c(s, {
+					icon: m,
+					onClick: () => u(`${e.kind}.csv`, [Object.keys(t).map(A), Object.values(t)]),
+					children: O("template")
 				})
 			]
 		}),
-		a("p", {
+		c("p", {
 			role: "status",
 			class: "import-counts",
-			children: e.isReading.value ? k("reading") : r && k("counts", r)
+			children: e.isReading.value ? O("reading") : n && O("counts", n)
 		})
 	] });
 }
-function Q({ job: e, preview: n }) {
-	let r = x(null), i = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
-	return a("section", {
+function Q({ job: e, preview: t }) {
+	let n = x(null), r = n.value ?? (t.counts.invalid > 0 ? "invalid" : "");
+	return c("section", {
 		"aria-labelledby": "import-preview",
 		"aria-busy": e.isReading.value,
 		children: [
-			a("h2", {
+			c("h2", {
 				id: "import-preview",
-				children: k("preview")
+				children: O("preview")
 			}),
-			n.errors.map((e) => a(S, {
+			t.errors.map((e) => c(T, {
 				kind: "error",
 				children: e
 			}, e)),
-			n.warnings.map((e) => a(S, {
+			t.warnings.map((e) => c(T, {
 				kind: "warning",
 				children: e
 			}, e)),
-			a("div", {
+			c("div", {
 				class: "admin-toolbar",
-				children: a(t, {
-					label: k("show"),
-					emptyLabel: `${k("show.all")} (${n.rows.length})`,
+				children: c(i, {
+					label: O("show"),
+					emptyLabel: `${O("show.all")} (${t.rows.length})`,
 					choices: q.map((e) => ({
 						value: e,
-						label: `${k(`status.${e}`)} (${n.counts[e]})`
+						label: `${O(`status.${e}`)} (${t.counts[e]})`
 					})),
-					value: i,
-					onChange: (e) => r.value = e.currentTarget.value
+					value: r,
+					onChange: (e) => n.value = e.currentTarget.value
 				})
 			}),
-			a(G, {
-				label: k(`kind.${e.kind}`),
-				rows: i ? n.rows.filter(({ status: e }) => e === i) : n.rows,
-				order: n.columns.flatMap(({ field: e, sample: t }) => e && t ? e : [])
-			}, i)
+			c(K, {
+				label: O(`kind.${e.kind}`),
+				rows: r ? t.rows.filter(({ status: e }) => e === r) : t.rows,
+				order: t.columns.flatMap(({ field: e, sample: t }) => e && t ? e : [])
+			}, r)
 		]
 	});
 }
 function $({ job: e, invalid: t }) {
 	let [n, r] = [e.progress.value, e.rows.value.length];
-	return n === null ? a("section", { children: [t > 0 && a("label", {
+	return n === null ? c("section", { children: [t > 0 && c("label", {
 		class: "import-skip",
-		children: [a("input", {
+		children: [c("input", {
 			type: "checkbox",
 			checked: e.skipsInvalid.value,
 			onChange: (t) => e.skipsInvalid.value = t.currentTarget.checked
-		}), k("skip", { count: t })]
-	}), a("div", {
+		}), O("skip", { count: t })]
+	}), c("div", {
 		class: "import-pages",
-		children: [a(b, {
+		children: [c(s, {
 			primary: !0,
 			disabled: r === 0 || e.isBlocked.value || e.isReading.value,
 			onClick: () => e.apply(),
-			children: k("apply", { count: r })
-		}), e.isBlocked.value && a("span", {
+			children: O("apply", { count: r })
+		}), e.isBlocked.value && c("span", {
 			class: "soft",
-			children: k("skip.needed")
+			children: O("skip.needed")
 		})]
-	})] }) : a("section", { children: [a("progress", {
+	})] }) : c("section", { children: [c("progress", {
 		"aria-labelledby": "import-progress",
 		max: r,
 		...e.kind === "contacts" ? { value: n } : {}
-	}), a("p", {
+	}), c("p", {
 		id: "import-progress",
 		role: "status",
-		children: e.isRetrying.value ? k("progress.retrying") : k("progress", {
+		children: e.isRetrying.value ? O("progress.retrying") : O("progress", {
 			done: n,
 			count: r
 		})
 	})] });
 }
-function ee({ job: t, result: n }) {
-	let { imported: r, version: i, passwords: o, rejected: s } = n, c = u(null);
-	return e(() => c.current?.focus(), []), a("section", { children: [
-		a("h2", {
-			ref: c,
+function ee({ job: e, result: t }) {
+	let { imported: n, version: r, passwords: i, rejected: a } = t, o = l(null);
+	return S(() => o.current?.focus(), []), c("section", { children: [
+		c("h2", {
+			ref: o,
 			tabIndex: -1,
-			children: k("done", { count: r })
+			children: O("done", { count: n })
 		}),
-		i !== void 0 && a("p", { children: k("done.version", { version: String(i) }) }),
-		o.length > 0 && a(S, {
+		r !== void 0 && c("p", { children: O("done.version", { version: String(r) }) }),
+		i.length > 0 && c(T, {
 			kind: "warning",
-			children: k("done.passwords", { count: o.length })
+			children: O("done.passwords", { count: i.length })
 		}),
-		s.length > 0 && a("h3", { children: k("done.rejected") }),
-		s.length > 0 && a(G, {
-			rows: s,
+		a.length > 0 && c("h3", { children: O("done.rejected") }),
+		a.length > 0 && c(K, {
+			rows: a,
 			order: [],
-			label: k("done.rejected")
+			label: O("done.rejected")
 		}),
-		a("div", {
+		c("div", {
 			class: "admin-toolbar",
-			children: [o.length > 0 && a(b, {
+			children: [i.length > 0 && c(s, {
 				primary: !0,
-				icon: g,
+				icon: m,
 				onClick: () => {
-					D(o), t.hasSavedPasswords.value = !0;
+					v(i), e.hasSavedPasswords.value = !0;
 				},
-				children: k("done.download")
-			}), a(b, {
-				disabled: t.isUnfinished.value,
-				onClick: () => J.value = new V(t.kind),
-				children: k("again")
+				children: O("done.download")
+			}), c(s, {
+				disabled: e.isUnfinished.value,
+				onClick: () => J.value = new H(e.kind),
+				children: O("again")
 			})]
 		})
 	] });

@@ -1,6 +1,6 @@
-import { Fn as e, In as t, Pn as n } from "./shared.js";
+import { ir as e, nr as t, rr as n } from "./shared.js";
 // src/contacts/i18n.ts
-var r = e({
+var r = n({
 	unnamed: "Unnamed contact",
 	verified: "Verified",
 	unverified: "Unverified",
@@ -15,6 +15,7 @@ var r = e({
 	"field.email": "Email",
 	"field.phone": "Phone",
 	"field.name": "Name",
+	"field.subject": "Subject",
 	"field.page": "Page",
 	"field.language": "Language",
 	"tags.title": "Contact tags",
@@ -64,7 +65,7 @@ var r = e({
 	"merge.current": "This contact",
 	"merge.value": "{name}: value to keep",
 	"merge.go": "Merge"
-}, { de: () => n(() => import("./contacts-de.js"), [], import.meta.url) }), i = [
+}, { de: () => t(() => import("./contacts-de.js"), [], import.meta.url) }), i = [
 	"identity",
 	"channel",
 	"customer",
@@ -72,6 +73,7 @@ var r = e({
 	"phone",
 	"name",
 	"page",
+	"subject",
 	"language"
 ];
 function a(e) {
@@ -80,5 +82,5 @@ function a(e) {
 	let a = t.replace(/[._-]+/g, " ").trim();
 	return a.charAt(0).toLocaleUpperCase() + a.slice(1);
 }
-var o = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? r("unnamed"), s = ({ names: e, identifiers: n }) => n.slice(+!e.length, 3).map(({ value: e }) => t(e)).join(", ");
+var o = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? r("unnamed"), s = ({ names: t, identifiers: n }) => n.slice(+!t.length, 3).map(({ value: t }) => e(t)).join(", ");
 export { r as i, o as n, a as r, s as t };

@@ -1,9 +1,13 @@
-import { $n as e, B as t, C as n, E as r, Fn as i, In as a, It as o, Kn as s, Ln as c, Pn as l, S as u, T as d, Yn as f, er as p, hn as m, i as h, in as g, l as ee, ln as _, mn as v, nt as y, r as b, tn as x, w as te, z as S, zn as C } from "./shared.js";
-import { n as w, r as ne, t as re } from "./Sheet.js";
-import { n as T, t as E } from "./labels.js";
-import { t as D } from "./saveFile.js";
+import { An as e, F as t, Fn as n, I as r, In as i, L as a, N as o, P as s, Q as c, Sn as l, Sr as u, Vn as d, Z as f, Zt as p, _r as m, ar as h, f as g, gn as _, ht as v, ir as ee, mr as y, nr as te, p as b, rr as ne, s as x, sr as S, v as re, xr as C, z as ie } from "./shared.js";
+import { b as ae, c as w, q as T } from "./center.js";
+import { t as oe } from "./Sheet.js";
+import { t as E } from "./Notice.js";
+import { f as se, r as ce } from "./words.js";
+import { n as D, t as O } from "./labels.js";
+import { i as k } from "./Versions.js";
+import { t as le } from "./Link.js";
 // src/admin/privacy/i18n.ts
-var O = i({
+var A = ne({
 	loading: "Loading…",
 	status: "Status",
 	subject: "Applies to",
@@ -75,6 +79,20 @@ var O = i({
 	"erasure.heldCount": "{count} on hold",
 	"erasure.contactHeld": "profile on hold",
 	"erasure.retrying": "Retrying after an error: {error}",
+	"certificate.title": "Certificate of erasure",
+	"certificate.print": "Print",
+	"certificate.download": "Download the signed file",
+	"certificate.request": "Request",
+	"certificate.issued": "Issued",
+	"certificate.erased": "Erased",
+	"certificate.counts": "Conversations: {conversations}, messages and events: {events}, files: {files}",
+	"certificate.held": "Kept on legal hold",
+	"certificate.excluded": "Excluded conversations",
+	"certificate.integrations": "Possible recipients",
+	"certificate.search": "Search index pending on",
+	"certificate.residual": "Backups expire after",
+	"certificate.remains": "What erasure does not remove",
+	"certificate.proof": "This is a readable copy. Only the signed file can be verified.",
 	"export.title": "Export a person's data",
 	"export.intro": "The ZIP file has the profile, conversations and files. Verify the requester's identity before you send it.",
 	"export.internal": "Add notes and staff-only messages in a separate folder, for review",
@@ -86,6 +104,8 @@ var O = i({
 	"holds.place": "Place hold",
 	"holds.tooLate": "The hold is active, but the erasure of these had already begun: {ids}",
 	"holds.active": "Active holds",
+	"holds.filter": "Filter by reference or ID",
+	"holds.shown": "Showing {shown} of {total}",
 	"holds.none": "There are no legal holds.",
 	"holds.placed": "Placed",
 	"holds.action": "Action",
@@ -94,7 +114,7 @@ var O = i({
 	"holds.releaseHint": "Waiting erasure requests and retention may then delete the data at once.",
 	"holds.releaseGo": "Release hold",
 	"retention.title": "Retention rules",
-	"retention.intro": "Set the periods in each service (keep) and in the privacy settings. Data without a rule is kept forever.",
+	"retention.intro": "Data without a rule is kept forever.",
 	"retention.none": "There are no rules, so nothing is deleted.",
 	"retention.data": "Data",
 	"retention.keep": "Kept for",
@@ -117,187 +137,190 @@ var O = i({
 	"error.noSession": "There is no conversation with this ID.",
 	"error.changed": "The list of conversations has changed. Check it again.",
 	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
-	"error.level": "This requires storage level 3. Add a [privacy] section to the configuration."
-}, { de: () => l(() => import("./privacy-de.js"), [], import.meta.url) }), ie = 1e3, k = {
+	"error.level": "This requires storage level 3. Raise it under Settings › Storage."
+}, { de: () => te(() => import("./privacy-de.js"), [], import.meta.url) }), ue = 1e3, de = {
 	no_session: "error.noSession",
 	erasure_changed: "error.changed",
 	backfill_running: "error.backfill",
 	level_too_low: "error.level"
 };
-function A(e) {
-	let t = e.code && k[e.code];
-	return t ? O(t) : te(e);
+function j(e) {
+	let n = e.code && de[e.code];
+	return n ? A(n) : t(e);
 }
-var j = (...e) => ({ "Idempotency-Key": s(m, e) });
-function M(t, n) {
-	e(() => {
-		let e = n ? setTimeout(() => void t.load(), ie) : void 0;
-		return () => clearTimeout(e);
+var M = (...e) => ({ "Idempotency-Key": y(i, e) });
+function N(e, t) {
+	C(() => {
+		let n = t ? setTimeout(() => void e.load(), ue) : void 0;
+		return () => clearTimeout(n);
 	}, [
+		e,
 		t,
-		n,
-		t.data.value
+		e.data.value
 	]);
 }
 // src/admin/privacy/parts.tsx
-var N = (e) => new Intl.DateTimeFormat(c.value, {
+var P = (e) => new Intl.DateTimeFormat(h.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), P = ({ problem: e }) => e && o(w, {
+}).format(new Date(e)), F = (e) => se({ "x-kind": "duration" }, e), I = ({ problem: e }) => e && p(E, {
 	kind: "error",
-	children: A(e.details)
+	children: j(e.details)
 });
-function F({ label: e, columns: t, children: n }) {
-	return o("section", {
+function L({ label: e, columns: t, children: n }) {
+	return p("section", {
 		class: "privacy-table",
 		tabIndex: 0,
 		role: "group",
 		"aria-label": e,
-		children: o("table", {
+		children: p("table", {
 			class: "admin-table",
-			children: [o("thead", { children: o("tr", { children: t.map((e) => o("th", {
+			children: [p("thead", { children: p("tr", { children: t.map((e) => p("th", {
 				scope: "col",
 				children: e
-			}, e)) }) }), o("tbody", { children: n })]
+			}, e)) }) }), p("tbody", { children: n })]
 		})
 	});
 }
-var I = ({ session: e, children: t }) => o("a", {
-	href: `${ee("history")}?session=${e}`,
+var R = ({ session: e, children: t }) => p("a", {
+	href: `${re("history")}?session=${e}`,
 	children: t
 });
-function L({ of: { session: e, contact_id: t, service: n } }) {
-	let r = o("code", { children: e ?? t ?? n });
-	return o(p, { children: [
-		O(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
+function z({ of: { session: e, contact_id: t, service: n } }) {
+	let r = e ?? t, i = p("span", {
+		title: r,
+		children: r && !ae.value ? `…${r.slice(-8)}` : r ?? n
+	});
+	return p(u, { children: [
+		A(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
 		" ",
-		e ? o(I, {
+		e ? p(R, {
 			session: e,
-			children: r
-		}) : r
+			children: i
+		}) : i
 	] });
 }
-var R = ({ value: e, onInput: n }) => o(t, {
-	label: O("reference"),
-	hint: O("reference.hint"),
+var B = ({ value: e, onInput: t }) => p(c, {
+	label: A("reference"),
+	hint: A("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
 	value: e,
-	onInput: ({ currentTarget: e }) => n(e.value)
-}), z = ["contact", "session"], ae = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-function B(e) {
-	let { contact: t, session: n, service: r } = h.value;
+	onInput: ({ currentTarget: e }) => t(e.value)
+}), V = ["contact", "session"], H = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+function U(e) {
+	let { contact: t, session: n, service: r } = b.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var V = (e = {}) => b({
+var W = (e = {}) => g({
 	contact: "",
 	session: "",
 	service: "",
 	...e
-}, { step: !0 }), H = async (e) => e ? (await x("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function U({ kinds: t }) {
-	let n = B(t), r = f(null), i = f(!0);
-	return e(() => {
-		i.current || r.current?.querySelector("input.field, button")?.focus(), i.current = !1;
-	}, [n === null]), o("div", {
-		ref: r,
-		children: n ? o(W, { subject: n }) : o(K, { kinds: t })
+}, { step: !0 }), G = async (e) => e ? (await _("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function K({ kinds: e }) {
+	let t = U(e), n = m(null), r = m(!0);
+	return C(() => {
+		r.current || n.current?.querySelector("input.field, button")?.focus(), r.current = !1;
+	}, [t === null]), p("div", {
+		ref: n,
+		children: t ? p(et, { subject: t }) : p(nt, { kinds: e })
 	});
 }
-function W({ subject: e }) {
-	let t = "contact_id" in e ? e.contact_id : "", r = n(() => H(t), t).data.value?.[0];
-	return o("div", {
+function et({ subject: e }) {
+	let t = "contact_id" in e ? e.contact_id : "", n = s(() => G(t), t).data.value?.[0];
+	return p("div", {
 		class: "privacy-subject",
-		children: [o("div", {
+		children: [p("div", {
 			class: "grow",
-			children: [r && o("p", { children: [
-				o("b", {
+			children: [n && p("p", { children: [
+				p("b", {
 					dir: "auto",
-					children: T(r)
+					children: D(n)
 				}),
 				" ",
-				E(r)
-			] }), o("p", { children: o(L, { of: e }) })]
-		}), o(S, {
+				O(n)
+			] }), p("p", { children: p(z, { of: e }) })]
+		}), p(f, {
 			small: !0,
-			onClick: () => V(),
-			children: O("find.change")
+			onClick: () => W(),
+			children: A("find.change")
 		})]
 	});
 }
-function G({ id: e }) {
-	let t = n(() => H(e), e).data.value?.[0];
-	return o(S, {
+function tt({ id: e }) {
+	let t = s(() => G(e), e).data.value?.[0];
+	return p(f, {
 		small: !0,
-		onClick: () => V({ contact: e }),
+		onClick: () => W({ contact: e }),
 		children: [
-			o("bdi", { children: t ? T(t) : e }),
+			p("bdi", { children: t ? D(t) : e }),
 			" ",
-			t && o("span", {
+			t && p("span", {
 				class: "soft",
-				children: E(t)
+				children: O(t)
 			})
 		]
 	});
 }
-function K({ kinds: e }) {
-	let r = C("contact"), i = C(""), a = C(""), { data: s, problem: c } = n(() => H(i.value), i.value), l = (e) => {
-		let t = String(new FormData(e).get("subject")).trim();
-		a.value = r.value === "session" && !ae.test(t) ? O("find.notAnId") : "", r.value === "contact" ? i.value = t : a.value || V({ [r.value]: t });
-	}, u = r.value === "contact" ? s.value : null;
-	return o("form", {
+function nt({ kinds: e }) {
+	let t = S("contact"), n = S(""), r = S(""), { data: i, problem: a } = s(() => G(n.value), n.value), o = (e) => {
+		let i = String(new FormData(e).get("subject")).trim();
+		r.value = t.value === "session" && !H.test(i) ? A("find.notAnId") : "", t.value === "contact" ? n.value = i : r.value || W({ [t.value]: i });
+	}, l = t.value === "contact" ? i.value : null;
+	return p("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), l(e.currentTarget);
+			e.preventDefault(), o(e.currentTarget);
 		},
 		children: [
-			o("div", {
+			p("div", {
 				class: "admin-toolbar",
 				children: [
-					o(t, {
-						label: O("find.kind"),
+					p(c, {
+						label: A("find.kind"),
 						choices: e.map((e) => ({
 							value: e,
-							label: O(`kind.${e}`)
+							label: A(`kind.${e}`)
 						})),
-						value: r.value,
-						onChange: ({ currentTarget: e }) => r.value = e.value
+						value: t.value,
+						onChange: ({ currentTarget: e }) => t.value = e.value
 					}),
-					o("div", {
+					p("div", {
 						class: "grow",
-						children: o(t, {
-							label: O(`find.${r.value}`),
+						children: p(c, {
+							label: A(`find.${t.value}`),
 							name: "subject",
 							required: !0,
 							autocomplete: "off",
-							error: a.value
+							error: r.value
 						})
 					}),
-					o(S, {
+					p(f, {
 						type: "submit",
-						children: O(r.value === "contact" ? "find.search" : "find.select")
+						children: A(t.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			o(P, { problem: c.value }),
-			o("p", {
+			p(I, { problem: a.value }),
+			p("p", {
 				class: "soft",
 				role: "status",
-				children: u && O("find.count", { count: u.length })
+				children: l && A("find.count", { count: l.length })
 			}),
-			u?.map((e) => o(S, {
+			l?.map((e) => p(f, {
 				class: "privacy-hit",
-				onClick: () => V({ contact: e.contact_id }),
+				onClick: () => W({ contact: e.contact_id }),
 				children: [
-					o("b", {
+					p("b", {
 						dir: "auto",
-						children: T(e)
+						children: D(e)
 					}),
 					" ",
-					o("span", {
+					p("span", {
 						class: "soft cut",
-						children: E(e)
+						children: O(e)
 					})
 				]
 			}, e.contact_id))
@@ -305,35 +328,35 @@ function K({ kinds: e }) {
 	});
 }
 // src/admin/privacy/Preview.tsx
-var q = 6e4;
-function J(e) {
+var rt = 6e4;
+function q(e) {
 	let t = {
 		query: { dry_run: !0 },
 		body: e,
-		timeoutMs: q
-	}, r = n(() => x("POST /v1/admin/erasures", t), ""), i = C(new Set()), a = r.data.value?.conversations.map(({ session: e }) => e) ?? [], o = a.filter((e) => i.value.has(e));
+		timeoutMs: rt
+	}, n = s(() => _("POST /v1/admin/erasures", t), ""), r = S(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], a = i.filter((e) => r.value.has(e));
 	return {
-		resource: r,
-		excluded: i,
-		exclude: o,
+		resource: n,
+		excluded: r,
+		exclude: a,
 		toggle: (e) => {
-			let t = new Set(i.value);
-			t.delete(e) || t.add(e), i.value = t;
+			let t = new Set(r.value);
+			t.delete(e) || t.add(e), r.value = t;
 		},
-		count: a.length - o.length
+		count: i.length - a.length
 	};
 }
-var oe = ({ verified: e, open: t, held: n }) => [
-	O(e ? "preview.verified" : "preview.unverified"),
-	t && O("preview.open"),
-	n && O("preview.held")
+var it = ({ verified: e, open: t, held: n }) => [
+	A(e ? "preview.verified" : "preview.unverified"),
+	t && A("preview.open"),
+	n && A("preview.held")
 ].filter(Boolean).join(", ");
-function Y({ preview: { resource: e, excluded: t, toggle: n } }) {
+function J({ preview: { resource: e, excluded: t, toggle: n } }) {
 	let { value: r } = e.data;
-	if (e.problem.value) return o(P, { problem: e.problem.value });
-	if (!r) return o("p", {
+	if (e.problem.value) return p(I, { problem: e.problem.value });
+	if (!r) return p("p", {
 		class: "soft",
-		children: O("loading")
+		children: A("loading")
 	});
 	let i = [
 		"preview.include",
@@ -342,43 +365,43 @@ function Y({ preview: { resource: e, excluded: t, toggle: n } }) {
 		"kind.service",
 		"preview.unit",
 		"status"
-	].map((e) => O(e));
-	return o(p, { children: [
-		r.contacts.length > 1 && o("p", { children: O("preview.merged", { count: r.contacts.length }) }),
-		r.duplicates?.length > 0 && o(w, {
+	].filter((e) => e !== "preview.unit" || !w.value).map((e) => A(e));
+	return p(u, { children: [
+		r.contacts.length > 1 && p("p", { children: A("preview.merged", { count: r.contacts.length }) }),
+		r.duplicates?.length > 0 && p(E, {
 			kind: "warning",
-			children: O("preview.duplicates")
+			children: A("preview.duplicates")
 		}),
-		r.duplicates?.map((e) => o("div", { children: o(G, { id: e }) }, e)),
-		o("p", {
+		r.duplicates?.map((e) => p("div", { children: p(tt, { id: e }) }, e)),
+		p("p", {
 			class: "soft",
-			children: O(r.conversations.length ? "preview.hint" : "preview.none")
+			children: A(r.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		r.conversations.length > 0 && o(F, {
-			label: O("preview.title"),
+		r.conversations.length > 0 && p(L, {
+			label: A("preview.title"),
 			columns: i,
 			children: r.conversations.map((e) => {
-				let { session: r, started: i, service: a, unit: s } = e;
-				return o("tr", {
+				let { session: r, started: i, service: a, unit: o } = e;
+				return p("tr", {
 					"data-session": r,
 					children: [
-						o("td", { children: o("input", {
+						p("td", { children: p("input", {
 							type: "checkbox",
-							"aria-label": O("preview.includeOne", { time: N(i) }),
+							"aria-label": A("preview.includeOne", { time: P(i) }),
 							checked: !t.value.has(r),
 							onChange: () => n(r)
 						}) }),
-						o("td", { children: o(I, {
+						p("td", { children: p(R, {
 							session: r,
-							children: N(i)
+							children: P(i)
 						}) }),
-						o("td", {
+						p("td", {
 							dir: "auto",
 							children: e.supplied?.join(", ")
 						}),
-						o("td", { children: a }),
-						o("td", { children: s }),
-						o("td", { children: oe(e) })
+						p("td", { children: a }),
+						!w.value && p("td", { children: o }),
+						p("td", { children: it(e) })
 					]
 				}, r);
 			})
@@ -386,162 +409,231 @@ function Y({ preview: { resource: e, excluded: t, toggle: n } }) {
 	] });
 }
 // src/admin/privacy/AccessExport.tsx
-async function se(e) {
-	let t = {
-		Authorization: `Bearer ${g.peek()?.token ?? ""}`,
+async function at(t) {
+	let r = {
+		Authorization: `Bearer ${l.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, n = () => Promise.reject(O("export.interrupted")), r = {
+	}, i = () => Promise.reject(A("export.interrupted")), a = {
 		method: "POST",
-		headers: t,
-		body: JSON.stringify(e)
-	}, i = await fetch(new URL("v1/admin/access-exports", v), r).catch(n);
-	if (!i.ok) throw new _(i.status, await i.json().catch(() => null));
-	D(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
+		headers: r,
+		body: JSON.stringify(t)
+	}, o = await fetch(new URL("v1/admin/access-exports", n), a).catch(i);
+	if (!o.ok) throw new e(o.status, await o.json().catch(() => null));
+	x(await o.blob().catch(i), `access-export-${t.contact_id ?? t.session}.zip`);
 }
-function ce({ subject: e }) {
-	let t = J(e), n = C(!1), { busy: r, error: i, run: a } = u(A);
-	return o(p, { children: [o(Y, { preview: t }), t.resource.data.value && o(p, { children: [
-		o("label", {
+function ot({ subject: e }) {
+	let t = q(e), n = S(!1), { busy: i, error: a, run: s } = o(j);
+	return p(u, { children: [p(J, { preview: t }), t.resource.data.value && p(u, { children: [
+		p("label", {
 			class: "row",
-			children: [o("input", {
+			children: [p("input", {
 				type: "checkbox",
 				checked: n.value,
 				onChange: () => n.value = !n.value
-			}), O("export.internal")]
+			}), A("export.internal")]
 		}),
-		o("div", {
+		p("div", {
 			class: "row",
-			children: [o(S, {
+			children: [p(f, {
 				primary: !0,
-				icon: y,
-				"aria-disabled": r.value,
-				onClick: () => void a(() => se({
+				icon: v,
+				"aria-disabled": i.value,
+				onClick: () => void s(() => at({
 					...e,
 					exclude: t.exclude,
 					internal: n.value
 				})),
-				children: O("export.go")
-			}), o("span", {
+				children: A("export.go")
+			}), p("span", {
 				class: "soft",
 				role: "status",
-				children: r.value && O("export.running")
+				children: i.value && A("export.running")
 			})]
 		}),
-		o(d, { text: i.value })
+		p(r, { text: a.value })
 	] })] });
 }
-// src/admin/privacy/ErasureList.tsx
-var le = async () => D((await x("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
-async function ue(e) {
-	let t = await x("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
-	D(JSON.stringify(t, null, 2), `erasure-${e}.json`);
+function st(e) {
+	let { conversations: t, events: n, files: r, session: i, contact_id: a, held_conversations: o, residual_period: s } = e, c = [o > 0 && A("erasure.heldCount", { count: o }), e.contact_held && A("erasure.contactHeld")];
+	return [
+		["reference", e.reference],
+		["status", A(`erasure.${e.status}`)],
+		[i ? "kind.session" : "kind.contact", i ?? a],
+		["certificate.request", e.request],
+		["erasure.requested", `${P(e.requested_at)} · ${k(e.requested_by)}`],
+		["certificate.issued", P(e.issued_at)],
+		["certificate.erased", A("certificate.counts", {
+			conversations: t,
+			events: n,
+			files: r
+		})],
+		["certificate.held", c.filter(Boolean).join(", ")],
+		["certificate.excluded", e.excluded_conversations],
+		["certificate.integrations", e.integrations.join(", ")],
+		["certificate.search", e.search_pending.join(", ")],
+		["certificate.residual", s && F(s)]
+	].filter(([, e]) => e);
 }
-function de() {
-	let e = C([]), t = e.value.at(-1) ?? "", r = n(() => x("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: i, cursor: a } = r.data.value ?? {};
-	M(r, i?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: s, run: c } = u(A), l = [
-		O("reference"),
-		O("subject"),
-		O("erasure.requested"),
-		O("status"),
-		O("erasure.certificate")
+function ct({ signed: e, onClose: t }) {
+	let n = function(e) {
+		let t = atob((e.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
+		return JSON.parse(new TextDecoder().decode(Uint8Array.from(t, (e) => e.charCodeAt(0))));
+	}(e.certificate);
+	return p(ie, {
+		label: A("certificate.title"),
+		class: "form-dialog privacy-certificate",
+		onClose: t,
+		children: p("form", { children: [
+			p("h2", { children: A("certificate.title") }),
+			p("dl", { children: st(n).map(([e, t]) => p("div", { children: [p("dt", {
+				class: "soft",
+				children: A(e)
+			}), p("dd", { children: t })] }, e)) }),
+			p("h3", { children: A("certificate.remains") }),
+			p("ul", {
+				class: "admin-words",
+				lang: "en",
+				children: n.remains.map((e) => p("li", { children: e.replace("in search_pending", "above") }, e))
+			}),
+			p("p", {
+				class: "soft",
+				children: A("certificate.proof")
+			}),
+			p("div", {
+				class: "row wrap actions",
+				children: [
+					p(f, {
+						onClick: t,
+						children: d("form.close")
+					}),
+					p(f, {
+						icon: v,
+						onClick: () => x(JSON.stringify(e, null, 2), `erasure-${n.request}.json`),
+						children: A("certificate.download")
+					}),
+					p(f, {
+						primary: !0,
+						onClick: () => print(),
+						children: A("certificate.print")
+					})
+				]
+			})
+		] })
+	});
+}
+// src/admin/privacy/ErasureList.tsx
+var lt = async () => x((await _("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+function ut() {
+	let e = S([]), t = e.value.at(-1) ?? "", n = s(() => _("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: i, cursor: a } = n.data.value ?? {};
+	N(n, i?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: c, run: l } = o(j), d = S(null), m = async (e) => {
+		d.value = await _("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
+	}, h = [
+		A("reference"),
+		A("subject"),
+		A("erasure.requested"),
+		A("status"),
+		A("erasure.certificate")
 	];
-	return o(p, { children: [
-		o("div", {
+	return p(u, { children: [
+		p("div", {
 			class: "row privacy-heading",
-			children: [o("h2", {
+			children: [p("h2", {
 				class: "grow",
-				children: O("erasure.requests")
-			}), o(S, {
+				children: A("erasure.requests")
+			}), p(f, {
 				small: !0,
-				icon: y,
-				onClick: () => void c(le),
-				children: O("erasure.key")
+				icon: v,
+				onClick: () => void l(lt),
+				children: A("erasure.key")
 			})]
 		}),
-		o(P, { problem: r.problem.value }),
-		o(d, { text: s.value }),
-		i?.length === 0 && o("p", {
-			class: "soft",
-			children: O("erasure.none")
+		d.value && p(ct, {
+			signed: d.value,
+			onClose: () => d.value = null
 		}),
-		!!i?.length && o(F, {
-			label: O("erasure.requests"),
-			columns: l,
-			children: i.map((e) => o("tr", { children: [
-				o("td", {
+		p(I, { problem: n.problem.value }),
+		p(r, { text: c.value }),
+		i?.length === 0 && p("p", {
+			class: "soft",
+			children: A("erasure.none")
+		}),
+		!!i?.length && p(L, {
+			label: A("erasure.requests"),
+			columns: h,
+			children: i.map((e) => p("tr", { children: [
+				p("td", {
 					dir: "auto",
 					children: e.reference
 				}),
-				o("td", { children: o(L, { of: e }) }),
-				o("td", { children: [N(e.requested_at), o("p", {
+				p("td", { children: p(z, { of: e }) }),
+				p("td", { children: [P(e.requested_at), p("p", {
 					class: "soft small-text",
-					children: e.requested_by
+					children: k(e.requested_by)
 				})] }),
-				o("td", { children: o(et, { erasure: e }) }),
-				o("td", { children: e.certificates > 0 && o(S, {
+				p("td", { children: p(dt, { erasure: e }) }),
+				p("td", { children: e.certificates > 0 && p(f, {
 					small: !0,
-					icon: y,
-					onClick: () => void c(() => ue(e.id)),
-					children: O("erasure.certificate")
+					onClick: () => void l(() => m(e.id)),
+					children: A("erasure.certificate")
 				}) })
 			] }, e.id))
 		}),
-		(t || a) && o("div", {
+		(t || a) && p("div", {
 			class: "row",
-			children: [o(S, {
+			children: [p(f, {
 				small: !0,
 				disabled: !t,
 				onClick: () => e.value = e.value.slice(0, -1),
-				children: O("erasure.newer")
-			}), o(S, {
+				children: A("erasure.newer")
+			}), p(f, {
 				small: !0,
 				disabled: !a,
 				onClick: () => e.value = [...e.value, a ?? ""],
-				children: O("erasure.older")
+				children: A("erasure.older")
 			})]
 		})
 	] });
 }
-function et({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
-	let s = [
-		O("erasure.progress", {
+function dt({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
+	let o = [
+		A("erasure.progress", {
 			erased: t,
 			count: n
 		}),
-		r > 0 && O("erasure.heldCount", { count: r }),
-		i && O("erasure.contactHeld")
+		r > 0 && A("erasure.heldCount", { count: r }),
+		i && A("erasure.contactHeld")
 	];
-	return o(p, { children: [
-		o("b", {
+	return p(u, { children: [
+		p("b", {
 			role: "status",
-			children: O(`erasure.${e}`)
+			children: A(`erasure.${e}`)
 		}),
-		o("p", {
+		p("p", {
 			class: "soft small-text",
-			children: s.filter(Boolean).join(", ")
+			children: o.filter(Boolean).join(", ")
 		}),
-		a && o("p", {
+		a && p("p", {
 			class: "error-line small-text",
-			children: O("erasure.retrying", { error: a })
+			children: A("erasure.retrying", { error: a })
 		})
 	] });
 }
-function tt({ subject: e, onAccepted: t }) {
-	let n = J(e), r = C(!1), { value: i } = n.resource.data, a = i?.contact_held || i?.conversations.some(({ held: e }) => e);
-	return o(p, { children: [
-		o(Y, { preview: n }),
-		a && o(w, {
+function en({ subject: e, onAccepted: t }) {
+	let n = q(e), r = S(!1), { value: i } = n.resource.data, a = i?.contact_held || i?.conversations.some(({ held: e }) => e);
+	return p(u, { children: [
+		p(J, { preview: n }),
+		a && p(E, {
 			kind: "warning",
-			children: O("erasure.held")
+			children: A("erasure.held")
 		}),
-		i && o("div", { children: o(S, {
+		i && p("div", { children: p(f, {
 			primary: !0,
 			disabled: n.count === 0 && "session" in e,
 			onClick: () => r.value = !0,
-			children: O("erasure.start")
+			children: A("erasure.start")
 		}) }),
-		r.value && o(X, {
+		r.value && p(tn, {
 			subject: e,
 			preview: n,
 			onAccepted: t,
@@ -549,37 +641,37 @@ function tt({ subject: e, onAccepted: t }) {
 		})
 	] });
 }
-function X({ subject: e, preview: { resource: n, exclude: i, count: a }, onAccepted: s, onClose: c }) {
-	let [l, d] = [C(""), C("")], { busy: f, error: p, run: m } = u(A), h = j(l.value, a), g = async () => {
-		let t = {
-			...e,
-			exclude: i,
-			reference: l.value.trim(),
-			confirmed_count: a
+function tn({ subject: t, preview: { resource: n, exclude: r, count: i }, onAccepted: s, onClose: l }) {
+	let [u, d] = [S(""), S("")], { busy: f, error: m, run: h } = o(j), g = M(u.value, i), v = async () => {
+		let a = {
+			...t,
+			exclude: r,
+			reference: u.value.trim(),
+			confirmed_count: i
 		};
-		await x("POST /v1/admin/erasures", {
-			header: h,
-			body: t,
+		await _("POST /v1/admin/erasures", {
+			header: g,
+			body: a,
 			timeoutMs: 6e4
-		}).catch((e) => {
-			throw e instanceof _ && e.code === "erasure_changed" && n.load(), e;
+		}).catch((t) => {
+			throw t instanceof e && t.code === "erasure_changed" && n.load(), t;
 		}), s();
 	};
-	return o(r, {
-		title: O("erasure.confirm"),
-		action: O("erasure.go"),
-		disabled: f.value || d.value.trim() !== String(a),
-		error: p.value,
-		onSubmit: () => void m(g),
-		onClose: c,
+	return p(a, {
+		title: A("erasure.confirm"),
+		action: A("erasure.go"),
+		disabled: f.value || d.value.trim() !== String(i),
+		error: m.value,
+		onSubmit: () => void h(v),
+		onClose: l,
 		children: [
-			o("p", { children: O("session" in e ? "erasure.conversations" : "erasure.contact", { count: a }) }),
-			o(R, {
-				value: l.value,
-				onInput: (e) => l.value = e
+			p("p", { children: A("session" in t ? "erasure.conversations" : "erasure.contact", { count: i }) }),
+			p(B, {
+				value: u.value,
+				onInput: (e) => u.value = e
 			}),
-			o(t, {
-				label: O("erasure.type", { count: String(a) }),
+			p(c, {
+				label: A("erasure.type", { count: String(i) }),
 				inputMode: "numeric",
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => d.value = e.value
@@ -588,102 +680,105 @@ function X({ subject: e, preview: { resource: n, exclude: i, count: a }, onAccep
 	});
 }
 // src/admin/privacy/Holds.tsx
-var Z = [...z, "service"];
-function nt({ subject: e, onPlaced: t }) {
-	let n = C(""), { busy: r, error: i, run: a } = u(A), s = j(n.value), c = async () => {
+var Y = [...V, "service"], X = 200;
+function Z({ subject: e, onPlaced: t }) {
+	let n = S(""), { busy: i, error: a, run: s } = o(j), c = M(n.value), l = async () => {
 		let r = {
 			...e,
 			reference: n.value.trim()
 		};
-		t((await x("POST /v1/admin/holds", {
-			header: s,
+		t((await _("POST /v1/admin/holds", {
+			header: c,
 			body: r
 		})).already_erasing);
 	};
-	return o("form", {
+	return p("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), a(c);
+			e.preventDefault(), s(l);
 		},
-		children: [o("div", {
+		children: [p("div", {
 			class: "admin-toolbar",
-			children: [o("div", {
+			children: [p("div", {
 				class: "grow",
-				children: o(R, {
+				children: p(B, {
 					value: n.value,
 					onInput: (e) => n.value = e
 				})
-			}), o(S, {
+			}), p(f, {
 				type: "submit",
 				primary: !0,
-				disabled: r.value,
-				children: O("holds.place")
+				disabled: i.value,
+				children: A("holds.place")
 			})]
-		}), o(d, { text: i.value })]
+		}), p(r, { text: a.value })]
 	});
 }
-function rt({ hold: { id: e, reference: t }, onClose: n }) {
-	let { busy: i, error: s, run: c } = u(A), l = async () => {
-		await x("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
-			if (!(e instanceof _ && e.status === 404)) throw e;
-		}), n();
+function nn({ hold: { id: t, reference: n }, onClose: r }) {
+	let { busy: i, error: s, run: c } = o(j), l = async () => {
+		await _("DELETE /v1/admin/holds/{hold}", { path: { hold: t } }).catch((t) => {
+			if (!(t instanceof e && t.status === 404)) throw t;
+		}), r();
 	};
-	return o(r, {
-		title: O("holds.releaseTitle", { reference: a(t) }),
-		action: O("holds.releaseGo"),
+	return p(a, {
+		title: A("holds.releaseTitle", { reference: ee(n) }),
+		action: A("holds.releaseGo"),
 		disabled: i.value,
 		error: s.value,
 		onSubmit: () => void c(l),
-		onClose: n,
-		children: o("p", { children: O("holds.releaseHint") })
+		onClose: r,
+		children: p("p", { children: A("holds.releaseHint") })
 	});
 }
-function it({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${O(t ? "retention.finished" : "retention.running", { time: N(t ?? e) })} ${O("retention.counts", {
+function rn({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
+	return `${A(t ? "retention.finished" : "retention.running", { time: P(t ?? e) })} ${A("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
 		held: a
 	})}`;
 }
-function at({ rules: e }) {
-	return e.length === 0 ? o("p", { children: O("retention.none") }) : o(F, {
-		label: O("retention.title"),
+function an({ rules: e }) {
+	return e.length === 0 ? p("p", { children: A("retention.none") }) : p(L, {
+		label: A("retention.title"),
 		columns: [
-			O("retention.data"),
-			O("retention.keep"),
-			O("retention.pending")
+			A("retention.data"),
+			A("retention.keep"),
+			A("retention.pending")
 		],
-		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => o("tr", { children: [
-			o("td", { children: O(`retention.${e}`, { service: t }) }),
-			o("td", { children: n ?? O("retention.forever") }),
-			o("td", { children: r && o("b", { children: O("retention.from", {
-				keep: r.keep,
-				time: N(r.effective_at)
+		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => p("tr", { children: [
+			p("td", { children: A(`retention.${e}`, { service: ce({
+				section: "service",
+				name: t
+			}) }) }),
+			p("td", { children: n ? F(n) : A("retention.forever") }),
+			p("td", { children: r && p("b", { children: A("retention.from", {
+				keep: F(r.keep),
+				time: P(r.effective_at)
 			}) }) })
 		] }, `${e} ${t}`))
 	});
 }
-function ot({ now: e, onConfirm: n }) {
-	return o("form", {
+function on({ now: e, onConfirm: t }) {
+	return p("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), n(String(new FormData(e.currentTarget).get("date")));
+			e.preventDefault(), t(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [o(w, {
+		children: [p(E, {
 			kind: "warning",
-			children: O("retention.paused", { time: N(e) })
-		}), o("div", {
+			children: A("retention.paused", { time: P(e) })
+		}), p("div", {
 			class: "admin-toolbar",
-			children: [o(t, {
-				label: O("retention.today"),
+			children: [p(c, {
+				label: A("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
-			}), o(S, {
+			}), p(f, {
 				type: "submit",
 				primary: !0,
-				children: O("retention.confirm")
+				children: A("retention.confirm")
 			})]
 		})]
 	});
@@ -693,92 +788,107 @@ var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let e = B(z), t = C(0);
-		return o(p, { children: [
-			o("h2", { children: O("erasure.title") }),
-			o("p", {
+		let e = U(V), t = S(0);
+		return p(u, { children: [
+			p("h2", { children: A("erasure.title") }),
+			p("p", {
 				class: "soft",
-				children: O("erasure.intro")
+				children: A("erasure.intro")
 			}),
-			o(U, { kinds: z }),
-			e && o(tt, {
+			p(K, { kinds: V }),
+			e && p(en, {
 				subject: e,
 				onAccepted: () => {
-					t.value += 1, V();
+					t.value += 1, W();
 				}
 			}, JSON.stringify(e)),
-			o(de, {}, t.value)
+			p(ut, {}, t.value)
 		] });
 	},
 	export: function() {
-		let e = B(z);
-		return o(p, { children: [
-			o("h2", { children: O("export.title") }),
-			o("p", {
+		let e = U(V);
+		return p(u, { children: [
+			p("h2", { children: A("export.title") }),
+			p("p", {
 				class: "soft",
-				children: O("export.intro")
+				children: A("export.intro")
 			}),
-			o(U, { kinds: z }),
-			e && o(ce, { subject: e }, JSON.stringify(e))
+			p(K, { kinds: V }),
+			e && p(ot, { subject: e }, JSON.stringify(e))
 		] });
 	},
 	holds: function() {
-		let e = B(Z), t = n(() => x("GET /v1/admin/holds", {}), ""), r = C([]), i = C(null), a = (e) => {
-			r.value = e, V(), t.load();
-		}, s = t.data.value?.holds;
-		return o(p, { children: [
-			o("h2", { children: O("holds.title") }),
-			o("p", {
+		let e = U(Y), t = s(() => _("GET /v1/admin/holds", {}), ""), n = S([]), r = S(null), i = (e) => {
+			n.value = e, W(), t.load();
+		}, a = t.data.value?.holds, o = S(""), l = o.value.trim().toLowerCase(), d = (a ?? []).filter((e) => [
+			e.reference,
+			e.session,
+			e.contact_id,
+			e.service
+		].some((e) => e?.toLowerCase().includes(l)));
+		return p(u, { children: [
+			p("h2", { children: A("holds.title") }),
+			p("p", {
 				class: "soft",
-				children: O("holds.intro")
+				children: A("holds.intro")
 			}),
-			o(U, { kinds: Z }),
-			e && o(nt, {
+			p(K, { kinds: Y }),
+			e && p(Z, {
 				subject: e,
-				onPlaced: a
+				onPlaced: i
 			}, JSON.stringify(e)),
-			r.value.length > 0 && o(w, {
+			n.value.length > 0 && p(E, {
 				kind: "error",
-				children: O("holds.tooLate", { ids: r.value.join(", ") })
+				children: A("holds.tooLate", { ids: n.value.join(", ") })
 			}),
-			o("h2", {
+			p("h2", {
 				class: "privacy-heading",
-				children: O("holds.active")
+				children: A("holds.active")
 			}),
-			o(P, { problem: t.problem.value }),
-			s?.length === 0 && o("p", {
+			p(I, { problem: t.problem.value }),
+			a?.length === 0 && p("p", {
 				class: "soft",
-				children: O("holds.none")
+				children: A("holds.none")
 			}),
-			!!s?.length && o(F, {
-				label: O("holds.active"),
+			a && (a.length > X || o.value) && p(c, {
+				type: "search",
+				label: A("holds.filter"),
+				hint: A("holds.shown", {
+					shown: Math.min(d.length, X),
+					total: a.length
+				}),
+				value: o.value,
+				onInput: ({ currentTarget: e }) => o.value = e.value
+			}),
+			d.length > 0 && p(L, {
+				label: A("holds.active"),
 				columns: [
-					O("reference"),
-					O("subject"),
-					O("holds.placed"),
-					O("holds.action")
+					A("reference"),
+					A("subject"),
+					A("holds.placed"),
+					A("holds.action")
 				],
-				children: s.map((e) => o("tr", { children: [
-					o("td", {
+				children: d.slice(0, X).map((e) => p("tr", { children: [
+					p("td", {
 						dir: "auto",
 						children: e.reference
 					}),
-					o("td", { children: o(L, { of: e }) }),
-					o("td", { children: [N(e.placed_at), o("p", {
+					p("td", { children: p(z, { of: e }) }),
+					p("td", { children: [P(e.placed_at), p("p", {
 						class: "soft small-text",
-						children: e.placed_by
+						children: k(e.placed_by)
 					})] }),
-					o("td", { children: o(S, {
+					p("td", { children: p(f, {
 						small: !0,
-						onClick: () => i.value = e,
-						children: O("holds.release")
+						onClick: () => r.value = e,
+						children: A("holds.release")
 					}) })
 				] }, e.id))
 			}),
-			i.value && o(rt, {
-				hold: i.value,
+			r.value && p(nn, {
+				hold: r.value,
 				onClose: () => {
-					i.value = null, t.load();
+					r.value = null, t.load();
 				}
 			})
 		] });
@@ -786,57 +896,64 @@ var Q = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let e = n(() => x("GET /v1/admin/retention", {}), ""), { value: t } = e.data, r = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
-		M(e, r);
-		let { error: i, run: a } = u(A), s = (t) => void a(() => t().then(() => e.load()));
-		return o(p, { children: [
-			o("h2", { children: O("retention.title") }),
-			o("p", {
+		let e = s(() => _("GET /v1/admin/retention", {}), ""), { value: t } = e.data, n = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
+		N(e, n);
+		let { error: i, run: a } = o(j), c = (t) => void a(() => t().then(() => e.load()));
+		return p(u, { children: [
+			p("h2", { children: A("retention.title") }),
+			p("p", {
 				class: "soft",
-				children: O("retention.intro")
+				children: [
+					A("retention.intro"),
+					" ",
+					p(le, {
+						to: { section: "privacy" },
+						children: T("retention.review")
+					})
+				]
 			}),
-			o(P, { problem: e.problem.value }),
-			t?.paused && o(ot, {
+			p(I, { problem: e.problem.value }),
+			t?.paused && p(on, {
 				now: t.now,
-				onConfirm: (e) => s(() => x("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+				onConfirm: (e) => c(() => _("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			t && o(at, { rules: t.rules }),
-			t && o(p, { children: [o("div", {
+			t && p(an, { rules: t.rules }),
+			t && p(u, { children: [p("div", {
 				class: "row privacy-heading",
-				children: [o("h2", {
+				children: [p("h2", {
 					class: "grow",
-					children: O("retention.pass")
-				}), o(S, {
+					children: A("retention.pass")
+				}), p(f, {
 					small: !0,
-					disabled: r || t.paused || !t.rules.some(({ keep: e }) => e),
-					onClick: () => s(() => x("POST /v1/admin/retention/passes", {})),
-					children: O("retention.run")
+					disabled: n || t.paused || !t.rules.some(({ keep: e }) => e),
+					onClick: () => c(() => _("POST /v1/admin/retention/passes", {})),
+					children: A("retention.run")
 				})]
-			}), o("p", {
+			}), p("p", {
 				role: "status",
-				children: t.pass ? it(t.pass) : O("retention.noPass")
+				children: t.pass ? rn(t.pass) : A("retention.noPass")
 			})] }),
-			o(d, { text: i.value })
+			p(r, { text: i.value })
 		] });
 	}
 }, $ = Object.keys(Q);
-function st() {
-	let e = $.find((e) => e === h.value.tab) ?? "erasure", t = Q[e];
-	return o(re, {
-		title: ne("page.privacy"),
+function sn() {
+	let e = $.find((e) => e === b.value.tab) ?? "erasure", t = Q[e];
+	return p(oe, {
+		title: T("page.privacy"),
 		class: "privacy",
-		children: [o("fieldset", {
+		children: [p("fieldset", {
 			class: "switch",
-			children: [o("legend", {
+			children: [p("legend", {
 				class: "unseen",
-				children: O("tab.label")
-			}), $.map((t) => o("label", { children: [o("input", {
+				children: A("tab.label")
+			}), $.map((t) => p("label", { children: [p("input", {
 				type: "radio",
 				name: "privacy-tab",
 				checked: t === e,
-				onChange: () => b({ tab: t }, { step: !0 })
-			}), O(`tab.${t}`)] }, t))]
-		}), o(t, {})]
+				onChange: () => g({ tab: t }, { step: !0 })
+			}), A(`tab.${t}`)] }, t))]
+		}), p(t, {})]
 	});
 }
-export { st as default };
+export { sn as default };

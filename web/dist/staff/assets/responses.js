@@ -1,6 +1,8 @@
-import { $ as e, $n as t, B as n, Dn as r, Fn as i, Gn as a, Ht as o, It as s, Kn as c, Pn as l, Rn as u, Wt as d, Z as ee, a as f, bt as p, c as m, cn as h, d as g, er as _, gn as v, in as y, ln as b, nn as x, o as S, pn as C, pt as w, tn as T, tr as E, vn as te, w as D, yn as O, z as k, zn as A } from "./shared.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./articles-Articles.js","./shared.js","./shared.css","./talk.js","./talk.css","./Articles.css"])))=>i.map(i=>d[i]);
+import { A as e, An as t, Bn as n, Cr as r, Et as i, F as a, Ln as o, Nt as s, Pn as c, Q as l, Sn as u, Sr as d, Yn as f, Z as p, Zt as m, _ as h, an as g, bn as _, dt as v, f as y, gn as b, h as ee, kn as x, lt as te, m as ne, mr as S, nr as C, or as re, p as ie, pr as w, rn as T, rr as ae, sr as E, x as D, xr as O, yr as oe, zn as se } from "./shared.js";
 // src/admin/responses/i18n.ts
-var j = i({
+var k = ae({
+	articles: "Articles",
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -13,14 +15,20 @@ var j = i({
 	"shortcut.hint": "one word",
 	category: "Category",
 	optional: "optional",
-	units: "Available to units",
-	"units.all": "Select none to make it available to all units.",
+	units: "Available to",
+	"units.all": "Select none to make it available to everyone.",
 	"units.needed": "Select at least one of your units.",
 	text: "Text",
 	"text.in": "Text in {language}",
 	"text.needed": "Enter the response text.",
 	"language.add": "Add a language",
-	names: "{nick} inserts the customer’s name and {agent} the agent’s name. Empty translations are not saved.",
+	"placeholder.nick": "Customer name",
+	"placeholder.agent": "Agent name",
+	"placeholder.contact.email": "Customer email",
+	"placeholder.contact.phone": "Customer phone",
+	"placeholder.insert": "Insert a placeholder",
+	"placeholder.unknown": "{text} is not a placeholder and would be sent as written.",
+	"placeholder.help": "If the name is unknown, {{name}|there} writes “there”, and {, {name}} also omits the comma. Empty translations are not saved.",
 	content: "Includes quick replies, cards or a form",
 	foreign: "This response is shared with other units. Only an admin can change it.",
 	save: "Save",
@@ -32,7 +40,28 @@ var j = i({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => l(() => import("./responses-de.js"), [], import.meta.url) }), M = [
+}, { de: () => C(() => import("./responses-de.js"), [], import.meta.url) }), A = [
+	"nick",
+	"agent",
+	"contact.email",
+	"contact.phone"
+], j = (e) => k(`placeholder.${e}`), ce = /^([\w.]+)(?: or (?:'([^'\\{}\n]*)'|"([^"\\{}\n]*)"))?$/, le = /^'([ ,:]+)' ~ ([\w.]+) if \2$/, M = /\{\{.*?\}\}|\{([ ,:]*)([^{}|\n]+)(?:\|([^\\{}\n]*))?\}/g;
+function N(e) {
+	return e.replace(/\{\{([^{}]*)\}\}/g, (e, t) => {
+		let [, n, r, i] = ce.exec(t.trim()) ?? [], [, a = "", o] = le.exec(t.trim()) ?? [], s = A.find((e) => e === (n ?? o)), c = r ?? i;
+		return s ? `{${a}${j(s)}${c === void 0 ? "" : `|${c}`}}` : e;
+	});
+}
+function P(e) {
+	return e.replace(M, (e, t, n, r) => {
+		let i = A.find((e) => j(e) === n);
+		if (!i) return e;
+		if (r === void 0) return t ? `{{ '${t}' ~ ${i} if ${i} }}` : `{{ ${i} }}`;
+		let a = ["'", "\""].find((e) => !r.includes(e));
+		return a ? `${t}{{ ${i} or ${a}${r}${a} }}` : e;
+	});
+}
+var F = (e) => [...e.matchAll(M)].map(([e]) => e).filter((e) => !/^\{[{%#]/.test(e)), I = (e) => N(e).replace(M, (e, t, n) => A.some((e) => j(e) === n) ? `${t}[${n}]` : e), L = [
 	"ar",
 	"de",
 	"en",
@@ -46,74 +75,95 @@ var j = i({
 	"tr",
 	"zh"
 ];
-function N({ wording: e, onChange: t }) {
-	let i = (n, r) => t({ text: {
+function R({ wording: e, onChange: t }) {
+	let n = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return s(_, { children: [
-		Object.entries(e.text).map(([e, t]) => s(n, {
-			lines: 4,
-			label: e ? j("text.in", { language: r(e) }) : j("text"),
-			value: t,
-			onInput: ({ currentTarget: t }) => i(e, t.value)
+	return m(d, { children: [
+		Object.entries(e.text).map(([e, t]) => m(z, {
+			code: e,
+			template: t,
+			onChange: (t) => n(e, t)
 		}, e)),
-		s("div", {
+		m("div", {
 			class: "row wraps",
-			children: [s("select", {
+			children: [m("select", {
 				class: "field",
-				"aria-label": j("language.add"),
+				"aria-label": k("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && i(e.value, ""),
-				children: [s("option", {
+				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
+				children: [m("option", {
 					value: "",
-					children: j("language.add")
-				}), M.filter((t) => !(t in e.text)).map((e) => s("option", {
+					children: k("language.add")
+				}), L.filter((t) => !(t in e.text)).map((e) => m("option", {
 					value: e,
-					children: r(e)
+					children: f(e)
 				}, e))]
-			}), s("p", {
+			}), m("p", {
 				class: "soft small-text grow",
-				children: j("names", {
-					nick: "{{ nick }}",
-					agent: "{{ agent }}"
-				})
+				children: k("placeholder.help", { name: j("nick") })
 			})]
 		}),
-		s("div", {
+		m("div", {
 			class: "pair",
-			children: [s(n, {
-				label: j("shortcut"),
-				hint: j("shortcut.hint"),
+			children: [m(l, {
+				label: k("shortcut"),
+				hint: k("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), s(n, {
-				label: j("category"),
-				hint: j("optional"),
+			}), m(l, {
+				label: k("category"),
+				hint: k("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		s(P, {
+		m(B, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function P({ wording: { units: e = [] }, onChange: t }) {
-	let n = new Map(o.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return s("fieldset", { children: [s("legend", { children: [
-		s("b", { children: j("units") }),
+function z({ code: e, template: t, onChange: n }) {
+	let r = oe(), [i] = F(t), a = (e) => {
+		let t = document.getElementById(r);
+		t.setRangeText(`{${e}}`, t.selectionStart, t.selectionEnd, "end"), t.focus(), n(P(t.value));
+	};
+	return m("div", { children: [m(l, {
+		id: r,
+		lines: 4,
+		label: e ? k("text.in", { language: f(e) }) : k("text"),
+		value: N(t),
+		error: i && k("placeholder.unknown", { text: i }),
+		onInput: ({ currentTarget: e }) => n(P(e.value))
+	}), m("div", {
+		class: "row wraps placeholders",
+		role: "group",
+		"aria-label": k("placeholder.insert"),
+		children: A.map(j).map((e) => m(p, {
+			bare: !0,
+			small: !0,
+			icon: s,
+			onClick: () => a(e),
+			children: e
+		}, e))
+	})] });
+}
+function B({ wording: { units: e = [] }, onChange: t }) {
+	let n = new Map(T.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return m("fieldset", { children: [m("legend", { children: [
+		m("b", { children: k("units") }),
 		" ",
-		x.value && s("span", {
+		_.value && m("span", {
 			class: "soft",
-			children: j("units.all")
+			children: k("units.all")
 		})
-	] }), s("div", {
+	] }), m("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => s("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => m("label", {
 			class: "row",
-			children: [s("input", {
+			children: [m("input", {
 				type: "checkbox",
 				checked: e.includes(t),
 				onChange: () => r(t)
@@ -122,73 +172,73 @@ function P({ wording: { units: e = [] }, onChange: t }) {
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function F(e, t) {
+function V(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function I(e, t) {
-	F(e, t), t.add(e);
+function H(e, t) {
+	V(e, t), t.add(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function L(e, t, n) {
-	F(e, t), t.set(e, n);
+function U(e, t, n) {
+	V(e, t), t.set(e, n);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function R(e, t, n) {
+function W(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function z(e, t, n) {
-	return e.set(R(e, t), n), n;
+function ue(e, t, n) {
+	return e.set(W(e, t), n), n;
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function B(e, t) {
-	return e.get(R(e, t));
+function G(e, t) {
+	return e.get(W(e, t));
 }
 // src/admin/responses/library.ts
-var V = 6, H = (e) => JSON.stringify(e && [
+var de = 6, K = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
-]), U = new WeakMap(), W = new WeakSet(), G = class {
+]), q = new WeakMap(), J = new WeakSet(), et = class {
 	constructor(e) {
-		I(this, W), L(this, U, void 0), this.entries = a(null), this.drafts = a(new Map()), z(U, this, new h("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(B(U, this).get("drafts"));
+		H(this, J), U(this, q, void 0), this.entries = w(null), this.drafts = w(new Map()), ue(q, this, new x("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(G(q, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), B(U, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), G(q, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await T("GET /v1/responses/entries", {});
+		let e = await b("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
-	async change(e, t, n) {
-		for (let r = 0;; r += 1) try {
+	async change(e, n, r) {
+		for (let i = 0;; i += 1) try {
 			await this.load();
-			let r = H(this.entry(e)?.wording ?? null);
-			return r === H(n) || r === H(t) && (await R(W, this, K).call(this, e, n), !0);
+			let t = K(this.entry(e)?.wording ?? null);
+			return t === K(r) || t === K(n) && (await W(J, this, tt).call(this, e, r), !0);
 		} catch (e) {
-			if (!(e instanceof b && (e.retryable || e.code === "version_conflict")) || r + 1 >= V) throw e;
-			await v(C(r));
+			if (!(e instanceof t && (e.retryable || e.code === "version_conflict")) || i + 1 >= de) throw e;
+			await o(c(i));
 		}
 	}
 };
-async function K(e, t) {
+async function tt(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? T("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? b("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : T("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : b("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -202,241 +252,263 @@ async function K(e, t) {
 	};
 }
 // src/admin/responses/Editor.tsx
-function q(e) {
-	if (!(e instanceof b)) throw e;
-	return e.code === "malformed_field" ? te(e.message) : D(e.details);
+function Y(e) {
+	if (!(e instanceof t)) throw e;
+	return e.code === "malformed_field" ? se(e.message) : a(e.details);
 }
-var J = ({ shortcut: e, category: t, units: n, text: r }) => ({
+var nt = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
 	category: t?.trim() || null,
 	units: n,
 	text: Object.fromEntries(Object.entries(r).filter(([, e]) => e.trim()))
-}), Y = () => ({
+}), rt = () => ({
 	shortcut: null,
 	category: null,
-	units: o.value?.units.map(({ unit: e }) => e) ?? [],
+	units: T.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function X({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return j("text.needed");
-	if (a && !a.units?.length && !x.value) return j("units.needed");
+async function it({ library: e, name: t, open: n, saved: r }, i, a) {
+	if (a && Object.keys(a.text).length === 0) return k("text.needed");
+	if (a && !a.units?.length && !_.value) return k("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return j("name.taken", { name: o });
+	if (t === "") return k("name.taken", { name: o });
 	let s = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
 		from: s
-	}), s ? j("changed", { text: Object.values(s.text).join(" · ") }) : j("deleted");
+	}), s ? k("changed", { text: Object.values(s.text).map(I).join(" · ") }) : k("deleted");
 }
-function Z(t) {
-	let { library: r, name: i, open: a, saved: o } = t, [c, l] = [r.entry(i), r.drafts.value.get(i)], u = l ?? {
-		name: i,
-		wording: c?.wording ?? Y(),
-		from: c?.wording ?? null
-	}, [d, f, p] = [
-		A(""),
-		A(!1),
-		A(!1)
-	], m = (e) => {
-		d.value = "", o.value = null, r.keep(i, e);
-	}, h = async (e) => {
-		f.value ||= (f.value = !0, d.value = await X(t, u, e).catch(q), !1);
-	}, g = () => {
-		p.value && h(null), p.value = !p.value;
-	}, _ = c?.editable === !1;
-	return s("form", {
-		"aria-busy": f,
+function at(e) {
+	let { library: t, name: n, open: r, saved: a } = e, [o, s] = [t.entry(n), t.drafts.value.get(n)], c = s ?? {
+		name: n,
+		wording: o?.wording ?? rt(),
+		from: o?.wording ?? null
+	}, [u, d, f] = [
+		E(""),
+		E(!1),
+		E(!1)
+	], h = (e) => {
+		u.value = "", a.value = null, t.keep(n, e);
+	}, g = async (t) => {
+		d.value ||= (d.value = !0, u.value = await it(e, c, t).catch(Y), !1);
+	}, _ = () => {
+		f.value && g(null), f.value = !f.value;
+	}, y = o?.editable === !1;
+	return m("form", {
+		"aria-busy": d,
 		onSubmit: (e) => {
-			e.preventDefault(), h(J(u.wording));
+			e.preventDefault(), g(nt(c.wording));
 		},
 		children: [
-			s("div", {
+			m("div", {
 				class: "row",
 				children: [
-					s("h2", {
+					m("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: i || j("new")
+						children: n || k("new")
 					}),
-					c?.has_content && s("span", {
+					o?.has_content && m("span", {
 						class: "chip",
-						children: [s(w, {}), j("content")]
+						children: [m(i, {}), k("content")]
 					}),
-					c?.file && s("span", {
+					o?.file && m("span", {
 						class: "chip",
-						children: [s(ee, {}), c.file]
+						children: [m(te, {}), o.file]
 					}),
-					s(k, {
+					m(p, {
 						bare: !0,
-						icon: e,
-						iconLabel: j("back"),
+						icon: v,
+						iconLabel: k("back"),
 						onClick: () => {
-							a.value = null;
+							r.value = null;
 						}
 					})
 				]
 			}),
-			s("fieldset", {
-				disabled: _ || f.value,
-				children: [i === "" && s(n, {
-					label: j("name"),
+			m("fieldset", {
+				disabled: y || d.value,
+				children: [n === "" && m(l, {
+					label: k("name"),
 					required: !0,
-					value: u.name,
-					onInput: ({ currentTarget: e }) => m({
-						...u,
+					value: c.name,
+					onInput: ({ currentTarget: e }) => h({
+						...c,
 						name: e.value
 					})
-				}), s(N, {
-					wording: u.wording,
-					onChange: (e) => m({
-						...u,
+				}), m(R, {
+					wording: c.wording,
+					onChange: (e) => h({
+						...c,
 						wording: {
-							...u.wording,
+							...c.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			d.value && s("p", {
+			u.value && m("p", {
 				class: "refusal",
 				role: "alert",
-				children: d
+				children: u
 			}),
-			_ ? s("p", {
+			y ? m("p", {
 				class: "soft",
-				children: j("foreign")
-			}) : s("div", {
+				children: k("foreign")
+			}) : m("div", {
 				class: "row wraps",
 				children: [
-					s(k, {
+					m(p, {
 						primary: !0,
 						type: "submit",
-						children: j("save")
+						children: k("save")
 					}),
-					l && s(k, {
+					s && m(p, {
 						bare: !0,
-						onClick: () => m(null),
-						children: j("discard")
+						onClick: () => h(null),
+						children: k("discard")
 					}),
-					s("span", {
+					m("span", {
 						class: "grow soft",
 						role: "status",
-						children: o.value === i && j("saved")
+						children: a.value === n && k("saved")
 					}),
-					c && s(k, {
-						bare: !p.value,
-						onClick: g,
-						children: j(p.value ? "delete.sure" : "delete")
+					o && m(p, {
+						bare: !f.value,
+						onClick: _,
+						children: k(f.value ? "delete.sure" : "delete")
 					})
 				]
 			})
 		]
 	});
 }
-function Q({ who: e }) {
-	let n = c(() => new G(e.agent), []), r = A([...n.drafts.peek().keys()].at(-1) ?? null), i = A(null), a = A(""), o = async () => {
-		await d(), a.value = await n.load().then(() => "", q);
-	}, l = c(() => new f(e, {
-		store: new h("sessionStorage", "holdfast.responses."),
+// src/admin/responses/Responses.tsx
+var ot = e(async () => (await C(async () => {
+	let { Articles: e } = await import("./articles-Articles.js");
+	return { Articles: e };
+}, __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)).Articles), X = () => ie.value.tab === "articles";
+function Z({ who: e }) {
+	let t = S(() => new et(e.agent), []), n = E([...t.drafts.peek().keys()].at(-1) ?? null), r = E(null), i = E(""), a = async () => {
+		await g(), i.value = await t.load().then(() => "", Y);
+	}, o = S(() => new ne(e, {
+		store: new x("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void o()
+		onConnect: () => void a()
 	}), []);
-	t(() => (l.start(), () => l.stop()), []);
-	let u = n.entries.value;
-	return s(m, {
+	if (O(() => (o.start(), () => o.stop()), []), X()) return m(h, {
 		page: "responses",
-		socket: l,
-		status: u && s("span", { children: j("version", { version: u.version }) }),
-		children: s("main", {
-			class: `library ${r.value === null ? "" : "edits"}`,
+		socket: o,
+		children: m(ot, { tabs: m(Q, {}) })
+	});
+	let s = t.entries.value;
+	return m(h, {
+		page: "responses",
+		socket: o,
+		status: s && m("span", { children: k("version", { version: s.version }) }),
+		children: m("main", {
+			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				s("h1", {
+				m("h1", {
 					class: "unseen",
-					children: j("title")
+					children: k("title")
 				}),
-				u ? s(ie, {
-					library: n,
-					open: r
-				}) : s("p", {
+				s ? m(lt, {
+					library: t,
+					open: n
+				}) : m("p", {
 					class: "empty",
 					role: "alert",
-					children: a
+					children: i
 				}),
-				s("div", {
+				m("div", {
 					class: "leaf",
-					children: u && (r.value === null ? s("p", {
+					children: s && (n.value === null ? m("p", {
 						class: "empty",
-						children: j("choose")
-					}) : s(Z, {
-						library: n,
-						name: r.value,
-						open: r,
-						saved: i
-					}, r.value))
+						children: k("choose")
+					}) : m(at, {
+						library: t,
+						name: n.value,
+						open: n,
+						saved: r
+					}, n.value))
 				})
 			]
 		})
 	});
 }
-var ne = ({ name: e, wording: t }) => g([
+function Q() {
+	let e = (e, t) => m("button", {
+		type: "button",
+		"aria-pressed": X() === (e !== ""),
+		onClick: () => y({ tab: e }, { step: !0 }),
+		children: t
+	});
+	return m("div", {
+		class: "library-tabs",
+		children: [e("", k("title")), e("articles", k("articles"))]
+	});
+}
+var st = ({ name: e, wording: t }) => D([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
-].join(" ")), re = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function ie({ library: e, open: t }) {
-	let n = A(""), r = g(n.value), i = (e.entries.value?.responses ?? []).filter((e) => ne(e).includes(r)).sort(re);
-	return s("div", {
+].join(" ")), ct = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
+function lt({ library: e, open: t }) {
+	let n = E(""), r = D(n.value), i = (e.entries.value?.responses ?? []).filter((e) => st(e).includes(r)).sort(ct);
+	return m("div", {
 		class: "entries",
 		children: [
-			s("div", {
+			m(Q, {}),
+			m("div", {
 				class: "row",
-				children: [s("input", {
+				children: [m("input", {
 					type: "search",
 					class: "field",
-					"aria-label": j("find"),
-					placeholder: j("find"),
+					"aria-label": k("find"),
+					placeholder: k("find"),
 					onInput: ({ currentTarget: e }) => {
 						n.value = e.value;
 					}
-				}), s(k, {
-					icon: p,
+				}), m(p, {
+					icon: s,
 					onClick: () => {
 						t.value = "";
 					},
-					children: j("new")
+					children: k("new")
 				})]
 			}),
-			i.length === 0 && s("p", {
+			i.length === 0 && m("p", {
 				class: "empty",
-				children: j("none")
+				children: k("none")
 			}),
-			s("ul", { children: i.map(({ name: n, wording: r }) => s("li", { children: s("button", {
+			m("ul", { children: i.map(({ name: n, wording: r }) => m("li", { children: m("button", {
 				type: "button",
 				"aria-current": t.value === n || void 0,
 				onClick: () => {
 					t.value = n;
 				},
-				children: [s("span", {
+				children: [m("span", {
 					class: "row",
 					children: [
-						s("b", {
+						m("b", {
 							class: "cut",
 							dir: "auto",
 							children: n
 						}),
-						r.shortcut && s("kbd", { children: ["/", r.shortcut] }),
-						s("span", { class: "grow" }),
-						s("span", {
+						r.shortcut && m("kbd", { children: ["/", r.shortcut] }),
+						m("span", { class: "grow" }),
+						m("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(n) ? j("unsaved") : r.category
+							children: e.drafts.value.has(n) ? k("unsaved") : r.category
 						})
 					]
-				}), s("span", {
+				}), m("span", {
 					class: "soft cut",
 					dir: "auto",
-					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
+					children: I(r.text[""] ?? r.text.en ?? Object.values(r.text)[0] ?? "")
 				})]
 			}) }, n)) })
 		]
@@ -444,11 +516,7 @@ function ie({ library: e, open: t }) {
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await u(navigator.languages, O), $ && E(s(
-	// src/admin/responses/Responses.tsx
-	function() {
-		let e = y.value;
-		return e ? s(Q, { who: e }, e.agent) : s(S, {});
-	},
-	{}
-), $);
+await re(navigator.languages, n), $ && r(m(function() {
+	let e = u.value;
+	return e ? m(Z, { who: e }, e.agent) : m(ee, {});
+}, {}), $);

@@ -1,3 +1,4 @@
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./account-forms.js","./forms.css"])))=>i.map(i=>d[i]);
 // node_modules/preact/dist/preact.mjs
 var e, t, n, r, i, a, o, s, c, l, u, d, f = Symbol.for("pv"), p = {}, m = [], h = /^m(i|n|o|s|text|space)$/, g = Array.isArray, _ = m.slice, v = Object.assign;
 function y(e) {
@@ -44,7 +45,7 @@ function w(t) {
 }
 function T() {
 	try {
-		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), oe(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, O(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), se(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, D(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
@@ -53,7 +54,7 @@ function T() {
 }
 function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, f, h, _, v, y, b, x = r.__k || m;
-	for (g(t) || (t = [t]), c = ne(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = oe(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && k(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
+	for (g(t) || (t = [t]), c = ne(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = se(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && O(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
 	return n.__e = v, c;
 }
 function ne(e, t, n, r, i) {
@@ -66,7 +67,7 @@ function ne(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) d[a] && (d[a] == v ? v-- : b[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), ue(s, s));
+	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), de(s, s));
 	return r;
 }
 function E(e, t, n, r) {
@@ -100,7 +101,7 @@ function ae(e, t, n, r, i) {
 			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ie(e.style, t);
 			if (n) for (t in n) r && n[t] === r[t] || ie(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = D(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = oe(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +112,7 @@ function ae(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function D(t) {
+function oe(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,15 +122,15 @@ function D(t) {
 		}
 	};
 }
-function oe(t, n, r, i, a, o, s, c, l, u) {
-	var d, p, h, g, _, b, x, w, T, ne, E, re, ie, ae, D, oe, O, k, A = n.type;
+function se(t, n, r, i, a, o, s, c, l, u) {
+	var d, p, h, g, _, b, x, w, T, ne, E, re, ie, ae, oe, se, D, O, k = n.type;
 	if (n.constructor !== f) return null;
-	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = se(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
-	e: if (typeof A == "function") {
+	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = ce(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
+	e: if (typeof k == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (d = A.prototype) && d.render, ne = (d = A.contextType) && i[d.__c], E = d ? ne ? ne.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new A(w, E) : (n.__c = g = new C(w, E), g.constructor = A, g.render = de), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, A.getDerivedStateFromProps(w, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== _ && T && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
+			if (w = n.props, T = (d = k.prototype) && d.render, ne = (d = k.contextType) && i[d.__c], E = d ? ne ? ne.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new k(w, E) : (n.__c = g = new C(w, E), g.constructor = k, g.render = fe), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), k.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, k.getDerivedStateFromProps(w, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
+				if (w !== _ && T && !k.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
 					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
 					}), m.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
@@ -138,43 +139,43 @@ function oe(t, n, r, i, a, o, s, c, l, u) {
 				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(_, b, x);
 				});
-			} else T && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			} else T && !k.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
 			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
 			do
 				g.__g &= -9, re && re(n), d = g.render(g.props, g.state = g.__s, g.context);
 			while (8 & g.__g && --ie);
 			T && (m.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = v({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (x = g.getSnapshotBeforeUpdate(_, b)), ae = d && d.type === S && d.key == null ? d.props.children : d, w.__P && (d = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && ue(e, e);
+				e && de(e, e);
 			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = d), n.__u &= -161, p && p.some(y), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
-						for (; O < o.length; O++) if (k = o[O]) {
-							if (o[O] = null, D) {
-								if (k == oe) break;
+						for (~(D = o.indexOf(c || void 0)) || (D = o.length); (O = o[D - 1]) && O.nodeType == 8;) D--;
+						for (; D < o.length; D++) if (O = o[D]) {
+							if (o[D] = null, oe) {
+								if (O == se) break;
 							} else {
-								if (k.nodeType != 8) break;
-								k.data.startsWith("$s") && (oe = se(D = k));
+								if (O.nodeType != 8) break;
+								O.data.startsWith("$s") && (se = ce(oe = O));
 							}
 						}
 					}
-					if (!D) {
+					if (!oe) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						D = c;
+						oe = c;
 					}
-					(d = se(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = d) : n.__e = c, c &&= c.nextSibling;
+					(d = ce(oe = n.__c.__z || (n.__c.__z = oe))) ? (n.__e = oe, c = d) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(y);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || ce(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
+			}), t && t.then || le(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = ue(r.__e, n, r, i, a, o, s, l, u, t);
 	return (d = e.diffed) && d(n), c;
 }
-function se(e, t) {
+function ce(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +184,11 @@ function se(e, t) {
 		t && t.push(e);
 	}
 }
-function ce(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(ce));
+function le(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(le));
 }
-function O(t, n, r) {
-	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
+function D(t, n, r) {
+	for (var i = 0; i < r.length;) O(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,7 +199,7 @@ function O(t, n, r) {
 		}
 	});
 }
-function le(t, n, r, i, a, o, s, c, l, u) {
+function ue(t, n, r, i, a, o, s, c, l, u) {
 	var d, f, m, g, v, b, x, S, C = r.props || p, w = n.props, T = n.type;
 	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
 		for (d = 0; d < o.length; d++) if ((v = o[d]) && (T ? v.localName == T : v.nodeType == 3)) {
@@ -218,16 +219,16 @@ function le(t, n, r, i, a, o, s, c, l, u) {
 	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function k(t, n, r, i) {
+function O(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function ue(t, n, r) {
+function de(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || O(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,17 +236,17 @@ function ue(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = se(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && de(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = ce(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function de(e, t, n) {
+function fe(e, t, n) {
 	return this.constructor(e, n);
 }
-function A(t, n) {
+function k(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], oe(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), O(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], se(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), D(a, n.__k, o), n.__k.props.children = null;
 }
-function fe(e) {
+function pe(e) {
 	function t(e) {
 		var n, r;
 		return this.getChildContext || (n = new Set(), (r = {})[t.__c] = this, this.getChildContext = function() {
@@ -287,7 +288,7 @@ e = { __e: function(e, t, n, r) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {}, d = 0;
 // src/i18n/customer/en.ts
-var pe = {
+var me = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -345,30 +346,30 @@ var pe = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, me, j, he, ge = Object.is, _e = 0, et = [], tt = [], M = e, nt = M.__r, rt = M.diffed, it = M.__c, at = M.unmount;
-function ot(e) {
-	var t = me++;
-	M.__h && M.__h(j, t, _e || e), _e = 0;
-	var n = j.__H || (j.__H = {
+}, he, A, ge, _e = Object.is, et = 0, tt = [], nt = [], j = e, rt = j.__r, it = j.diffed, at = j.__c, ot = j.unmount;
+function st(e) {
+	var t = he++;
+	j.__h && j.__h(A, t, et || e), et = 0;
+	var n = A.__H || (A.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function st(e) {
-	return _e = 1, ct(on, e);
+function ct(e) {
+	return et = 1, lt(cn, e);
 }
-function ct(e, t, n) {
-	var r, i = ot(2);
-	return i.t = e, i.__c || (i.__ = [n ? n(t) : on(void 0, t), function(e) {
+function lt(e, t, n) {
+	var r, i = st(2);
+	return i.t = e, i.__c || (i.__ = [n ? n(t) : cn(void 0, t), function(e) {
 		var t = (i.__N || i.__)[0], n = i.t(t, e);
-		ge(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
-	}], i.__c = j, j.__f || (j.__f = !0, j.shouldComponentUpdate = (r = j.shouldComponentUpdate, function(e, t, n) {
+		_e(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
+	}], i.__c = A, A.__f || (A.__f = !0, A.shouldComponentUpdate = (r = A.shouldComponentUpdate, function(e, t, n) {
 		var i = this.__H;
 		if (!i) return !0;
 		var a = !1, o = this.props != e;
 		if (i.__.some(function(e) {
-			e.__N && (a = !0, ge(e.__[0], e.__N[0]) || (o = !0));
+			e.__N && (a = !0, _e(e.__[0], e.__N[0]) || (o = !0));
 		}), r) {
 			var s = r.call(this, e, t, n);
 			return a ? s || o : s;
@@ -376,90 +377,90 @@ function ct(e, t, n) {
 		return !a || o;
 	}))), i.__;
 }
-function N(e, t) {
-	var n = ot(3);
-	!M.__s && an(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+function ut(e, t) {
+	var n = st(3);
+	!j.__s && sn(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, A.__H.__h.push(n));
 }
-function lt(e, t) {
-	var n = ot(4);
-	!M.__s && an(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+function dt(e, t) {
+	var n = st(4);
+	!j.__s && sn(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, A.__h.push(n));
 }
-function ut(e) {
-	return _e = 5, dt(function() {
+function ft(e) {
+	return et = 5, pt(function() {
 		return { current: e };
 	}, []);
 }
-function dt(e, t) {
-	var n = ot(7);
-	return an(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function pt(e, t) {
+	var n = st(7);
+	return sn(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function ft(e, t) {
-	return _e = 8, dt(function() {
+function mt(e, t) {
+	return et = 8, pt(function() {
 		return e;
 	}, t);
 }
-function pt(e) {
-	var t = j.context[e.__c], n = ot(9);
-	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(j)), t.props.value) : e.__;
+function ht(e) {
+	var t = A.context[e.__c], n = st(9);
+	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(A)), t.props.value) : e.__;
 }
-function mt() {
-	for (var e = ot(11), t = j.__v; !e.__;) {
+function gt() {
+	for (var e = st(11), t = A.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function ht(e) {
+function _t(e) {
 	for (var t, n = [], r = function() {
 		try {
-			nn(t);
+			an(t);
 		} catch (r) {
-			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = tt.shift();) r();
-	tt = n;
+	}; t = nt.shift();) r();
+	nt = n;
 }
-function gt() {
+function en() {
 	var e;
 	do
-		for (ht(1); e = et.shift();) {
+		for (_t(1); e = tt.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(nn), t.__h.some(rn), t.__h = [];
+				t.__h.some(an), t.__h.some(on), t.__h = [];
 			} catch (n) {
-				t.__h = [], M.__e(n, e.__v);
+				t.__h = [], j.__e(n, e.__v);
 			}
 		}
-	while (tt.length);
+	while (nt.length);
 }
-M.__k = ht, M.__r = function(e) {
-	nt && nt(e);
-	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(nn), n.__h.some(rn)), n.__h = [], n.__.some(function(e) {
-		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), j = t, me = 0;
-}, M.diffed = function(e) {
+j.__k = _t, j.__r = function(e) {
 	rt && rt(e);
+	var t = e.__c, n = t.__H;
+	n && (A == t ? t.__h = [] : (n.__h.some(an), n.__h.some(on)), n.__h = [], n.__.some(function(e) {
+		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
+	})), A = t, he = 0;
+}, j.diffed = function(e) {
+	it && it(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && tn(et.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && rn(tt.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), j = null;
-}, M.__c = function(e, t) {
+	})), A = null;
+}, j.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(nn), e.__h = e.__h.filter(function(e) {
-				return !e.__ || rn(e);
+			e.__h.some(an), e.__h = e.__h.filter(function(e) {
+				return !e.__ || on(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), it && it(e, t);
-}, M.unmount = function(e) {
-	at && at(e);
+	}), at && at(e, t);
+}, j.unmount = function(e) {
+	ot && ot(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -468,55 +469,55 @@ M.__k = ht, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, tn(tt.push(r));
-			} else nn(r);
+				r.__P = n, rn(nt.push(r));
+			} else an(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && M.__e(t, r.__v));
+	}), r.__H = void 0, t && j.__e(t, r.__v));
 };
-var _t = typeof requestAnimationFrame == "function";
-function en(e) {
-	var t = function() {
-		clearTimeout(n), _t && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = _t && requestAnimationFrame(t);
-}
-function tn(e) {
-	e != 1 && he == M.requestAnimationFrame || ((he = M.requestAnimationFrame) || en)(gt);
-}
+var tn = typeof requestAnimationFrame == "function";
 function nn(e) {
+	var t = function() {
+		clearTimeout(n), tn && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = tn && requestAnimationFrame(t);
+}
+function rn(e) {
+	e != 1 && ge == j.requestAnimationFrame || ((ge = j.requestAnimationFrame) || nn)(en);
+}
+function an(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function rn(e) {
+function on(e) {
 	e.__c = e.__();
 }
-function an(e, t) {
+function sn(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !ge(t, e[n]);
+		return !_e(t, e[n]);
 	});
 }
-function on(e, t) {
+function cn(e, t) {
 	return typeof t == "function" ? t(e) : t;
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var sn = Symbol.for("preact-signals");
-function cn() {
-	if (F > 1) F--;
+var ln = Symbol.for("preact-signals");
+function un() {
+	if (N > 1) N--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = gn;
-			for (gn = void 0; e !== void 0;) {
+			var e = er;
+			for (er = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); fn !== void 0;) {
-			var n = fn;
-			for (fn = void 0, pn++; n !== void 0;) {
+		})(); mn !== void 0;) {
+			var n = mn;
+			for (mn = void 0, hn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && tr(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && rr(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -524,118 +525,118 @@ function cn() {
 				n = r;
 			}
 		}
-		if (pn = 0, F--, t) throw e;
+		if (hn = 0, N--, t) throw e;
 	}
 }
-function ln(e) {
-	if (F > 0) return e();
-	hn = ++mn, F++;
-	try {
-		return e();
-	} finally {
-		cn();
-	}
-}
-var un, P = void 0;
 function dn(e) {
-	var t = P, n = un;
-	un = P = void 0;
+	if (N > 0) return e();
+	_n = ++gn, N++;
 	try {
 		return e();
 	} finally {
-		P = t, un = n;
+		un();
 	}
 }
-var fn = void 0, F = 0, pn = 0, mn = 0, hn = 0, gn = void 0, _n = 0;
-function er(e) {
-	if (P !== void 0) {
+var fn, M = void 0;
+function pn(e) {
+	var t = M, n = fn;
+	fn = M = void 0;
+	try {
+		return e();
+	} finally {
+		M = t, fn = n;
+	}
+}
+var mn = void 0, N = 0, hn = 0, gn = 0, _n = 0, er = void 0, tr = 0;
+function nr(e) {
+	if (M !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== P) return t = {
+		if (t === void 0 || t.t !== M) return t = {
 			i: 0,
 			S: e,
-			p: P.s,
+			p: M.s,
 			n: void 0,
-			t: P,
+			t: M,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
+		}, M.s !== void 0 && (M.s.n = t), M.s = t, e.n = t, 32 & M.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = M.s, t.n = void 0, M.s.n = t, M.s = t), t;
 	}
 }
-function I(e, t) {
+function P(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-I.prototype.brand = sn, I.prototype.h = function() {
+P.prototype.brand = ln, P.prototype.h = function() {
 	return !0;
-}, I.prototype.S = function(e) {
+}, P.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? dn(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? pn(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, I.prototype.U = function(e) {
+}, P.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && dn(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && pn(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, I.prototype.subscribe = function(e) {
+}, P.prototype.subscribe = function(e) {
 	var t = this;
-	return ur(function() {
+	return fr(function() {
 		var n = t.value;
-		dn(function() {
+		pn(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, I.prototype.valueOf = function() {
+}, P.prototype.valueOf = function() {
 	return this.value;
-}, I.prototype.toString = function() {
+}, P.prototype.toString = function() {
 	return this.value + "";
-}, I.prototype.toJSON = function() {
+}, P.prototype.toJSON = function() {
 	return this.value;
-}, I.prototype.peek = function() {
+}, P.prototype.peek = function() {
 	var e = this;
-	return dn(function() {
+	return pn(function() {
 		return e.value;
 	});
-}, Object.defineProperty(I.prototype, "value", {
+}, Object.defineProperty(P.prototype, "value", {
 	get: function() {
-		var e = er(this);
+		var e = nr(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (pn > 100) throw Error("Cycle detected");
+			if (hn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				F !== 0 && pn === 0 && e.l !== hn && (e.l = hn, gn = {
+				N !== 0 && hn === 0 && e.l !== _n && (e.l = _n, er = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: gn
+					o: er
 				});
 			}
-			this.v = e, this.i++, _n++, F++;
+			this.v = e, this.i++, tr++, N++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				cn();
+				un();
 			}
 		}
 	}
 });
-function L(e, t) {
-	return new I(e, t);
+function F(e, t) {
+	return new P(e, t);
 }
-function tr(e) {
+function rr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function nr(e) {
+function ir(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -644,86 +645,86 @@ function nr(e) {
 		}
 	}
 }
-function rr(e) {
+function ar(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function ir(e, t) {
-	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = _n - 1, this.f = 4;
+function or(e, t) {
+	P.call(this, void 0, t), this.x = e, this.s = void 0, this.g = tr - 1, this.f = 4;
 }
-ir.prototype = new I(), ir.prototype.h = function() {
+or.prototype = new P(), or.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === _n)) return !0;
-	if (this.g = _n, this.f |= 1, this.i > 0 && !tr(this)) return this.f &= -2, !0;
-	var e = P;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === tr)) return !0;
+	if (this.g = tr, this.f |= 1, this.i > 0 && !rr(this)) return this.f &= -2, !0;
+	var e = M;
 	try {
-		nr(this), P = this;
+		ir(this), M = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return P = e, rr(this), this.f &= -2, !0;
-}, ir.prototype.S = function(e) {
+	return M = e, ar(this), this.f &= -2, !0;
+}, or.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	I.prototype.S.call(this, e);
-}, ir.prototype.U = function(e) {
-	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
+	P.prototype.S.call(this, e);
+}, or.prototype.U = function(e) {
+	if (this.t !== void 0 && (P.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, ir.prototype.N = function() {
+}, or.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(ir.prototype, "value", { get: function() {
+}, Object.defineProperty(or.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = er(this);
+	var e = nr(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function ar(e, t) {
-	return new ir(e, t);
+function sr(e, t) {
+	return new or(e, t);
 }
-function or(e) {
+function cr(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		F++;
-		var n = P;
-		P = void 0;
+		N++;
+		var n = M;
+		M = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, sr(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, lr(e), t;
 		} finally {
-			P = n, cn();
+			M = n, un();
 		}
 	}
 }
-function sr(e) {
+function lr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, or(e);
+	e.s = void 0, cr(e);
 }
-function cr(e) {
-	if (P !== this) throw Error("Out-of-order effect");
-	rr(this), P = e, this.f &= -2;
+function ur(e) {
+	if (M !== this) throw Error("Out-of-order effect");
+	ar(this), M = e, this.f &= -2;
 	try {
-		8 & this.f && sr(this);
+		8 & this.f && lr(this);
 	} finally {
-		cn();
+		un();
 	}
 }
-function lr(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, un && un.push(this);
+function dr(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, fn && fn.push(this);
 }
-lr.prototype.c = function() {
+dr.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -732,20 +733,20 @@ lr.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, lr.prototype.S = function() {
+}, dr.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, or(this), nr(this), F++;
-	var e = P;
-	return P = this, cr.bind(this, e);
-}, lr.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = fn, fn = this);
-}, lr.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || sr(this);
-}, lr.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, cr(this), ir(this), N++;
+	var e = M;
+	return M = this, ur.bind(this, e);
+}, dr.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = mn, mn = this);
+}, dr.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || lr(this);
+}, dr.prototype.dispose = function() {
 	this.d();
 };
-function ur(e, t) {
-	var n = new lr(e, t);
+function fr(e, t) {
+	var n = new dr(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -755,35 +756,35 @@ function ur(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var dr, fr, pr, mr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, hr = [], gr = [];
-ur(function() {
-	dr = this.N;
+var pr, mr, hr, gr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, _r = [], ei = [];
+fr(function() {
+	pr = this.N;
 })();
-function _r(t, n) {
+function ti(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function ei(e) {
-	if (pr) {
-		var t = pr;
-		pr = void 0, t();
+function ni(e) {
+	if (hr) {
+		var t = hr;
+		hr = void 0, t();
 	}
-	pr = e && e.S();
+	hr = e && e.S();
 }
-function ti(e) {
-	var t = this, r = e.data, i = R(r);
+function ri(e) {
+	var t = this, r = e.data, i = I(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = dt(function() {
+	var a = pt(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = ar(function() {
+		var a = sr(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = ar(function() {
+		}), o = sr(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = ur(function() {
-			if (this.N = ci, o.value) {
+		}), s = fr(function() {
+			if (this.N = ui, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -794,14 +795,14 @@ function ti(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ti.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
+ri.displayName = "ReactiveTextNode", Object.defineProperties(P.prototype, {
 	constructor: {
 		configurable: !0,
 		value: b(S, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ti
+		value: ri
 	},
 	props: {
 		configurable: !0,
@@ -816,35 +817,35 @@ ti.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), _r("__b", function(e, t) {
-	if (ei(), fr = void 0, typeof t.type == "string") {
+}), ti("__b", function(e, t) {
+	if (ni(), mr = void 0, typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof P && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), _r("__r", function(e, t) {
+}), ti("__r", function(e, t) {
 	if (e(t), t.type !== S) {
-		ei();
+		ni();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return ur(function() {
+			return fr(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				mr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				gr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), fr = r, ei(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), mr = r, ni(n);
 	}
-}), _r("__e", function(e, t, n, r) {
-	ei(), fr = void 0, e(t, n, r);
-}), _r("diffed", function(e, t) {
-	ei(), fr = void 0;
+}), ti("__e", function(e, t, n, r) {
+	ni(), mr = void 0, e(t, n, r);
+}), ti("diffed", function(e, t) {
+	ni(), mr = void 0;
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -854,25 +855,25 @@ ti.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = ni(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = ii(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function ni(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
+function ii(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = F(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: ur(function() {
-			this.N = ci;
+		d: fr(function() {
+			this.N = ui;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-_r("unmount", function(e, t) {
+ti("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -902,9 +903,9 @@ _r("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), _r("__k", function(e) {
-	return dn(e);
-}), _r("__h", function(e, t, n, r) {
+}), ti("__k", function(e) {
+	return pn(e);
+}), ti("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), C.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -918,59 +919,58 @@ _r("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function R(e, t) {
-	return dt(function() {
-		return L(e, t);
+function I(e, t) {
+	return pt(function() {
+		return F(e, t);
 	}, []);
 }
-var ri = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+var ai = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, ii = function(e) {
+}, oi = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function ai() {
-	ln(function() {
-		for (var e; e = hr.shift();) dr.call(e);
-	});
-}
-function oi() {
-	hr.push(this) === 1 && (e.requestAnimationFrame || ri)(ai);
-}
 function si() {
-	ln(function() {
-		for (var e; e = gr.shift();) dr.call(e);
+	dn(function() {
+		for (var e; e = _r.shift();) pr.call(e);
 	});
 }
 function ci() {
-	gr.push(this) === 1 && (e.requestAnimationFrame || ii)(si);
+	_r.push(this) === 1 && (e.requestAnimationFrame || ai)(si);
 }
-function li(e, t) {
-	var n = ut(e);
+function li() {
+	dn(function() {
+		for (var e; e = ei.shift();) pr.call(e);
+	});
+}
+function ui() {
+	ei.push(this) === 1 && (e.requestAnimationFrame || oi)(li);
+}
+function di(e, t) {
+	var n = ft(e);
 	n.current = e;
-	var r = fr;
-	N(function() {
-		return ur(function() {
-			if (this.N = oi, !(r && 8 & r.__$f)) return n.current();
+	var r = mr;
+	ut(function() {
+		return fr(function() {
+			if (this.N = ci, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
 // src/i18n/translate.ts
-var z = L("en"), ui = [
+var L = F("en"), fi = F(null), pi = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], di = [], fi = (e) => `⁨${e}⁩`;
-function pi(e, t = {}) {
-	let n = L({
+], mi = "en", hi = [], gi = (e) => `⁨${e}⁩`;
+function _i(e, t = {}) {
+	let n = F({
 		code: "en",
 		texts: e
-	});
-	return di.push(async (r) => {
+	}), r = async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -979,44 +979,46 @@ function pi(e, t = {}) {
 			code: "en",
 			texts: e
 		};
-	}), (t, r = {}) => {
+	};
+	return hi.push(r), mi !== "en" && r(mi).catch(() => {}), (t, r = {}) => {
 		let { code: i, texts: a } = n.value, o = a[t] ?? e[t];
 		return function(e, t, n) {
 			return e.replace(/\{(\w+)\}/g, (e, r) => {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? mi(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? ea(o, i, r) : String(o), r, i);
 	};
 }
-function mi(e, t, { count: n = 0 }) {
+function ea(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function hi(e, t) {
+function ta(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function gi(e, t) {
-	let n = hi(e, t);
+async function na(e, t) {
+	let n = ta([fi.peek() ?? "", ...e], t);
+	mi = n;
 	try {
-		await Promise.all(di.map((e) => e(n)));
+		await Promise.all(hi.map((e) => e(n)));
 	} catch {
-		await Promise.all(di.map((e) => e("en")));
+		await Promise.all(hi.map((e) => e("en")));
 	}
-	z.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = z.value, document.documentElement.dir = ui.includes(n) ? "rtl" : "ltr";
+	L.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = L.value, document.documentElement.dir = pi.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var _i = (function() {
+var ra = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), ea = function(e, t) {
+})(), ia = function(e, t) {
 	return new URL(e, t).href;
-}, ta = {}, na = {}, ra = function(e) {
+}, aa = {}, oa = {}, sa = function(e) {
 	return e.pathname.endsWith(".css");
-}, ia = function(e, t, n) {
+}, ca = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1029,7 +1031,7 @@ var _i = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, B = function(e, t, n) {
+}, R = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1043,9 +1045,9 @@ var _i = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = ea(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ra(i);
-			return ia(ta, i.href, () => {
+			t = ia(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = sa(i);
+			return ca(aa, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1057,12 +1059,12 @@ var _i = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? na[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? oa[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : _i, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete na[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : ra, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete oa[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (na[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (oa[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1077,35 +1079,35 @@ var _i = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, aa = {
-	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
-}, oa = ["en", ...Object.keys(aa)], sa = pi(pe, aa), ca = [
+}, la = {
+	ar: () => R(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => R(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => R(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => R(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => R(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => R(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => R(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => R(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => R(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => R(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => R(() => import("./customer-zh.js"), [], import.meta.url)
+}, ua = ["en", ...Object.keys(la)], da = _i(me, la), fa = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function la(e) {
+function pa(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: ca[t] ?? "byte",
+		unit: fa[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(z.value, i).format(n);
+	return new Intl.NumberFormat(L.value, i).format(n);
 }
 // src/i18n/errors.ts
-var ua = {
+var ma = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1130,67 +1132,66 @@ var ua = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, da = ({ code: e, limit: t = 0 }) => sa(e && ua[e] || "refused.other", { size: la(t) }), fa = new Map();
-function pa(e, t) {
-	let n = `${z.value} ${e}`, r = fa.get(n);
+}, ha = ({ code: e, limit: t = 0 }) => da(e && ma[e] || "refused.other", { size: pa(t) }), ga = new Map();
+function _a(e, t) {
+	let n = `${L.value} ${e}`, r = ga.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(z.value, t);
-	return fa.set(n, i), i;
+	let i = new Intl.DateTimeFormat(L.value, t);
+	return ga.set(n, i), i;
 }
-function ma(e) {
+function eo(e) {
 	try {
-		return new Intl.DisplayNames([z.value], { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames([L.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var ha = (e) => pa("time", {
+var to = {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), ga = (e) => pa("clock", {
-	hour: "2-digit",
-	minute: "2-digit",
+}, no = (e) => _a("time", to).format(new Date(e)), ro = (e) => _a("clock", {
+	...to,
 	second: "2-digit"
-}).format(new Date(e)), _a = (e) => pa("full", {
+}).format(new Date(e)), io = (e) => _a("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function eo(e, t) {
+function ao(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function to(e) {
-	let t = new Intl.RelativeTimeFormat(z.value, { numeric: "auto" }).format(e, "day");
-	return t.charAt(0).toLocaleUpperCase(z.value) + t.slice(1);
+function oo(e) {
+	let t = new Intl.RelativeTimeFormat(L.value, { numeric: "auto" }).format(e, "day");
+	return t.charAt(0).toLocaleUpperCase(L.value) + t.slice(1);
 }
-function no(e, t = Date.now()) {
-	let n = eo(e, t);
-	if (n === 0 || n === 1) return to(-n);
+function so(e, t = Date.now()) {
+	let n = ao(e, t);
+	if (n === 0 || n === 1) return oo(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return pa(r ? "day" : "year", r ? i : {
+	return _a(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function ro(e, t = Date.now()) {
+function co(e, t = Date.now()) {
 	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
 		day: "numeric",
 		month: "short"
 	};
-	return pa(n ? "short" : "shortYear", n ? r : {
+	return _a(n ? "short" : "shortYear", n ? r : {
 		...r,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function io(e, t = Date.now()) {
-	let n = eo(t, e);
-	return n === 0 ? ha(e) : Math.abs(n) === 1 ? `${to(n)} ${ha(e)}` : `${n > 0 && n < 7 ? pa("weekday", { weekday: "short" }).format(new Date(e)) : ro(e, t)} ${ha(e)}`;
+function lo(e, t = Date.now()) {
+	let n = ao(t, e);
+	return n === 0 ? no(e) : Math.abs(n) === 1 ? `${oo(n)} ${no(e)}` : `${n > 0 && n < 7 ? _a("weekday", { weekday: "short" }).format(new Date(e)) : co(e, t)} ${no(e)}`;
 }
-function ao(e) {
+function uo(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1199,7 +1200,7 @@ function ao(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/i18n/staff/en.ts
-var oo = {
+var fo = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1210,7 +1211,8 @@ var oo = {
 	"event.note": "Note",
 	"event.noteFrom": "Note from {name}",
 	"talk.original": "Masked in the transcript. Visible to you until {time}.",
-	"event.data": "Data: {data}",
+	"event.customerData": "{name} (customer)",
+	"event.data": "Saved: {data}",
 	"event.idle": "The chat is inactive and will close soon",
 	"event.stopped": "Conversation completed",
 	"event.toColleagues": "Internal note from {name}",
@@ -1244,6 +1246,7 @@ var oo = {
 	"workbin.personal": "{name}'s workbin",
 	"tags.find": "Find a tag",
 	"tags.remove": "Remove tag {tag}",
+	"part.failed": "This part of the page did not load. Please reload the page.",
 	"form.cancel": "Cancel",
 	"form.close": "Close",
 	"deferred.closed": "Asked to leave a message: outside opening hours",
@@ -1260,12 +1263,17 @@ var oo = {
 	"role.integration": "Integration",
 	"page.all": "Pages",
 	"page.desk": "Desk",
+	"page.inbox": "Inbox",
+	"page.contacts": "Contacts",
 	"page.watch": "Monitor",
 	"page.responses": "Responses",
 	"page.history": "History",
 	"page.reports": "Reports",
 	"page.admin": "Admin",
-	"self.menu": "{name}: sign out",
+	"self.menu": "{name}: account and sign out",
+	"self.language": "Language",
+	"self.browserLanguage": "Same as browser",
+	"self.secondFactor": "Two-step verification",
 	"self.signOut": "Sign out",
 	"password.change": "Change password",
 	"password.choose": "Choose a password",
@@ -1275,7 +1283,7 @@ var oo = {
 	"password.hint": "at least {length} characters",
 	"password.again": "Repeat the new password",
 	"password.save": "Save password",
-	"password.done": "Your password has been changed. Your other devices and tabs are signed out.",
+	"password.done": "Your password has been changed. Your other devices are signed out.",
 	"password.short": "The new password must have at least {length} characters.",
 	"password.differs": "The two entries of the new password differ.",
 	"password.same": "The new password must differ from the current one.",
@@ -1287,7 +1295,8 @@ var oo = {
 	"status.away": "Offline. Reconnecting…",
 	"choose.none": "No matches",
 	"signIn.title": "Sign in to Holdfast",
-	"signIn.name": "Name",
+	"signIn.name": "Name or email",
+	"signIn.forgot": "Forgot password?",
 	"signIn.password": "Password",
 	"signIn.go": "Sign in",
 	"signIn.silent": "The server is not responding. Try again in a moment.",
@@ -1323,46 +1332,46 @@ var oo = {
 	"refused.onHold": "A legal hold protects this data. An admin must release it first.",
 	"refused.erased": "This conversation was erased.",
 	"refused.levelTooLow": "This feature is not enabled on the server."
-}, so = ["en", "de"], V = pi(oo, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
+}, po = ["en", "de"], z = _i(fo, { de: () => R(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
-function H(e, t = e) {
+function B(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var co = (e) => e.replace(/`([^`]*)`/g, "“$1”"), lo = import.meta.url, U = new URL("..", lo);
-function W() {
+var mo = (e) => e.replace(/`([^`]*)`/g, "“$1”"), ho = import.meta.url, V = new URL("..", ho);
+function H() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var uo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), fo = (e) => new Promise((t) => setTimeout(t, e)), G = {
+var go = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), _o = (e) => new Promise((t) => setTimeout(t, e)), U = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (G.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (U.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + G.skew;
+		return Date.now() + U.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - G.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - U.now()) / 1e3));
 	}
-}, po = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
+}, es = (e) => e === 0 || e === 429 || e >= 500, W = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return po(this.status);
+		return es(this.status);
 	}
 };
-function mo(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, U);
+function ts(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, V);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function ho(e, t = {}) {
+async function ns(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(mo(s, t), {
+		c = await fetch(ts(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1373,9 +1382,9 @@ async function ho(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new K(0);
+		throw new W(0);
 	}
-	G.sync(c.headers.get("Date"));
+	U.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1384,23 +1393,23 @@ async function ho(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new K(c.status, u, c.headers.get("Retry-After"));
+	throw new W(c.status, u, c.headers.get("Retry-After"));
 }
-async function go(e, t = () => {}) {
+async function rs(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof K) || !e.retryable) throw e;
-		t(e), await fo(Math.max(e.retryAfterMs, uo(n)));
+		if (!(e instanceof W) || !e.retryable) throw e;
+		t(e), await _o(Math.max(e.retryAfterMs, go(n)));
 	}
 }
 // src/transport/watchdog.ts
-var _o = 200, es = 4e3, ts = 4, ns = 4, rs = 5e3, is = class {
+var is = 200, as = 4e3, os = 4, ss = 4, cs = 5e3, ls = class {
 	constructor(e) {
 		this.responseTime = 0, this.backoff = 1, this.refilledAt = 0, this.silentSince = 0, this.unanswered = 0, this.timedWrite = null, this.probe = null, this.jitter = 1 + e / 4;
 	}
 	get delay() {
-		return Math.min(es, Math.max(_o, ts * this.responseTime) * this.backoff) * this.jitter;
+		return Math.min(as, Math.max(is, os * this.responseTime) * this.backoff) * this.jitter;
 	}
 	connected(e, t) {
 		this.measure(e, t), this.silentSince = t, this.unanswered = 0, this.timedWrite = this.probe = null;
@@ -1417,7 +1426,7 @@ var _o = 200, es = 4e3, ts = 4, ns = 4, rs = 5e3, is = class {
 	}
 	poll(e, t) {
 		let { probe: n, delay: r } = this;
-		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > ns ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
+		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > ss ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
 			sentAt: t,
 			nextAt: t + r,
 			tries: 0
@@ -1425,20 +1434,20 @@ var _o = 200, es = 4e3, ts = 4, ns = 4, rs = 5e3, is = class {
 	}
 	spend(e) {
 		let t = Math.max(this.refilledAt, e);
-		return t - e > 3 * rs ? !1 : (this.refilledAt = t + rs, !0);
+		return t - e > 3 * cs ? !1 : (this.refilledAt = t + cs, !0);
 	}
 	measure(e, t) {
-		e !== null && (this.responseTime += (Math.min(es, t - e) - this.responseTime) / 4);
+		e !== null && (this.responseTime += (Math.min(as, t - e) - this.responseTime) / 4);
 	}
-}, as = {
+}, us = {
 	visible: 1500,
 	hidden: 25e3
-}, os = {
+}, ds = {
 	after: 15e3,
 	longest: 3e3
-}, ss = class {
+}, fs = class {
 	constructor(e) {
-		this.lastReceivedAt = 0, this.watchdog = new is(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
+		this.lastReceivedAt = 0, this.watchdog = new ls(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
 			document.visibilityState === "visible" && this.probe();
 		}, this.options = e;
 	}
@@ -1461,7 +1470,7 @@ var _o = 200, es = 4e3, ts = 4, ns = 4, rs = 5e3, is = class {
 		this.socket && this.drop();
 	}
 	get pingAfter() {
-		return document.hidden ? as.hidden : this.options.pingAfterMs ?? as.visible;
+		return document.hidden ? us.hidden : this.options.pingAfterMs ?? us.visible;
 	}
 	schedule() {
 		clearTimeout(this.timer), this.opened && (this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now()));
@@ -1471,7 +1480,7 @@ var _o = 200, es = 4e3, ts = 4, ns = 4, rs = 5e3, is = class {
 		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.second = this.createSocket()), this.schedule();
 	}
 	createSocket() {
-		let e = performance.now(), t = new URL(this.options.path(), U);
+		let e = performance.now(), t = new URL(this.options.path(), V);
 		t.protocol = t.protocol.replace("http", "ws");
 		let { token: n } = this.options, r = new WebSocket(t, ["holdfast.v1", `bearer.${typeof n == "string" ? n : n()}`]);
 		return r.onopen = () => this.onOpen(r, e), r;
@@ -1499,18 +1508,18 @@ var _o = 200, es = 4e3, ts = 4, ns = 4, rs = 5e3, is = class {
 		this.socket = null, this.opened = !1, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
 	}
 	idleDelay() {
-		return this.attempt === 1 && Date.now() - this.lastActiveAt > os.after ? Math.random() * os.longest : 0;
+		return this.attempt === 1 && Date.now() - this.lastActiveAt > ds.after ? Math.random() * ds.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened, n = t && this.options.busy() && this.watchdog.spend(performance.now());
 		if (this.closeSocket(), t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), uo(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), go(this.attempt) + this.idleDelay()));
 	}
-}, cs = 3e3, ls = (e) => `${e.seq} ${e.at} ${e.type}`, us = 0;
-function ds() {
-	return us = Math.max(us + 1, Date.now() * 1e3);
+}, ps = 3e3, ms = (e) => `${e.seq} ${e.at} ${e.type}`, hs = 0;
+function gs() {
+	return hs = Math.max(hs + 1, Date.now() * 1e3);
 }
-var fs = class {
+var _s = class {
 	constructor(e) {
 		this.seq = 0, this.live = !1, this.inFlight = null, this.fingerprints = new Map(), this.unverified = !1, this.verifyFailed = !1, this.options = e;
 		let { name: t, store: n } = e;
@@ -1526,22 +1535,22 @@ var fs = class {
 		return this.unverified = this.seq > 0 && !this.verifyFailed, this.verifyFailed = !1, e;
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ls(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ms(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, ls(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, ms(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? W()
+			id: e.id ?? H()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: ds(),
+			n: gs(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1551,7 +1560,7 @@ var fs = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, cs), this.sendNext();
+		}, ps), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1570,7 +1579,7 @@ var fs = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		po(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		es(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1610,7 +1619,7 @@ var fs = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function ps(e, t) {
+function ec(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1619,7 +1628,7 @@ function ps(e, t) {
 	return !0;
 }
 // src/transport/store.ts
-function ms() {
+function tc() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1631,14 +1640,14 @@ function ms() {
 		}
 	};
 }
-var hs = class {
+var nc = class {
 	constructor(e, t) {
 		this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = ms();
+			n = tc();
 		}
 		this.area = n;
 	}
@@ -1660,44 +1669,102 @@ var hs = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, q = new hs("sessionStorage", "holdfast.desk."), gs = new hs("localStorage", "holdfast."), J = L(q.get("me")), _s = ar(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), ec = ar(() => J.value?.roles?.includes("admin") ?? !1), tc = L(), nc = (e, t) => ho(e, {
-	token: J.peek()?.token,
-	...t
-}), Y = nc, rc = ((e, t) => go(() => nc(e, t)));
-function ic() {
-	let e = gs.get("device") ?? `desk-${W().slice(0, 8)}`;
-	return gs.set("device", e), e;
+};
+// src/staff/steps.ts
+function rc() {
+	let e = new URLSearchParams(globalThis.location?.hash.slice(1)), t = e.get("account");
+	return t ? {
+		kind: "link",
+		link: {
+			account: t,
+			key: e.get("key") ?? "",
+			expires: Number(e.get("expires")) || 0
+		}
+	} : null;
 }
-var ac = L(null);
-async function oc(e, t) {
-	let n = await Y("POST /v1/sign-in", { body: {
+var ic = F(rc());
+globalThis.addEventListener?.("hashchange", () => rc() && location.reload());
+function ac() {
+	let e = new URLSearchParams(globalThis.location?.search);
+	return e.has("state") && (e.has("code") || e.has("error"));
+}
+// src/staff/storage.ts
+var G = new nc("sessionStorage", "holdfast.desk."), K = new nc("localStorage", "holdfast."), oc = "holdfast_open=1", sc = function() {
+	if (typeof window > "u" || window.parent !== window) return G;
+	let e = new nc("localStorage", "holdfast.desk.");
+	if (document.cookie.includes(oc) || e.remove("me"), document.cookie = `${oc}; Path=/; SameSite=Lax`, !document.cookie.includes(oc)) return G;
+	let t = G.get("me");
+	return t && !e.get("me") && e.set("me", t), G.remove("me"), e;
+}();
+function cc() {
+	let e = sc.get("me");
+	return e?.token.slice(-12) === sc.get("rejected") ? null : e;
+}
+function lc(e, t, n) {
+	typeof window < "u" && (window.addEventListener("storage", ({ key: r }) => (r === null || r === e.prefix + t) && n()), window.addEventListener("pageshow", ({ persisted: e }) => e && n()));
+}
+// src/staff/me.ts
+var uc = () => ic.peek() !== null || ac(), q = F(uc() ? null : cc()), dc = sr(() => q.value?.roles?.includes("supervisor") ?? q.value !== null), fc = sr(() => q.value?.roles?.includes("admin") ?? !1), pc = F(), mc = (e, t) => ns(e, {
+	token: q.peek()?.token,
+	...t
+}), J = mc, hc = ((e, t) => rs(() => mc(e, t)));
+function gc() {
+	let e = K.get("device") ?? `desk-${H().slice(0, 8)}`;
+	return K.set("device", e), e;
+}
+async function _c(e, t, n) {
+	let r = {
 		agent: e,
 		password: t,
-		device: ic()
-	} });
-	n.must_change_password ? ac.value = {
-		agent: n.agent,
-		token: n.token,
-		password: t
-	} : uc(n);
+		device: gc()
+	};
+	try {
+		el(await (n ? J("POST /v1/sign-in/second-factor", { body: {
+			...r,
+			code: n
+		} }) : J("POST /v1/sign-in", { body: r })), t);
+	} catch (n) {
+		let r = n instanceof W && n.code;
+		if (r !== "second_factor_required" && r !== "second_factor_setup_required") throw n;
+		ic.value = {
+			kind: r === "second_factor_required" ? "code" : "setup",
+			credentials: {
+				agent: e,
+				password: t
+			}
+		};
+	}
 }
-var sc = {
+function el(e, t) {
+	let { agent: n, token: r, must_change_password: i } = e;
+	i ? ic.value = {
+		kind: "temporary",
+		credentials: {
+			agent: n,
+			password: t
+		},
+		token: r
+	} : al(e);
+}
+function tl() {
+	ic.value = null, rl();
+}
+var Y = {
 	done: 0,
 	pending: null
 };
-async function cc(e, t, n) {
-	let r = Y("POST /v1/agents/me/password", {
-		token: e,
-		body: {
-			current: t,
-			new: n
-		}
-	}).then((e) => {
-		sc.done += 1, uc(e), ac.value = null;
+async function nl(e) {
+	let t = e.then((e) => {
+		Y.done += 1, al(e);
 	});
-	sc.pending = r.catch(() => {}).then(() => sc.pending = null), await r;
+	Y.pending = t.catch(() => {}).then(() => Y.pending = null), await t;
 }
-function lc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+function rl() {
+	let e = cc();
+	uc() || e?.token === q.peek()?.token || (Y.done += 1, pc.value = void 0, q.value = e);
+}
+lc(sc, "me", rl);
+function il({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	let a = JSON.parse(JSON.stringify({
 		token: e,
 		agent: t,
@@ -1705,53 +1772,53 @@ function lc({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 		roles: r,
 		expires_at: i
 	}));
-	return q.set("me", a), a;
+	return q.peek()?.agent !== t && sc.remove("hasLanguage"), sc.set("me", a), a;
 }
-function uc(e) {
-	let t = lc(e);
-	tc.value = void 0, J.value = t;
+function al(e) {
+	let t = il(e);
+	pc.value = void 0, ic.value = null, q.value = t;
 }
-function dc(e) {
-	q.remove("me"), tc.value = e, J.value = null;
+function ol(e) {
+	q.peek() && sc.set("rejected", q.peek()?.token.slice(-12)), pc.value = e, q.value = null;
 }
-var fc = "sign_out_unconfirmed", pc = 6;
-async function mc() {
-	let { value: e } = J;
-	if (dc(), gs.set("signedOut", !0), e) {
-		for (let t = 0; t < pc && !J.peek(); t += 1) try {
-			await Y("POST /v1/sign-out", {
+var sl = "sign_out_unconfirmed", cl = 6;
+async function ll() {
+	let { value: e } = q;
+	if (ol(), sc.remove("me"), K.set("signedOut", !0), e) {
+		for (let t = 0; t < cl && !q.peek(); t += 1) try {
+			await J("POST /v1/sign-out", {
 				token: e.token,
 				body: {}
 			});
 			return;
 		} catch (e) {
-			if (e instanceof K && e.status === 401) return;
-			await fo(uo(t));
+			if (e instanceof W && e.status === 401) return;
+			await _o(go(t));
 		}
-		J.peek() || (tc.value = fc);
+		q.peek() || (pc.value = sl);
 	}
 }
 // src/staff/choices.ts
-var X = L(null);
-async function hc() {
+var X = F(null);
+async function ul() {
 	try {
-		X.value = await Y("GET /v1/choices", {});
+		X.value = await J("GET /v1/choices", {});
 	} catch (e) {
-		e instanceof K && e.status === 404 && (X.value = null);
+		e instanceof W && e.status === 404 && (X.value = null);
 	}
 	return X.value !== null;
 }
-var gc = (e) => H(e, X.value?.queues.find((t) => t.queue === e)?.title), _c = (e) => H(e, X.value?.services.find((t) => t.service === e)?.title), el = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, tl = (e) => H(e), nl = (e) => X.value?.services.find((t) => t.service === e), rl = () => X.value?.contacts === !0, il = () => X.value?.redact_fields === !0, al = (e) => X.value?.channels?.find((t) => t.channel === e), ol = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
-function sl(e) {
-	let t = al(e)?.title;
-	return H(e, t && t !== e ? t : ol.get(e));
+var dl = (e) => B(e, X.value?.queues.find((t) => t.queue === e)?.title), fl = (e) => B(e, X.value?.services.find((t) => t.service === e)?.title), pl = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, ml = (e) => B(e), hl = (e) => X.value?.services.find((t) => t.service === e), gl = () => X.value?.contacts === !0, _l = () => X.value?.redact_fields === !0, eu = (e) => X.value?.channels?.find((t) => t.channel === e), tu = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
+function nu(e) {
+	let t = eu(e)?.title;
+	return B(e, t && t !== e ? t : tu.get(e));
 }
-var cl = (e, t) => H(e, nl(t)?.steps?.find((t) => t.step === e)?.title), ll = (e) => H(e, X.value?.tags?.find((t) => t.tag === e)?.title), ul = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), dl = (e = {}) => Object.entries(e).map(([e, t]) => `${H(e)} ${t}`).join(", "), fl = L([]);
-function pl(e) {
+var ru = (e, t) => B(e, hl(t)?.steps?.find((t) => t.step === e)?.title), iu = (e) => B(e, X.value?.tags?.find((t) => t.tag === e)?.title), au = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), ou = (e = {}) => Object.entries(e).map(([e, t]) => `${B(e)} ${t}`).join(", "), su = F([]);
+function cu(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? H(e, fl.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? V("workbin.own") : V("workbin.personal", { name: el(t) });
+	return t === void 0 ? B(e, su.value.find((t) => t.workbin === e)?.title) : t === q.value?.agent ? z("workbin.own") : z("workbin.personal", { name: pl(t) });
 }
-var ml = (e) => e.async || e.leave_message, hl = Symbol.for("pv"), gl = 0;
+var lu = (e) => e.async || e.leave_message, uu = Symbol.for("pv"), du = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1766,30 +1833,30 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: hl,
-		__v: --gl,
+		constructor: uu,
+		__v: --du,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var _l = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
+var fu = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), eu = Q(() => Z("path", {
-	d: _l,
+}), pu = Q(() => Z("path", {
+	d: fu,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), tu = Q(() => Z(S, { children: [Z("rect", {
+})), mu = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), nu = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), ru = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), iu = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), au = Q(() => Z(S, { children: [
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), hu = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), gu = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), _u = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), ed = Q(() => Z(S, { children: [
 	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
 	Z("circle", {
 		cx: "9.8",
@@ -1801,17 +1868,17 @@ var _l = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		cy: "11",
 		r: "1.8"
 	})
-] })), ou = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), su = Q(() => Z(S, { children: [Z("circle", {
+] })), td = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), nd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Z("path", { d: "M10.4 10.4 14 14" })] })), cu = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), lu = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), uu = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), rd = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), id = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), ad = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2 6.3h12" })] })), du = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), fu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M2 6.3h12" })] })), od = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), sd = Q(() => Z(S, { children: [
 	Z("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1825,17 +1892,17 @@ var _l = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Z("path", { d: "M11.2 4.8h0" })
-] })), pu = Q(() => Z(S, { children: [Z("rect", {
+] })), cd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), mu = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), ld = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), hu = Q(() => Z(S, { children: [
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ud = Q(() => Z(S, { children: [
 	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Z("rect", {
 		x: "2",
@@ -1851,61 +1918,61 @@ var _l = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), gu = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), _u = Q(() => Z("path", {
+] })), dd = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), fd = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), ed = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), td = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), nd = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), rd = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
+})), pd = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), md = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hd = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gd = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), id = Q(() => Z(S, { children: [Z("rect", {
+})] })), _d = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), ad = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), od = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), ef = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), tf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), sd = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), cd = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ld = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), nf = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), rf = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), af = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ud = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), dd = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), fd = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), pd = Q(() => Z("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), of = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), sf = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), cf = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), lf = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), md = Q(() => Z(S, { children: [Z("circle", {
+})), uf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), hd = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), gd = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), df = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), ff = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), _d = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), pf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ef = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), tf = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), nf = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), rf = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), af = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), mf = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), hf = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), gf = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), _f = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ep = Q(() => Z(S, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), of = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), sf = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), cf = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), lf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), tp = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), np = Q(() => Z("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), rp = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), ip = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), ap = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), uf = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), df = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), ff = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), pf = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), mf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), op = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), sp = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), cp = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), lp = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), up = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), hf = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), gf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), dp = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), fp = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
@@ -1930,8 +1997,8 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function _f({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = mt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function pp({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = gt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1980,7 +2047,7 @@ function _f({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function ep({ name: e, highlighted: t, icon: n, class: r }) {
+function mp({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1989,22 +2056,22 @@ function ep({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/staff/time.ts
-var tp = 5e3, np = L(G.now()), rp = L(!0), ip = L(G.now());
-function ap(e) {
+var hp = 5e3, gp = F(U.now()), _p = F(!0), em = F(U.now());
+function tm(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		rp.value = Date.now() - (n || t) < tp, n && (ip.value = n + G.skew), rp.value && (np.value = G.now());
+		_p.value = Date.now() - (n || t) < hp, n && (em.value = n + U.skew), _p.value && (gp.value = U.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var op = (e) => Math.max(0, Math.floor((np.value - Date.parse(e)) / 1e3));
+var nm = (e) => Math.max(0, Math.floor((gp.value - Date.parse(e)) / 1e3));
 // src/conversation/events.ts
-function sp(e) {
-	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
+function rm(e) {
+	return e.type === "message" ? cm(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function cp(e) {
+function im(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2013,15 +2080,20 @@ function cp(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), up = {
+var am = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), om = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, dp = ({ kind: e }) => up[e] ?? !0, fp = 4, pp = 24e4, mp = ho, hp = class {
+}, sm = ({ kind: e }) => om[e] ?? !0;
+function cm({ text: e, new_text: t }) {
+	return t ? [...e].slice(t.start, t.end).join("") : e;
+}
+// src/conversation/files/files.ts
+var lm = 4, um = 24e4, dm = ns, fm = class {
 	constructor(e, t, n = "") {
-		this.uploads = L([]), this.limits = L(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
+		this.uploads = F([]), this.limits = F(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2029,11 +2101,11 @@ var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await mp("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await dm("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: W(),
+			id: H(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2047,7 +2119,7 @@ var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	}
 	addFromResponse(e, t) {
 		this.uploads.value = [...this.uploads.value, {
-			id: W(),
+			id: H(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2060,14 +2132,14 @@ var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	retry(e) {
 		this.update(e, ({ error: e, ...t }) => ({
 			...t,
-			id: W(),
+			id: H(),
 			sent: 0
 		})), this.run();
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = mp("GET /v1/sessions/{session}/files/{seq}", {
+		let r = dm("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2076,15 +2148,15 @@ var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			query: { through: this.through }
 		}).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), U).href
+			url: new URL(e.url.slice(1), V).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + pp
+			until: Date.now() + um
 		}), r;
 	}
 	remove(e) {
-		return mp("DELETE /v1/sessions/{session}/files/{seq}", {
+		return dm("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2101,11 +2173,11 @@ var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= fp && !!n?.status;
-				n && po(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= lm && !!n?.status;
+				n && es(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await fo(Math.max(n.retry_ms ?? 0, uo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await _o(Math.max(n.retry_ms ?? 0, go(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2116,14 +2188,14 @@ var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, U)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, V)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...gp(t),
+					...pm(t),
 					status: e
 				});
 			}, this.current = {
@@ -2133,7 +2205,7 @@ var lp = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) =
 		});
 	}
 };
-function gp(e) {
+function pm(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2141,11 +2213,11 @@ function gp(e) {
 	}
 }
 // src/conversation/model.ts
-var _p = 30, em = 8e3, tm = class {
+var mm = 30, hm = 8e3, gm = class {
 	constructor(e) {
-		this.events = L([]), this.parties = L(new Map()), this.outbox = L([]), this.typists = L(new Map()), this.answers = L(new Map()), this.originals = L(new Map()), this.read = L(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
+		this.events = F([]), this.parties = F(new Map()), this.outbox = F([]), this.typists = F(new Map()), this.answers = F(new Map()), this.originals = F(new Map()), this.read = F(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new hp(t, e.token, e.through) : null, this.thread = new fs({
+		this.options = e, this.session = t, this.files = e.token ? new fm(t, e.token, e.through) : null, this.thread = new _s({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2159,7 +2231,7 @@ var _p = 30, em = 8e3, tm = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : ps(this.thread, e);
+		return e.typing ? (this.setTyping(e.typing), !0) : ec(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2183,10 +2255,10 @@ var _p = 30, em = 8e3, tm = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), em))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), hm))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => sp(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => rm(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2211,12 +2283,12 @@ var _p = 30, em = 8e3, tm = class {
 			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				[c]: s[c] && lp(s[c], t)
+				[c]: s[c] && am(s[c], t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), sp(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), rm(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2237,18 +2309,18 @@ var _p = 30, em = 8e3, tm = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= _p ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), _p - e);
+		e >= mm ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), mm - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ln(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), dn(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/staff/parts/Dialog.tsx
-function nm({ label: e, class: t, onClose: n, children: r }) {
-	let i = ut(null), a = ut(!0);
-	return lt(() => {
+function _m({ label: e, class: t, onClose: n, children: r }) {
+	let i = ft(null), a = ft(!0);
+	return dt(() => {
 		let { current: e } = i;
 		return e?.showModal(), () => {
 			a.current = !1, e?.close();
@@ -2265,24 +2337,24 @@ function nm({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/staff/parts/FormDialog.tsx
-function rm({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: a, children: o }) {
-	return Z(nm, {
+function eh({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: a, onClose: o, children: s }) {
+	return Z(_m, {
 		label: e,
 		class: "form-dialog",
-		onClose: a,
+		onClose: o,
 		children: Z("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), n || i?.(new FormData(e.currentTarget));
+				e.preventDefault(), n || a?.(new FormData(e.currentTarget));
 			},
 			children: [
 				Z("h2", { children: e }),
-				o,
-				Z(im, { text: r }),
+				s,
+				Z(th, { text: r }),
 				Z("div", {
 					class: "row actions",
-					children: [Z($, {
-						onClick: a,
-						children: V(t ? "form.cancel" : "form.close")
+					children: [!i && Z($, {
+						onClick: o,
+						children: z(t ? "form.cancel" : "form.close")
 					}), t && Z($, {
 						type: "submit",
 						primary: !0,
@@ -2294,12 +2366,12 @@ function rm({ title: e, action: t, disabled: n, error: r, onSubmit: i, onClose: 
 		})
 	});
 }
-var im = ({ text: e }) => e ? Z("p", {
+var th = ({ text: e }) => e ? Z("p", {
 	class: "error-line",
 	role: "alert",
 	children: e
 }) : null;
-function am({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+function nh({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	return Z("label", {
 		class: "option",
 		children: [
@@ -2327,7 +2399,7 @@ function am({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	});
 }
 // src/i18n/staff/errors.ts
-var om = {
+var rh = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2365,14 +2437,14 @@ var om = {
 	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function sm(e) {
-	let t = e.code && om[e.code];
-	return t ? V(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || da(e);
+function ih(e) {
+	let t = e.code && rh[e.code];
+	return t ? z(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ha(e);
 }
 // src/staff/requests.ts
-var cm = (e, t = sm) => e instanceof K ? t(e.details) : String(e), lm = class {
+var ah = (e, t = ih) => e instanceof W ? t(e.details) : String(e), oh = class {
 	constructor(e) {
-		this.data = L(null), this.problem = L(null), this.generation = 0, this.read = e;
+		this.data = F(null), this.problem = F(null), this.generation = 0, this.read = e;
 	}
 	async load() {
 		this.generation += 1;
@@ -2383,24 +2455,24 @@ var cm = (e, t = sm) => e instanceof K ? t(e.details) : String(e), lm = class {
 			this.data.value = t, this.problem.value = null;
 			return;
 		} catch (n) {
-			if (!(n instanceof K)) throw n;
+			if (!(n instanceof W)) throw n;
 			if (!n.retryable) {
 				e === this.generation && (this.problem.value = n);
 				return;
 			}
-			await fo(Math.max(n.retryAfterMs, uo(t)));
+			await _o(Math.max(n.retryAfterMs, go(t)));
 		}
 	}
 	cancel() {
 		this.generation += 1;
 	}
 };
-function um(e, t, n = null) {
-	let r = dt(() => new lm(e), [t]);
-	return N(() => (r.load(), () => r.cancel()), [r, n]), r;
+function sh(e, t, n = null) {
+	let r = pt(() => new oh(e), [t]);
+	return ut(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function dm(e = sm) {
-	let t = R(!1), n = R("");
+function ch(e = ih) {
+	let t = I(!1), n = I("");
 	return {
 		busy: t,
 		error: n,
@@ -2410,29 +2482,44 @@ function dm(e = sm) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = cm(t, e), !1;
+				return n.value = ah(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
 		}
 	};
 }
-// src/staff/customerName.ts
-var fm = (e) => e && e !== "Customer" ? e : "", pm = (e, t) => fm(e) || V("customer.visitor", { code: t.slice(-4).toUpperCase() }), mm = 4, hm = 8;
-function gm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = mt(), c = i ?? `menu-${s}`, l = ut(null), u = (e) => {
-		let t = l.current?.getBoundingClientRect();
+// src/staff/parts/deferred.tsx
+function lh(e) {
+	let t = F(null), n = !1, r = () => {
+		n || (n = !0, e().then((e) => t.value = e, () => t.value = "failed"));
+	};
+	return setTimeout(r), (e) => {
+		r();
+		let { value: n } = t;
+		return n === "failed" ? Z("p", {
+			class: "error-line",
+			role: "alert",
+			children: z("part.failed")
+		}) : n && Z(n, { ...e });
+	};
+}
+// src/staff/parts/Menu.tsx
+var uh = 4, dh = 8;
+function fh({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: o, children: s }) {
+	let c = gt(), l = i ?? `menu-${c}`, u = ft(null), d = (e) => {
+		let t = u.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + mm;
-		e.style.left = `${Math.max(hm, Math.min(i, innerWidth - n - hm))}px`, e.style.top = `${a + r > innerHeight - hm ? Math.max(hm, t.top - mm - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + uh;
+		e.style.left = `${Math.max(dh, Math.min(i, innerWidth - n - dh))}px`, e.style.top = `${a + r > innerHeight - dh ? Math.max(dh, t.top - uh - r) : a}px`;
 	};
 	return Z(S, { children: [Z("span", {
-		ref: l,
+		ref: u,
 		class: "opener",
 		children: Z($, {
 			small: !0,
 			bare: !!n,
-			popovertarget: c,
+			popovertarget: l,
 			...n ? {} : { iconLabel: e },
 			title: e,
 			class: a,
@@ -2442,14 +2529,14 @@ function gm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 			})]
 		})
 	}), Z("div", {
-		id: c,
+		id: l,
 		popover: "auto",
 		role: "group",
 		"aria-label": e,
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), _m(t));
+			o?.(t.matches(":popover-open")), t.matches(":popover-open") && (d(t), ph(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2459,18 +2546,18 @@ function gm({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 			let t = [...e.currentTarget.querySelectorAll("button")];
 			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
 		},
-		children: o
+		children: s
 	})] });
 }
-function _m(e) {
+function ph(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var eh = (e) => {
+var mh = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && _m(t);
-}, th = 9e5;
-function nh(e, { field: t, ranges: n }) {
-	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? lp(i, n) : i]));
+	t?.togglePopover() && ph(t);
+}, hh = 9e5;
+function gh(e, { field: t, ranges: n }) {
+	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? am(i, n) : i]));
 	if (e.type === "message" && t !== "text") {
 		let { template: t, attributes: n, ...r } = e;
 		return r;
@@ -2479,7 +2566,7 @@ function nh(e, { field: t, ranges: n }) {
 		...e,
 		party: {
 			...e.party,
-			nick: lp(e.party.nick, n)
+			nick: am(e.party.nick, n)
 		}
 	} : e.type === "data" ? {
 		...e,
@@ -2490,7 +2577,7 @@ function nh(e, { field: t, ranges: n }) {
 		data: r("data", e.data)
 	} : e;
 }
-var rh = class extends tm {
+var _h = class extends gm {
 	constructor(...e) {
 		super(...e), this.originalTimers = new Map();
 	}
@@ -2520,30 +2607,30 @@ var rh = class extends tm {
 		super.dispose();
 	}
 	redact(e) {
-		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? nh(t, e) : t);
+		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? gh(t, e) : t);
 		for (let t of e.field === "nick" ? this.eventList : []) t.type === "joined" && this.addParty(t.party), t.type === "notice" && this.applyNotice(t);
 		this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), th);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), hh);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, ih = "system.deferred", ah = [
+}, eg = (e) => e && e !== "Customer" ? e : "", tg = (e, t) => eg(e) || z("customer.visitor", { code: t.slice(-4).toUpperCase() }), ng = "system.deferred", rg = [
 	"closed",
 	"unstaffed",
 	"full",
 	"slow"
-], oh = (e) => ah.find((t) => t === e[ih]), sh = (e) => oh(e) !== void 0;
-function ch(e) {
-	let t = oh(e);
-	return t ? V(`deferred.${t}`) : null;
+], ig = (e) => rg.find((t) => t === e[ng]), ag = (e) => ig(e) !== void 0;
+function og(e) {
+	let t = ig(e);
+	return t ? z(`deferred.${t}`) : null;
 }
 // src/i18n/fold.ts
-var lh = {
+var sg = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2552,201 +2639,46 @@ var lh = {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, uh = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => lh[e] ?? e).trim(), dh = 8;
-function fh(e) {
-	return e.code === "wrong_password" ? V("password.wrong") : e.code === "no_password" ? V("password.none") : sm(e);
+}, cg = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => sg[e] ?? e).trim();
+// src/staff/language.ts
+async function lg(e) {
+	e !== fi.peek() && (fi.value = e, K.set("language", e), await na(navigator.languages, po));
 }
-function ph() {
-	let { busy: e, error: t, run: n } = dm(fh);
-	return {
-		busy: e,
-		error: t,
-		submit: async (e, r, i) => {
-			let a = String(e.get("new") ?? "");
-			if ([...a].length < dh) t.value = V("password.short", { length: dh });
-			else if (a !== e.get("again")) t.value = V("password.differs");
-			else if (a === r) t.value = V("password.same");
-			else return n(() => cc(i, r, a));
-			return !1;
-		}
-	};
+fi.value = K.get("language"), lc(K, "language", () => void lg(K.get("language")));
+async function ug() {
+	if (sc.get("hasLanguage")) return;
+	let e = await J("GET /v1/agents/me/account", {}).catch(() => null);
+	e && (sc.set("hasLanguage", !0), await lg(e.language));
 }
-var mh = ({ agent: e }) => Z(S, { children: [
-	Z("input", {
-		hidden: !0,
-		readOnly: !0,
-		name: "agent",
-		autocomplete: "username",
-		value: e
-	}),
-	Z(_f, {
-		label: V("password.new"),
-		hint: V("password.hint", { length: dh }),
-		name: "new",
-		type: "password",
-		autocomplete: "new-password",
-		required: !0
-	}),
-	Z(_f, {
-		label: V("password.again"),
-		name: "again",
-		type: "password",
-		autocomplete: "new-password",
-		required: !0
-	})
-] });
-function hh({ onClose: e }) {
-	let { busy: t, error: n, submit: r } = ph(), i = R(!1), a = async (e) => {
-		await r(e, String(e.get("current") ?? ""), J.peek()?.token ?? "") && (i.value = !0);
-	};
-	return Z(rm, {
-		title: V("password.change"),
-		action: i.value ? void 0 : V("password.save"),
-		disabled: t.value,
-		error: n.value,
-		onSubmit: (e) => void a(e),
-		onClose: e,
-		children: i.value ? Z("p", {
-			role: "status",
-			children: V("password.done")
-		}) : Z(S, { children: [Z(_f, {
-			label: V("password.current"),
-			name: "current",
-			type: "password",
-			autocomplete: "current-password",
-			required: !0
-		}), Z(mh, { agent: J.value?.agent ?? "" })] })
-	}, i.value);
-}
-function gh({ signIn: { agent: e, token: t, password: n } }) {
-	let { busy: r, error: i, submit: a } = ph(), o = ut(null);
-	return N(() => o.current?.querySelector("[name=new]")?.focus(), []), Z("form", {
-		ref: o,
-		id: "sign-in",
-		onSubmit: (e) => {
-			e.preventDefault(), a(new FormData(e.currentTarget), n, t);
-		},
-		children: [
-			Z("p", { children: V("password.temporary") }),
-			Z(mh, { agent: e }),
-			Z(im, { text: i.value }),
-			Z($, {
-				type: "submit",
-				primary: !0,
-				disabled: r.value,
-				children: V("password.save")
-			}),
-			Z($, {
-				onClick: () => ac.value = null,
-				children: V("form.cancel")
-			})
-		]
+var dg = Promise.resolve();
+async function fg(e) {
+	let t = () => lg(e).then(() => J("PUT /v1/agents/me/language", { body: { language: e } }));
+	await (dg = dg.then(t, t)).catch((e) => {
+		if (!(e instanceof W) || e.code !== "level_too_low") throw e;
 	});
 }
-// src/staff/Frame.tsx
-var _h = [
-	{
-		page: "",
-		icon: tu,
-		word: "page.desk"
-	},
-	{
-		page: "watch",
-		icon: nu,
-		word: "page.watch",
-		isShown: () => _s.value
-	},
-	{
-		page: "history",
-		icon: ru,
-		word: "page.history"
-	},
-	{
-		page: "reports",
-		icon: iu,
-		word: "page.reports"
-	},
-	{
-		page: "responses",
-		icon: ld,
-		word: "page.responses",
-		isShown: () => _s.value || ec.value
-	},
-	{
-		page: "admin",
-		icon: au,
-		word: "page.admin",
-		isShown: () => ec.value
-	}
-], eg = (e) => new URL(e || ".", U).href, tg = "holdfast-desk", ng = "holdfast-beside", rg = (e, t) => ({
-	href: `${eg(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? ng : t === "" ? tg : void 0
-});
-function ig({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return N(() => ap(() => t.lastReceivedAt), [t]), N(() => {
-		e === "" && (window.name = tg);
-	}, [e]), Z("div", {
-		class: `staff ${i ?? ""}`,
-		children: [
-			Z("nav", {
-				class: "rail",
-				"aria-label": V("page.all"),
-				children: [
-					Z(eu, { class: "mark" }),
-					_h.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...rg(e, t),
-						"aria-current": t === e ? "page" : void 0,
-						children: [Z(n, { size: "large" }), Z("span", { children: V(r) })]
-					}, t)),
-					Z(og, {})
-				]
-			}),
-			a,
-			Z("footer", {
-				class: `status ${rp.value ? "" : "lost"}`,
-				children: [
-					n,
-					Z("span", { class: "grow" }),
-					r && Z("button", {
-						type: "button",
-						class: "keys",
-						onClick: r,
-						children: [
-							V("status.keys"),
-							" ",
-							Z("kbd", { children: "?" })
-						]
-					}),
-					Z(ag, { state: t.state.value })
-				]
-			})
-		]
-	});
-}
-function ag({ state: e }) {
-	let t = ga(ip.value);
-	return Z(S, { children: [Z("span", {
-		id: "line",
-		"data-state": e,
-		class: "row as-of",
-		children: [Z("span", { class: `dot ${rp.value ? "on" : ""}` }), V(rp.value ? "status.current" : "status.lost", { time: t })]
-	}), Z("span", {
-		class: "unseen",
-		role: "status",
-		children: rp.value ? "" : V("status.away")
-	})] });
-}
-function og() {
-	let e = J.value?.nick ?? J.value?.agent ?? "", t = R(!1);
-	return Z("div", {
+var pg = () => document.documentElement.lang.startsWith("de") ? "de" : "en", mg = lh(async () => (await R(async () => {
+	let { Step: e } = await import("./account-forms.js");
+	return { Step: e };
+}, __vite__mapDeps([0,1]), import.meta.url)).Step), hg = lh(async () => (await R(async () => {
+	let { PasswordDialog: e } = await import("./account-forms.js");
+	return { PasswordDialog: e };
+}, __vite__mapDeps([0,1]), import.meta.url)).PasswordDialog), gg = lh(async () => (await R(async () => {
+	let { SecondFactorDialog: e } = await import("./account-forms.js");
+	return { SecondFactorDialog: e };
+}, __vite__mapDeps([0,1]), import.meta.url)).SecondFactorDialog);
+// src/staff/account/Menu.tsx
+function _g() {
+	let e = q.value?.nick ?? q.value?.agent ?? "", t = I(!1), n = I(null), r = () => n.value = null;
+	return ut(() => void ug(), []), Z("div", {
 		class: "self",
 		children: [
 			Z("button", {
 				type: "button",
 				popovertarget: "self",
-				"aria-label": V("self.menu", { name: e }),
+				"aria-label": z("self.menu", { name: e }),
 				title: e,
-				children: Z(ep, {
+				children: Z(mp, {
 					name: e,
 					highlighted: !0
 				})
@@ -2755,67 +2687,196 @@ function og() {
 				id: "self",
 				popover: "auto",
 				class: "menu",
+				onBeforeToggle: ({ newState: e }) => t.value = e === "open",
 				children: [
 					Z("p", { children: Z("b", {
 						dir: "auto",
 						children: e
 					}) }),
+					t.value && Z(e_, {}),
 					Z($, {
 						small: !0,
 						popovertarget: "self",
-						onClick: () => t.value = !0,
-						children: V("password.change")
+						onClick: () => n.value = "password",
+						children: z("password.change")
 					}),
 					Z($, {
 						small: !0,
-						onClick: () => void mc(),
-						children: V("self.signOut")
+						popovertarget: "self",
+						onClick: () => n.value = "secondFactor",
+						children: z("self.secondFactor")
+					}),
+					Z($, {
+						small: !0,
+						onClick: () => void ll(),
+						children: z("self.signOut")
 					})
 				]
 			}),
-			t.value && Z(hh, { onClose: () => t.value = !1 })
+			n.value === "password" && Z(hg, { onClose: r }),
+			n.value === "secondFactor" && Z(gg, { onClose: r })
 		]
 	});
 }
+function e_() {
+	let e = I(""), t = (t) => {
+		e.value = "", fg(t || null).catch((t) => e.value = ah(t));
+	}, n = (e) => new Intl.DisplayNames(e, { type: "language" }).of(e) ?? e;
+	return Z(S, { children: [Z(pp, {
+		label: z("self.language"),
+		emptyLabel: z("self.browserLanguage"),
+		choices: po.map((e) => ({
+			value: e,
+			label: n(e)
+		})),
+		value: fi.value ?? "",
+		onChange: ({ currentTarget: { value: e } }) => t(e)
+	}), Z(th, { text: e.value })] });
+}
+// src/staff/Frame.tsx
+var t_ = (e) => e === "" || e === "inbox" || e === "contacts", n_ = () => dc.value || !!q.value?.roles?.includes("agent"), r_ = [
+	{
+		page: "",
+		icon: mu,
+		word: "page.desk"
+	},
+	{
+		page: "inbox",
+		icon: cp,
+		word: "page.inbox",
+		isShown: n_
+	},
+	{
+		page: "contacts",
+		icon: up,
+		word: "page.contacts",
+		isShown: n_
+	},
+	{
+		page: "watch",
+		icon: hu,
+		word: "page.watch",
+		isShown: () => dc.value
+	},
+	{
+		page: "history",
+		icon: gu,
+		word: "page.history"
+	},
+	{
+		page: "reports",
+		icon: _u,
+		word: "page.reports"
+	},
+	{
+		page: "responses",
+		icon: af,
+		word: "page.responses",
+		isShown: () => dc.value || fc.value
+	},
+	{
+		page: "admin",
+		icon: ed,
+		word: "page.admin",
+		isShown: () => fc.value
+	}
+], i_ = (e) => new URL(e || ".", V).href, a_ = "holdfast-desk", o_ = "holdfast-beside", s_ = (e, t) => ({
+	href: t_(t) ? `${t_(e) ? "" : i_("")}#${t}` : i_(t),
+	target: t_(e) === t_(t) ? void 0 : t_(t) ? a_ : o_
+});
+function c_({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return ut(() => tm(() => t.lastReceivedAt), [t]), ut(() => {
+		t_(e) && (window.name = a_);
+	}, [e]), Z("div", {
+		class: `staff ${i ?? ""}`,
+		children: [
+			Z("nav", {
+				class: "rail",
+				"aria-label": z("page.all"),
+				children: [
+					Z(pu, { class: "mark" }),
+					r_.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...s_(e, t),
+						"aria-current": t === e ? "page" : void 0,
+						children: [Z(n, { size: "large" }), Z("span", { children: z(r) })]
+					}, t)),
+					Z(_g, {})
+				]
+			}),
+			a,
+			Z("footer", {
+				class: `status ${_p.value ? "" : "lost"}`,
+				children: [
+					n,
+					Z("span", { class: "grow" }),
+					r && Z("button", {
+						type: "button",
+						class: "keys",
+						onClick: r,
+						children: [
+							z("status.keys"),
+							" ",
+							Z("kbd", { children: "?" })
+						]
+					}),
+					Z(l_, { state: t.state.value })
+				]
+			})
+		]
+	});
+}
+function l_({ state: e }) {
+	let t = ro(em.value);
+	return Z(S, { children: [Z("span", {
+		id: "line",
+		"data-state": e,
+		class: "row as-of",
+		children: [Z("span", { class: `dot ${_p.value ? "on" : ""}` }), z(_p.value ? "status.current" : "status.lost", { time: t })]
+	}), Z("span", {
+		class: "unseen",
+		role: "status",
+		children: _p.value ? "" : z("status.away")
+	})] });
+}
 // src/staff/sso/popup.ts
-var sg = "popup-", cg = 500, lg = () => window.parent !== window, ug = () => window.open("", "_blank", "popup,width=520,height=680");
-function dg(e) {
+var u_ = "popup-", d_ = 500, f_ = () => window.parent !== window, p_ = () => window.open("", "_blank", "popup,width=520,height=680");
+function m_(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), cg);
+		}, i = setInterval(() => e.closed && n(null), d_);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var fg = 45e3, pg = 1e3, mg = () => Y("GET /v1/sign-in", { timeoutMs: fg });
-async function hg(e) {
+var h_ = 45e3, g_ = 1e3, __ = () => J("GET /v1/sign-in", { timeoutMs: h_ });
+async function e1(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function gg(e) {
+async function t1(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (lg()) return _g(e);
-	let t = await e_(e, W());
-	return "reason" in t ? t : (q.set("sso", t.pending), location.assign(t.url), null);
+	if (f_()) return n1(e);
+	let t = await r1(e, H());
+	return "reason" in t ? t : (G.set("sso", t.pending), location.assign(t.url), null);
 }
-async function _g(e) {
-	let t = ug();
+async function n1(e) {
+	let t = p_();
 	if (!t) return { reason: "blocked" };
-	let n = await e_(e, sg + W());
+	let n = await r1(e, u_ + H());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await dg(t);
-	return r ? n_(r, n.pending, uc) : { reason: "denied" };
+	let r = await m_(t);
+	return r ? a1(r, n.pending, al) : { reason: "denied" };
 }
-async function e_(e, t) {
-	let n = await mg().catch(() => null);
+async function r1(e, t) {
+	let n = await __().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
-	let [i, a] = [W(), W() + W()], o = {
+	let [i, a] = [H(), H() + H()], o = {
 		provider: e,
 		issuer: r.issuer,
 		state: t,
@@ -2825,13 +2886,13 @@ async function e_(e, t) {
 	}, s = new URL(r.authorize), c = {
 		response_type: "code",
 		client_id: r.client,
-		redirect_uri: U.href,
+		redirect_uri: V.href,
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await hg(a),
+		code_challenge: await e1(a),
 		code_challenge_method: "S256",
-		...gs.get("signedOut") ? { max_age: "0" } : {}
+		...K.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
 	return {
@@ -2839,46 +2900,46 @@ async function e_(e, t) {
 		pending: o
 	};
 }
-async function t_() {
+async function i1() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
 		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
 	}(e)) return;
-	let t = q.get("sso");
-	q.remove("sso"), history.replaceState(null, "", t?.page ?? U.href);
-	let n = await n_(e, t, lc);
-	n && q.set("ssoFailure", n), location.reload();
+	let t = G.get("sso");
+	G.remove("sso"), history.replaceState(null, "", t?.page ?? V.href);
+	let n = await a1(e, t, il);
+	n && G.set("ssoFailure", n), location.reload();
 }
-async function n_(e, t, n) {
+async function a1(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, pg)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, g_)
 	};
 	try {
-		return n(await Y("POST /v1/sign-in", {
+		return n(await J("POST /v1/sign-in", {
 			body: {
 				provider: r,
 				code: c,
 				verifier: a,
 				nonce: o,
-				redirect: U.href,
-				device: ic()
+				redirect: V.href,
+				device: gc()
 			},
-			timeoutMs: fg
-		})), gs.remove("signedOut"), null;
+			timeoutMs: h_
+		})), K.remove("signedOut"), null;
 	} catch (e) {
-		return !(e instanceof K) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
+		return !(e instanceof W) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: co(e.message)
+			detail: mo(e.message)
 		};
 	}
 }
 // src/staff/sso/i18n.ts
-var r_ = {
+var o1 = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2892,7 +2953,7 @@ var r_ = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, i_ = {
+}, s1 = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2906,47 +2967,50 @@ var r_ = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, a_ = pi(r_, { de: async () => ({ default: i_ }) }), o_ = (e) => e && {
-	text: a_(e.reason),
+}, c1 = _i(o1, { de: async () => ({ default: s1 }) }), l1 = (e) => e && {
+	text: c1(e.reason),
 	detail: e.detail
 };
-function s_() {
-	let e = ac.value;
+function u1() {
+	let e = ic.value;
 	return Z("main", {
 		class: "sign-in",
 		children: Z("div", {
 			class: "methods",
 			children: [
-				Z(eu, { class: "mark" }),
-				Z("h1", { children: V(e ? "password.choose" : "signIn.title") }),
-				e ? Z(gh, { signIn: e }) : Z(c_, {})
+				Z(pu, { class: "mark" }),
+				!e && Z("h1", { children: z("signIn.title") }),
+				e ? Z(mg, { step: e }) : Z(d1, {})
 			]
 		})
 	});
 }
-function c_() {
-	let { value: e } = R(function() {
-		let e = new URLSearchParams(location.search);
-		return e.has("state") && (e.has("code") || e.has("error"));
-	}());
-	return N(() => {
-		e && t_();
+function d1() {
+	let { value: e } = I(ac());
+	return ut(() => {
+		e && i1();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: a_("finishing")
-	}) : Z(l_, {});
+		children: c1("finishing")
+	}) : Z(f1, {});
 }
-function l_() {
-	let e = R(gs.get("methods")), t = R(null);
-	N(() => {
-		t.value = o_(function() {
-			let e = q.get("ssoFailure");
-			return q.remove("ssoFailure"), e;
-		}()), go(mg).then((t) => {
-			gs.set("methods", t), e.value = t;
+function f1() {
+	let e = I(K.get("methods")), t = I(null);
+	ut(() => {
+		t.value = l1(function() {
+			let e = G.get("ssoFailure");
+			return G.remove("ssoFailure"), e;
+		}()), rs(__).then((t) => {
+			K.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = tc.value, i = r && (r === "sign_out_unconfirmed" ? a_("unconfirmed") : sm({ code: r })), a = Z(u_, {
+	let n = e.value?.providers ?? [], r = pc.value, i = r && (r === "sign_out_unconfirmed" ? c1("unconfirmed") : ih({ code: r })), a = Z(p1, {
+		onForgot: async () => {
+			ic.value = {
+				kind: "forgot",
+				byEmail: !!(await __().catch(() => e.peek()))?.password_reset
+			};
+		},
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2961,37 +3025,37 @@ function l_() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = o_(await gg(e)),
-			children: a_("continue", { title: n })
+			onClick: async () => t.value = l1(await t1(e)),
+			children: c1("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: a_("or")
+			children: c1("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: a_("admins")
+			children: c1("admins")
 		}), a] }) : a
 	] });
 }
-function u_({ isMain: e, onTrouble: t }) {
-	let n = R(!1), r = async (e) => {
-		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
-		n.value = !0;
+function p1({ isMain: e, onForgot: t, onTrouble: n }) {
+	let r = I(!1), i = async (e) => {
+		let t = new FormData(e), i = (e) => String(t.get(e) ?? "");
+		r.value = !0;
 		try {
-			await oc(i("agent").trim(), i("password"));
+			await _c(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof K) || e.status === 0 ? V("signIn.silent") : sm(e.details)), n.value = !1;
+			n(!(e instanceof W) || e.status === 0 ? z("signIn.silent") : ih(e.details)), r.value = !1;
 		}
 	};
 	return Z("form", {
 		id: "sign-in",
 		onSubmit: (e) => {
-			e.preventDefault(), r(e.currentTarget);
+			e.preventDefault(), i(e.currentTarget);
 		},
 		children: [
-			Z(_f, {
-				label: V("signIn.name"),
+			Z(pp, {
+				label: z("signIn.name"),
 				id: "agent",
 				name: "agent",
 				autocomplete: "username",
@@ -3000,8 +3064,8 @@ function u_({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			Z(_f, {
-				label: V("signIn.password"),
+			Z(pp, {
+				label: z("signIn.password"),
 				id: "password",
 				name: "password",
 				type: "password",
@@ -3011,24 +3075,29 @@ function u_({ isMain: e, onTrouble: t }) {
 			Z($, {
 				type: "submit",
 				primary: e,
-				disabled: n.value,
-				children: V("signIn.go")
+				disabled: r.value,
+				children: z("signIn.go")
+			}),
+			Z($, {
+				bare: !0,
+				onClick: t,
+				children: z("signIn.forgot")
 			})
 		]
 	});
 }
 // src/staff/socket.ts
-var d_ = {
+var m1 = {
 	before: 18e5,
 	retry: 6e4
-}, f_ = 1e3, p_ = 2 ** 31 - 1, m_ = class {
+}, h1 = 1e3, g1 = 2 ** 31 - 1, _1 = class {
 	constructor(e, t) {
-		this.state = L("connecting"), this.models = L(new Map()), this.passwordChangesAtConnect = 0, this.passwordChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.socket = this.createSocket();
+		this.state = F("connecting"), this.models = F(new Map()), this.tokenChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.tokenChangesAtConnect = Y.done, this.socket = this.createSocket();
 	}
 	createSocket() {
-		return new ss({
+		return new fs({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
-			token: () => (this.passwordChangesAtAttempt = sc.done, J.value?.token ?? this.who.token),
+			token: () => (this.tokenChangesAtAttempt = Y.done, q.value?.token ?? this.who.token),
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect(),
 			onDisconnect: () => {
@@ -3038,7 +3107,7 @@ var d_ = {
 			onEnd: () => this.end("token_expired"),
 			onLost: (e) => this.isStillSignedIn(e),
 			busy: () => [...this.models.value.values()].some((e) => e.thread.busy),
-			pingAfterMs: f_
+			pingAfterMs: h1
 		});
 	}
 	start() {
@@ -3061,11 +3130,11 @@ var d_ = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new rh({
+		let a = new _h({
 			session: e,
 			store: this.options.store,
-			isMe: (e) => e.agent === J.value?.agent,
-			token: () => J.peek()?.token ?? "",
+			isMe: (e) => e.agent === q.value?.agent,
+			token: () => q.peek()?.token ?? "",
 			transmit: (t) => void this.socket.send({
 				...t,
 				session: e
@@ -3105,7 +3174,7 @@ var d_ = {
 		n.delete(e), this.models.value = n;
 	}
 	onConnect() {
-		this.passwordChangesAtConnect = this.passwordChangesAtAttempt, this.unopened.clear(), this.state.value = "connected";
+		this.tokenChangesAtConnect = this.tokenChangesAtAttempt, this.unopened.clear(), this.state.value = "connected";
 		for (let { session: e, thread: t } of this.models.value.values()) this.resumedByServer.has(e) || this.socket.send({
 			op: "watch",
 			session: e,
@@ -3115,8 +3184,8 @@ var d_ = {
 		this.options.onConnect?.();
 	}
 	receive(e) {
-		e.token && J.value && (uc({
-			...J.value,
+		e.token && q.value?.agent === this.who.agent && (al({
+			...q.value,
 			...e.token
 		}), this.scheduleRenewal());
 		let t = e.session ?? e.ack?.session ?? e.refused?.session;
@@ -3125,59 +3194,98 @@ var d_ = {
 	async isStillSignedIn(e) {
 		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
 		try {
-			await Y("GET /v1/agents/me", {});
+			await J("GET /v1/agents/me", {});
 		} catch (e) {
-			return !(e instanceof K) || e.status !== 401 || (this.end(e.code), !1);
+			return !(e instanceof W) || e.status !== 401 || (this.end(e.code), !1);
 		}
 		return !0;
 	}
 	end(e) {
-		sc.pending ? sc.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : sc.done === this.passwordChangesAtConnect ? (this.stop(), dc(e)) : (this.socket.stop(), this.socket = this.createSocket(), this.start());
+		Y.pending ? Y.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : Y.done === this.tokenChangesAtConnect ? (this.stop(), ol(e)) : (this.tokenChangesAtConnect = Y.done, this.socket.stop(), this.socket = this.createSocket(), this.start());
 	}
 	scheduleRenewal() {
 		clearTimeout(this.renewTimer);
-		let e = Date.parse(J.value?.expires_at ?? "");
+		let e = Date.parse(q.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(p_, Math.max(0, t - Math.min(d_.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(g1, Math.max(0, t - Math.min(m1.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
-		let { value: e } = J;
+		let { value: e } = q;
 		if (e) {
 			try {
-				uc({
+				let t = await J("POST /v1/agents/me/token", { body: {} });
+				q.peek() === e && al({
 					...e,
-					...await Y("POST /v1/agents/me/token", { body: {} })
+					...t
 				});
 			} catch (e) {
-				if (!(e instanceof K) || !e.retryable) return;
-				await fo(d_.retry);
+				if (!(e instanceof W) || !e.retryable) return;
+				await _o(m1.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function h_() {
+function e0() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var g_ = L(h_());
-addEventListener("popstate", () => g_.value = h_());
-function __(e, { step: t = !1 } = {}) {
+var t0 = F(e0());
+addEventListener("popstate", () => t0.value = e0());
+function n0(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...g_.peek(),
+		...t0.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), g_.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), t0.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function e1(e, t) {
+function r0(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function t1(e) {
+function i0(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
-export { tf as $, N as $n, pl as $t, lp as A, da as An, pd as At, _f as B, li as Bn, al as Bt, um as C, io as Cn, su as Ct, am as D, ma as Dn, uf as Dt, rm as E, _a as En, lu as Et, ap as F, pi as Fn, _l as Ft, af as G, L as Gn, ml as Gt, mu as H, ln as Hn, X as Ht, np as I, fi as In, Z as It, fu as J, pt as Jn, nl as Jt, nf as K, dt as Kn, gc as Kt, op as L, z as Ln, el as Lt, cp as M, oa as Mn, ed as Mt, ip as N, sa as Nn, sf as Nt, nm as O, ro as On, gu as Ot, rp as P, B as Pn, uu as Pt, od as Q, st as Qn, ll as Qt, ep as R, gi as Rn, ul as Rt, dm as S, no as Sn, cd as St, im as T, ao as Tn, ld as Tt, cf as U, ar as Un, rl as Ut, md as V, dn as Vn, sl as Vt, gf as W, ur as Wn, hc as Wt, ad as X, lt as Xn, dl as Xt, td as Y, ut as Yn, _c as Yt, ud as Z, mt as Zn, cl as Zt, eh as _, H as _n, mf as _t, m_ as a, rc as an, rd as at, lm as b, V as bn, hd as bt, ig as c, hs as cn, nu as ct, uh as d, go as dn, lf as dt, fl as en, S as er, id as et, ih as f, G as fn, ru as ft, gm as g, fo as gn, sd as gt, rh as h, W as hn, _u as ht, g_ as i, J as in, pf as it, dp as j, la as jn, rf as jt, sp as k, ha as kn, ff as kt, eg as l, K as ln, _d as lt, sh as m, U as mn, pu as mt, e1 as n, ec as nn, fe as nr, ef as nt, s_ as o, mc as on, nd as ot, ch as p, uo as pn, dd as pt, gd as q, ft as qn, tl as qt, __ as r, _s as rn, b as rr, df as rt, ag as s, dc as sn, of as st, t1 as t, Y as tn, A as tr, ou as tt, rg as u, ho as un, hu as ut, pm as v, co as vn, cu as vt, sm as w, eo as wn, fd as wt, cm as x, ga as xn, hf as xt, fm as y, so as yn, du as yt, $ as z, R as zn, il as zt };
+// src/staff/articleQuestion.ts
+var a0 = new nc("sessionStorage", "holdfast.unanswered."), o0 = (e) => void a0.set("question", e.replace(/\s+/g, " "));
+function s0() {
+	let e = a0.get("question") ?? "";
+	return a0.remove("question"), e;
+}
+// src/staff/saveFile.ts
+function c0(e, t) {
+	let n = URL.createObjectURL(new Blob([e], { type: "application/octet-stream" }));
+	Object.assign(document.createElement("a"), {
+		href: n,
+		download: t
+	}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
+}
+// src/staff/csv.ts
+function l0(e, t) {
+	let n = new Intl.NumberFormat(L.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
+		let t = e.replace(/^[=+@-]/, "'$&");
+		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
+	};
+	c0(`﻿${t.map((e) => `${e.map(r).join(n)}\r
+`).join("")}`, e);
+}
+var u0 = (e) => l0("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]);
+// src/ui/color.ts
+function d0(e) {
+	let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
+	return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
+}
+var f0 = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function p0(e) {
+	let [t, n, r] = e.map((e) => {
+		let t = e / 255;
+		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
+	});
+	return .2126 * t + .7152 * n + .0722 * r;
+}
+var m0 = (e) => p0(e) > .179 ? "#000" : "#fff", h0 = "_preview";
+export { uf as $, pa as $n, au as $t, lh as A, W as An, up as At, rm as B, po as Bn, id as Bt, og as C, nl as Cn, k as Cr, ud as Ct, _h as D, ol as Dn, cd as Dt, eg as E, ll as En, sf as Et, ih as F, V as Fn, rf as Ft, em as G, lo as Gn, lf as Gt, am as H, to as Hn, op as Ht, th as I, H as In, nd as It, gp as J, io as Jn, rp as Jt, _p as K, ao as Kn, _f as Kt, eh as L, _o as Ln, cf as Lt, ah as M, rs as Mn, od as Mt, ch as N, U as Nn, df as Nt, fh as O, cc as On, fd as Ot, sh as P, go as Pn, dp as Pt, pp as Q, ha as Qn, pl as Qt, nh as R, B as Rn, af as Rt, ng as S, q as Sn, S as Sr, pf as St, tg as T, _c as Tn, b as Tr, gu as Tt, sm as U, ro as Un, dd as Ut, cm as V, z as Vn, np as Vt, im as W, so as Wn, cp as Wt, mp as X, co as Xn, fu as Xt, nm as Y, eo as Yn, ad as Yt, $ as Z, no as Zn, Z as Zt, c_ as _, tl as _n, ft as _r, lp as _t, l0 as a, ul as an, L as ar, ff as at, pg as b, fc as bn, ct as br, tp as bt, o0 as c, ml as cn, di as cr, ef as ct, r0 as d, ou as dn, sr as dr, hf as dt, _l as en, ua as er, ld as et, n0 as f, ru as fn, fr, _d as ft, l_ as g, J as gn, ht as gr, sp as gt, u1 as h, su as hn, mt as hr, mf as ht, f0 as i, gl as in, gi as ir, gf as it, oh as j, ns as jn, rd as jt, mh as k, nc as kn, nf as kt, s0 as l, hl as ln, pn as lr, of as lt, _1 as m, cu as mn, pt as mr, td as mt, d0 as n, nu as nn, R as nr, fp as nt, u0 as o, lu as on, na as or, sd as ot, t0 as p, iu as pn, F as pr, mu as pt, tm as q, uo as qn, pd as qt, m0 as r, X as rn, _i as rr, ep as rt, c0 as s, dl as sn, I as sr, md as st, h0 as t, eu as tn, da as tr, ip as tt, i0 as u, fl as un, dn as ur, tf as ut, i_ as v, gc as vn, dt as vr, gd as vt, ag as w, hc as wn, pe as wr, ap as wt, cg as x, dc as xn, ut as xr, hu as xt, s_ as y, el as yn, gt as yr, hd as yt, _m as z, mo as zn, ed as zt };

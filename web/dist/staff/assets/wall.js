@@ -1,4 +1,4 @@
-import { $n as e, C as t, F as n, Ht as r, It as i, Kn as a, Kt as o, Ln as s, Nt as c, P as l, Rn as u, Tn as d, Wt as f, a as p, cn as m, er as h, hn as g, i as _, in as v, n as y, o as b, s as x, t as S, tn as C, tr as w, yn as T, zn as E } from "./shared.js";
+import { Bn as e, Cr as t, In as n, Jt as r, K as i, P as a, Sn as o, Sr as s, Zt as c, an as l, ar as u, d, g as f, gn as p, h as m, kn as h, m as g, mr as _, or as v, p as y, q as b, qn as x, rn as S, sn as C, sr as w, u as T, xr as E } from "./shared.js";
 import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
 // src/watch/wall/nightly.ts
 var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
@@ -10,45 +10,45 @@ function F(e) {
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: S(r.map((e) => e.service_level_target / 100)),
+		target: T(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var I = (e, t) => e.toLocaleString(s.value, {
+var I = (e, t) => e.toLocaleString(u.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
 function L({ queues: e }) {
-	let n = F(e), { target: r, asaMs: a } = n, o = t(() => C("GET /v1/statistics/metrics", {}), "").data.value, c = (e) => i("div", {
+	let t = F(e), { target: n, asaMs: r } = t, i = a(() => p("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => c("div", {
 		"data-metric": e,
-		children: [i("dt", { children: O(`today.${e}`) }), i("dd", { children: n[e].toLocaleString(s.value) })]
+		children: [c("dt", { children: O(`today.${e}`) }), c("dd", { children: t[e].toLocaleString(u.value) })]
 	});
-	return i("section", {
+	return c("section", {
 		class: "card today",
-		children: [i("h2", { children: [O("today.title"), o?.sample && i("small", { children: O("today.sample") })] }), i("dl", { children: [
-			c("offered"),
-			c("answered"),
-			c("abandoned"),
-			i("div", {
+		children: [c("h2", { children: [O("today.title"), i?.sample && c("small", { children: O("today.sample") })] }), c("dl", { children: [
+			o("offered"),
+			o("answered"),
+			o("abandoned"),
+			c("div", {
 				"data-metric": "service_level",
-				children: [i("dt", { children: r === null ? O("today.level") : O("today.levelTarget", { target: I(r, 0) }) }), i("dd", { children: i(R, { queues: e }) })]
+				children: [c("dt", { children: n === null ? O("today.level") : O("today.levelTarget", { target: I(n, 0) }) }), c("dd", { children: c(R, { queues: e }) })]
 			}),
-			i("div", {
+			c("div", {
 				"data-metric": "asa",
-				children: [i("dt", { children: O("today.asa") }), i("dd", { children: a === null ? "–" : d(Math.round(a / 1e3)) })]
+				children: [c("dt", { children: O("today.asa") }), c("dd", { children: r === null ? "–" : x(Math.round(r / 1e3)) })]
 			})
 		] })]
 	});
 }
 function R({ queues: e }) {
-	let { serviceLevel: t, target: n } = F(e), r = y(t, n);
-	return i("span", {
-		class: `time ${r}`,
+	let { serviceLevel: t, target: n } = F(e), i = d(t, n);
+	return c("span", {
+		class: `time ${i}`,
 		children: [
-			r && i(c, {}),
+			i && c(r, {}),
 			t === null ? "–" : I(t, 1),
-			r && i("span", {
+			i && c("span", {
 				class: "unseen",
 				children: [", ", O("today.missed")]
 			})
@@ -57,30 +57,30 @@ function R({ queues: e }) {
 }
 // src/watch/wall/Wall.tsx
 var z = 8;
-function B({ who: t }) {
-	let o = E(null), s = a(() => {
-		let e = new p(t, {
-			store: new m("sessionStorage", "holdfast.wall."),
+function B({ who: e }) {
+	let t = w(null), r = _(() => {
+		let r = new g(e, {
+			store: new h("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (o.value = e.board);
+				e.board && (t.value = e.board);
 			},
 			onConnect: () => {
-				f(), e.send({
+				l(), r.send({
 					op: "follow",
-					id: g(),
+					id: n(),
 					what: "board"
 				});
 			}
 		});
-		return e;
+		return r;
 	}, []);
-	e(() => {
-		s.start();
+	E(() => {
+		r.start();
 		let e = [
-			n(() => s.lastReceivedAt),
+			b(() => r.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					P(e, new Date()) && await C("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					P(e, new Date()) && await p("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -92,116 +92,116 @@ function B({ who: t }) {
 			}()
 		];
 		return () => {
-			s.stop();
+			r.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let c = _.value.unit ?? "", u = r.value?.units.find((e) => e.unit === c)?.title || c;
-	return i("main", {
-		class: `wall ${l.value ? "" : "lost"}`,
+	let a = y.value.unit ?? "", o = S.value?.units.find((e) => e.unit === a)?.title || a;
+	return c("main", {
+		class: `wall ${i.value ? "" : "lost"}`,
 		children: [
-			i("h1", {
+			c("h1", {
 				class: "unseen",
 				children: O("wall.title")
 			}),
-			o.value ? i(V, { board: j(o.value, c) }) : i("p", {
+			t.value ? c(V, { board: j(t.value, a) }) : c("p", {
 				role: "status",
 				children: O("board.waits")
 			}),
-			i("footer", { children: [
-				i(x, {}),
-				i("span", { class: "grow" }),
-				i("span", { children: u || O("wall.everything") })
+			c("footer", { children: [
+				c(f, {}),
+				c("span", { class: "grow" }),
+				c("span", { children: o || O("wall.everything") })
 			] })
 		]
 	});
 }
 function V({ board: e }) {
 	let t = e.today?.queues;
-	return i(h, { children: [
-		i(k, {
+	return c(s, { children: [
+		c(k, {
 			board: e,
 			trend: {}
 		}),
-		t && i(L, { queues: t }),
-		i("section", {
+		t && c(L, { queues: t }),
+		c("section", {
 			class: "card",
-			children: i("table", { children: [i("thead", { children: i("tr", { children: [
-				i("th", {
+			children: c("table", { children: [c("thead", { children: c("tr", { children: [
+				c("th", {
 					scope: "col",
 					children: O("queues.name")
 				}),
-				i("th", {
+				c("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.line")
 				}),
-				i("th", {
+				c("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.longest")
 				}),
-				i("th", {
+				c("th", {
 					scope: "col",
 					class: "n",
 					children: O("queues.room")
 				}),
-				t && i(h, { children: [i("th", {
+				t && c(s, { children: [c("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueOffered")
-				}), i("th", {
+				}), c("th", {
 					scope: "col",
 					class: "n",
 					children: O("today.queueLevel")
 				})] })
-			] }) }), i("tbody", { children: A(e.queues).slice(0, z).map((e) => i(H, {
+			] }) }), c("tbody", { children: A(e.queues).slice(0, z).map((e) => c(H, {
 				row: e,
 				today: t?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function H({ row: { queue: e, waiting: t, longest_since: n, ready: r }, today: a }) {
-	let s = D(n);
-	return i("tr", {
-		class: s.heat,
+function H({ row: { queue: e, waiting: t, longest_since: n, ready: r }, today: i }) {
+	let a = D(n);
+	return c("tr", {
+		class: a.heat,
 		children: [
-			i("th", {
+			c("th", {
 				scope: "row",
-				children: [i("span", {
-					class: `tide ${s.heat}`,
-					style: { "--t": s.part }
-				}), i("span", {
+				children: [c("span", {
+					class: `tide ${a.heat}`,
+					style: { "--t": a.part }
+				}), c("span", {
 					dir: "auto",
-					children: o(e)
+					children: C(e)
 				})]
 			}),
-			i("td", {
+			c("td", {
 				class: "n",
 				children: t
 			}),
-			i("td", {
+			c("td", {
 				class: "n time",
-				children: n ? d(s.seconds) : "–"
+				children: n ? x(a.seconds) : "–"
 			}),
-			i("td", {
+			c("td", {
 				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
 				children: r
 			}),
-			a && i(h, { children: [i("td", {
+			i && c(s, { children: [c("td", {
 				class: "n",
-				children: a[0]?.offered ?? 0
-			}), i("td", {
+				children: i[0]?.offered ?? 0
+			}), c("td", {
 				class: "n",
-				children: i(R, { queues: a })
+				children: c(R, { queues: i })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var U = document.getElementById("page");
-await u(navigator.languages, T), U && w(i(function() {
-	let e = v.value;
-	return e ? i(B, { who: e }, e.agent) : i(b, {});
+await v(navigator.languages, e), U && t(c(function() {
+	let e = o.value;
+	return e ? c(B, { who: e }, e.agent) : c(m, {});
 }, {}), U);

@@ -1,71 +1,71 @@
-import { $ as e, $n as t, B as n, Bn as r, C as i, Ct as a, E as o, Gn as s, Ht as c, I as l, In as u, It as d, Kn as f, Kt as p, L as ee, Lt as m, Nn as h, Nt as te, O as g, Rn as ne, Tn as _, Un as v, Ut as y, Wn as b, Wt as x, Xt as S, Yn as C, Yt as w, a as re, an as T, at as ie, c as ae, cn as oe, ct as se, er as E, g as D, hn as O, ht as k, i as A, in as ce, l as le, ln as ue, o as de, ot as et, r as j, rn as tt, tn as nt, tr as rt, u as M, v as N, w as P, wt as it, x as at, xn as ot, yn as st, z as F, zn as I } from "./shared.js";
-import { E as ct, T as lt, a as ut, g as dt, m as en, r as tn } from "./talk.js";
-import { a as nn, c as L, d as rn, f as R, i as an, l as on, m as z, n as sn, o as B, p as cn, r as ln, s as un, t as dn, u as er } from "./board.js";
-import { S as V, n as tr, t as nr } from "./channels.js";
+import { An as e, Bn as t, Cr as n, F as r, In as i, It as a, J as o, Jt as s, L as c, Lt as l, M as u, O as d, Ot as f, P as p, Q as m, Qt as h, Sn as ee, Sr as g, T as _, Un as te, Y as ne, Z as v, Zt as y, _ as re, _r as b, an as x, cr as S, dn as C, dr as w, dt as T, f as E, fr as ie, gn as ae, h as oe, in as D, ir as O, kn as se, m as ce, mr as le, or as ue, p as k, pr as A, qn as j, rn as M, sn as N, sr as P, tr as F, un as I, v as de, vt as et, wn as L, xn as tt, xr as nt, xt as rt, y as R, yt as it, z } from "./shared.js";
+import { E as at, T as ot, a as st, g as ct, m as lt, r as ut } from "./talk.js";
+import { a as dt, c as B, d as en, f as V, i as tn, l as nn, m as H, n as rn, o as U, p as an, r as on, s as sn, t as cn, u as ln } from "./board.js";
+import { N as W, n as un, t as dn } from "./channels.js";
 // src/watch/board/Routing.tsx
-var rr = 3e3;
-function ir({ session: e, name: t, onClose: n }) {
-	let { data: r, problem: a } = i(() => nt("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(l.value / rr)), { value: s } = r, c = a.value ? at(a.value) : "";
-	return d(o, {
-		title: z("routing.title", { name: u(t) }),
-		error: c,
+var er = 3e3;
+function tr({ session: e, name: t, onClose: n }) {
+	let { data: r, problem: i } = p(() => ae("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(o.value / er)), { value: a } = r, s = i.value ? u(i.value) : "";
+	return y(c, {
+		title: H("routing.title", { name: O(t) }),
+		error: s,
 		onClose: n,
 		children: [
-			!s && !c && d("p", {
+			!a && !s && y("p", {
 				class: "soft",
-				children: z("board.waits")
+				children: H("board.waits")
 			}),
-			s?.waiting && d(ar, { wait: s.waiting }),
-			s && s.decisions.length > 0 && d("section", {
+			a?.waiting && y(nr, { wait: a.waiting }),
+			a && a.decisions.length > 0 && y("section", {
 				class: "routing",
-				children: [d("h3", { children: z("routing.whyAgent") }), s.decisions.toReversed().map((e) => d(or, { decision: e }, e.seq))]
+				children: [y("h3", { children: H("routing.whyAgent") }), a.decisions.toReversed().map((e) => y(rr, { decision: e }, e.seq))]
 			}),
-			s && !s.waiting && s.decisions.length === 0 && d("p", { children: z("routing.none") })
+			a && !a.waiting && a.decisions.length === 0 && y("p", { children: H("routing.none") })
 		]
 	});
 }
-var H = ({ queue: e, skills: t }) => {
-	let n = S(t);
-	return u(n ? `${p(e)} (${n})` : p(e));
+var G = ({ queue: e, skills: t }) => {
+	let n = C(t);
+	return O(n ? `${N(e)} (${n})` : N(e));
 };
-function ar({ wait: e }) {
+function nr({ wait: e }) {
 	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return d("section", {
+	return y("section", {
 		class: "routing",
 		children: [
-			d("h3", { children: z("routing.whyWaiting") }),
-			d("p", { children: [
-				z("routing.position", {
+			y("h3", { children: H("routing.whyWaiting") }),
+			y("p", { children: [
+				H("routing.position", {
 					position: t,
-					queue: u(p(n))
+					queue: O(N(n))
 				}),
 				" ",
-				r !== null && z("routing.estimate", { time: _(r) })
+				r !== null && H("routing.estimate", { time: j(r) })
 			] }),
-			i?.agent && d("p", { children: z("routing.prefers", {
-				name: u(m(i.agent)),
-				time: _(i.remaining_s)
+			i?.agent && y("p", { children: H("routing.prefers", {
+				name: O(h(i.agent)),
+				time: j(i.remaining_s)
 			}) }),
-			d("p", { children: [
-				z("routing.targets", { targets: s.map(H).join(", ") }),
+			y("p", { children: [
+				H("routing.targets", { targets: s.map(G).join(", ") }),
 				" ",
-				a && z("routing.next", {
-					target: H(a.tier),
-					time: _(a.in_s)
+				a && H("routing.next", {
+					target: G(a.tier),
+					time: j(a.in_s)
 				})
 			] }),
-			d("p", { children: d("b", { children: o ? z("routing.eligible", {
+			y("p", { children: y("b", { children: o ? H("routing.eligible", {
 				eligible: e.eligible,
 				signedIn: o
-			}) : z("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => d("p", {
+			}) : H("routing.nobody") }) }),
+			e.excluded.map(({ cause: e, agents: t }) => y("p", {
 				class: "row",
 				children: [
-					d("span", {
+					y("span", {
 						class: "grow",
-						children: z(`cause.${e}`)
+						children: H(`cause.${e}`)
 					}),
-					d("span", {
+					y("span", {
 						class: "full",
 						style: { "--t": t / o }
 					}),
@@ -75,148 +75,148 @@ function ar({ wait: e }) {
 		]
 	});
 }
-function or({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = S(a?.levels), l = a?.tier ? [
-		z("routing.chosen", {
+function rr({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = C(a?.levels), l = a?.tier ? [
+		H("routing.chosen", {
 			count: a.eligible,
-			idle: _(a.idle_s)
+			idle: j(a.idle_s)
 		}),
-		c && z("routing.skills", { skills: c }),
-		z("routing.tier", {
+		c && H("routing.skills", { skills: c }),
+		H("routing.tier", {
 			tier: a.tier,
-			queue: u(p(r)),
+			queue: O(N(r)),
 			ahead: a.ahead
 		}),
-		o && z("routing.runnerUp", { name: u(m(o)) })
-	] : [z(a ? "routing.preferred" : "routing.unknown")];
-	return d("div", {
+		o && H("routing.runnerUp", { name: O(h(o)) })
+	] : [H(a ? "routing.preferred" : "routing.unknown")];
+	return y("div", {
 		class: "decision",
 		children: [
-			d("p", {
+			y("p", {
 				class: "row",
-				children: [d("b", {
+				children: [y("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: m(n ?? "")
-				}), d("span", {
+					children: h(n ?? "")
+				}), y("span", {
 					class: "soft",
 					children: [
-						z(`outcome.${i}`),
+						H(`outcome.${i}`),
 						", ",
-						ot(Date.parse(t))
+						te(Date.parse(t))
 					]
 				})]
 			}),
-			d("p", { children: l.filter(Boolean).join(" ") }),
-			s.map((e) => d("p", {
+			y("p", { children: l.filter(Boolean).join(" ") }),
+			s.map((e) => y("p", {
 				class: "soft",
-				children: z("routing.skipped", {
-					name: u(m(e.agent ?? "")),
-					cause: z(`cause.${e.cause}`)
+				children: H("routing.skipped", {
+					name: O(h(e.agent ?? "")),
+					cause: H(`cause.${e.cause}`)
 				})
 			}, e.agent))
 		]
 	});
 }
 // src/watch/Asks.tsx
-function sr({ supervisor: e }) {
+function ir({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? d(ir, {
+	return t ? t.what === "routing" ? y(tr, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? d(lr, {
+	}) : t.what === "hand" ? y(or, {
 		asks: t,
 		supervisor: e
-	}, t.session) : d(ur, {
+	}, t.session) : y(sr, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
-function cr() {
-	let e = c.value?.queues ?? [], t = c.value?.agents ?? [];
+function ar() {
+	let e = M.value?.queues ?? [], t = M.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: p(e),
-		group: z("hand.queue")
+		label: N(e),
+		group: H("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(p).join(", "),
-		group: z("hand.colleague")
+		hint: n.map(N).join(", "),
+		group: H("hand.colleague")
 	}))];
 }
-function lr({ asks: { session: e, name: t }, supervisor: r }) {
-	let i = I(""), a = I(""), o = cr(), s = () => r.dialog.value = null, c = (t) => {
-		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), c = ut(o, i);
+function or({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = P(""), i = P(""), a = ar(), o = () => n.dialog.value = null, s = (t) => {
+		let r = new FormData(t), s = String(r.get("target") ?? "").trim(), c = st(a, s);
 		if (!c) {
-			a.value = z("hand.unknown", { name: u(i) });
+			i.value = H("hand.unknown", { name: O(s) });
 			return;
 		}
-		let [l = "", d = ""] = c.value.split(/ (.*)/s);
-		s(), r.transfer(e, l === "agent" ? { agent: d } : { queue: d }, c.label, String(n.get("word") ?? "").trim());
-	}, l = z("hand.title", { name: u(t) });
-	return d(g, {
-		label: l,
+		let [l = "", u = ""] = c.value.split(/ (.*)/s);
+		o(), n.transfer(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(r.get("word") ?? "").trim());
+	}, c = H("hand.title", { name: O(t) });
+	return y(z, {
+		label: c,
 		class: "ask",
-		onClose: s,
-		children: d("form", {
+		onClose: o,
+		children: y("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), c(e.currentTarget);
+				e.preventDefault(), s(e.currentTarget);
 			},
 			children: [
-				d("h2", { children: l }),
-				d(tn, {
+				y("h2", { children: c }),
+				y(ut, {
 					name: "target",
-					label: z("hand.to"),
-					choices: o,
-					text: i.value,
+					label: H("hand.to"),
+					choices: a,
+					text: r.value,
 					onText: (e) => {
-						i.value = e, a.value = "";
+						r.value = e, i.value = "";
 					},
-					trouble: a.value
+					trouble: i.value
 				}),
-				d(n, {
-					label: z("hand.note"),
+				y(m, {
+					label: H("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				d("div", {
+				y("div", {
 					class: "row",
-					children: [d(F, {
+					children: [y(v, {
 						type: "submit",
 						primary: !0,
-						children: z("hand.go")
-					}), d(F, {
-						onClick: s,
-						children: z("dialog.cancel")
+						children: H("hand.go")
+					}), y(v, {
+						onClick: o,
+						children: H("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function ur({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = () => n.dialog.value = null, i = z("close.title", { name: u(t) });
-	return d(g, {
+function sr({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = () => n.dialog.value = null, i = H("close.title", { name: O(t) });
+	return y(z, {
 		label: i,
 		class: "ask",
 		onClose: r,
-		children: d("form", {
+		children: y("form", {
 			onSubmit: (t) => {
 				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				d("h2", { children: i }),
-				d("p", { children: z("close.what") }),
-				d("div", {
+				y("h2", { children: i }),
+				y("p", { children: H("close.what") }),
+				y("div", {
 					class: "row",
-					children: [d(F, {
+					children: [y(v, {
 						type: "submit",
 						primary: !0,
-						children: z("act.close")
-					}), d(F, {
+						children: H("act.close")
+					}), y(v, {
 						onClick: r,
-						children: z("dialog.cancel")
+						children: H("dialog.cancel")
 					})]
 				})
 			]
@@ -224,33 +224,33 @@ function ur({ asks: { session: e, name: t }, supervisor: n }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function U({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...er(e)].filter(([, e]) => e.length > 0);
-	return d("section", {
+function K({ agents: e, supervisor: t }) {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...ln(e)].filter(([, e]) => e.length > 0);
+	return y("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			d("h2", {
+			y("h2", {
 				id: "agents",
 				children: [
-					z("agents.title"),
+					H("agents.title"),
 					" ",
-					d("span", { children: z("agents.signedIn", { count: n }) })
+					y("span", { children: H("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && d("p", {
+			r.length === 0 && y("p", {
 				class: "none",
-				children: z("agents.none")
+				children: H("agents.none")
 			}),
-			r.map(([e, n]) => d("div", {
+			r.map(([e, n]) => y("div", {
 				class: "group",
-				children: [d("h3", { children: [
-					z(`agents.${e}`),
+				children: [y("h3", { children: [
+					H(`agents.${e}`),
 					" ",
-					d("span", { children: n.length })
-				] }), d("ul", {
+					y("span", { children: n.length })
+				] }), y("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => d(dr, {
+					children: n.map((n) => y(cr, {
 						row: n,
 						group: e,
 						supervisor: t
@@ -260,83 +260,83 @@ function U({ agents: e, supervisor: t }) {
 		]
 	});
 }
-function dr({ row: e, group: t, supervisor: n }) {
-	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), f = u(i), p = rn(e), m = e.state === "ready" ? "not_ready" : "ready", h = S(e.skills);
-	return d("li", { children: [
-		d("button", {
+function cr({ row: e, group: t, supervisor: n }) {
+	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = O(i), p = en(e), m = e.state === "ready" ? "not_ready" : "ready", h = C(e.skills);
+	return y("li", { children: [
+		y("button", {
 			type: "button",
 			class: "link",
 			"aria-pressed": l,
-			title: z(l ? "agents.unfollow" : "agents.follow", { name: f }),
+			title: H(l ? "agents.unfollow" : "agents.follow", { name: u }),
 			onClick: () => l ? n.unfollow(r) : n.follow(r),
-			children: [d("span", {
+			children: [y("span", {
 				class: "cut",
 				dir: "auto",
 				children: i
-			}), d(ie, { size: "small" })]
+			}), y(et, { size: "small" })]
 		}),
-		t === "look" && d("span", {
+		t === "look" && y("span", {
 			class: "soft cut grow",
-			children: z("agents.lost", { count: a })
+			children: H("agents.lost", { count: a })
 		}),
-		t === "away" && d("span", {
+		t === "away" && y("span", {
 			class: "soft cut grow",
-			children: s === "no_answer" ? z("agents.noAnswer") : s
+			children: s === "no_answer" ? H("agents.noAnswer") : s
 		}),
-		t === "away" && p === 0 ? d("span", {
+		t === "away" && p === 0 ? y("span", {
 			class: "end soft",
-			children: c ? _(ee(c)) : ""
-		}) : d("button", {
+			children: c ? j(ne(c)) : ""
+		}) : y("button", {
 			type: "button",
 			class: "load end",
-			title: z("agents.listOf", { name: f }),
-			onClick: () => j({ agent: r }),
-			children: [d("span", {
+			title: H("agents.listOf", { name: u }),
+			onClick: () => E({ agent: r }),
+			children: [y("span", {
 				class: "full",
 				style: { "--t": o ? Math.min(1, p / o) : 1 }
-			}), z("agents.load", {
+			}), H("agents.load", {
 				busy: p,
 				capacity: o
 			})]
 		}),
-		t !== "look" && y() && d(D, {
-			label: z("agents.actions", { name: f }),
-			icon: k,
-			children: [h && d("p", {
+		t !== "look" && D() && y(d, {
+			label: H("agents.actions", { name: u }),
+			icon: f,
+			children: [h && y("p", {
 				class: "soft",
-				children: z("routing.skills", { skills: h })
-			}), d(F, {
+				children: H("routing.skills", { skills: h })
+			}), y(v, {
 				bare: !0,
-				onClick: () => void n.setAgentState(r, f, m),
-				children: z(`agents.${m}`)
+				onClick: () => void n.setAgentState(r, u, m),
+				children: H(`agents.${m}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function ei({ board: e }) {
-	let t = R(e).filter(({ overdue: e }) => e).length;
-	return d("div", {
+function lr({ board: e }) {
+	let t = V(e).filter(({ overdue: e }) => e).length;
+	return y("div", {
 		role: "alert",
 		class: t ? "news bad" : "news",
-		children: [t > 0 && d("span", {
+		children: [t > 0 && y("span", {
 			class: "grow",
-			children: z("overdue.count", { count: t })
-		}), t > 0 && A.value.state !== "overdue" && d(F, {
+			children: H("overdue.count", { count: t })
+		}), t > 0 && k.value.state !== "overdue" && y(v, {
 			small: !0,
-			onClick: () => j({
+			onClick: () => E({
 				state: "overdue",
 				queue: "",
 				service: "",
 				agent: "",
 				text: ""
 			}),
-			children: z("overdue.show")
+			children: H("overdue.show")
 		})]
 	});
 }
 // src/watch/board/still.ts
-function ti(e, t, n) {
+function ur(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -349,10 +349,10 @@ function ti(e, t, n) {
 		gone: !1
 	}))];
 }
-function W(e, t, n = "") {
-	let r = I(!1), i = C(e), a = C(n), o = a.current === n;
+function q(e, t, n = "") {
+	let r = P(!1), i = b(e), a = b(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? ti(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? ur(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
@@ -374,7 +374,7 @@ function W(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var G = 50, ni = [
+var J = 50, dr = [
 	"",
 	"late",
 	"overdue",
@@ -382,364 +382,364 @@ var G = 50, ni = [
 	"open",
 	"after"
 ];
-function ri({ supervisor: e, board: t }) {
-	let n = I(G), r = A.value, i = on(R(t), r, {
-		late: l.value - B.value * 1e3,
-		unitOf: (e) => c.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: m
-	}), { list: a, hands: o } = W(i, ({ session: e }) => e, JSON.stringify(r)), s = [
+function ei({ supervisor: e, board: t }) {
+	let n = P(J), r = k.value, i = nn(V(t), r, {
+		late: o.value - U.value * 1e3,
+		unitOf: (e) => M.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: h
+	}), { list: a, hands: s } = q(i, ({ session: e }) => e, JSON.stringify(r)), c = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => r[e]), u = t.more.waiting + t.more.open;
-	return d("section", {
+	].some((e) => r[e]), l = t.more.waiting + t.more.open;
+	return y("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			d("h2", {
+			y("h2", {
 				id: "people",
 				children: [
-					z("people.title"),
+					H("people.title"),
 					" ",
-					d("span", { children: [
-						z("people.count", { count: i.length }),
+					y("span", { children: [
+						H("people.count", { count: i.length }),
 						" ",
-						u > 0 && z("people.more", { count: u })
+						l > 0 && H("people.more", { count: l })
 					] })
 				]
 			}),
-			d(ii, { board: t }),
-			a.length === 0 ? d("p", {
+			y(ti, { board: t }),
+			a.length === 0 ? y("p", {
 				class: "none",
 				children: [
-					z(s ? "people.noneFound" : "people.none"),
+					H(c ? "people.noneFound" : "people.none"),
 					" ",
-					s && d(F, {
+					c && y(v, {
 						small: !0,
-						onClick: () => j({
+						onClick: () => E({
 							state: "",
 							queue: "",
 							service: "",
 							agent: "",
 							text: ""
 						}),
-						children: z("people.clear")
+						children: H("people.clear")
 					})
 				]
-			}) : d("table", {
+			}) : y("table", {
 				class: "waits",
-				...o,
-				children: [d("thead", { children: d("tr", { children: [
+				...s,
+				children: [y("thead", { children: y("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => d("th", {
+				].map((e) => y("th", {
 					scope: "col",
 					class: e,
-					children: d("span", {
+					children: y("span", {
 						class: "unseen",
-						children: z(`people.${e}`)
+						children: H(`people.${e}`)
 					})
-				}, e)) }) }), d("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => d(oi, {
+				}, e)) }) }), y("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => y(ri, {
 					row: t,
 					gone: n,
 					supervisor: e
 				}, t.session)) })]
 			}),
-			a.length > n.value && d(F, {
+			a.length > n.value && y(v, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => n.value += G,
-				children: z("people.rest", { count: Math.min(G, a.length - n.value) })
+				onClick: () => n.value += J,
+				children: H("people.rest", { count: Math.min(J, a.length - n.value) })
 			})
 		]
 	});
 }
-function ii({ board: e }) {
-	let t = (e) => e === "late" ? z("people.late", { time: _(B.value) }) : z(e ? `people.${e}` : "people.all"), n = c.value?.services ?? [];
-	return d("div", {
+function ti({ board: e }) {
+	let t = (e) => e === "late" ? H("people.late", { time: j(U.value) }) : H(e ? `people.${e}` : "people.all"), n = M.value?.services ?? [];
+	return y("div", {
 		class: "filters",
 		role: "search",
-		"aria-label": z("people.title"),
+		"aria-label": H("people.title"),
 		children: [
-			d("label", {
+			y("label", {
 				class: "find",
-				children: [d(a, {}), d("input", {
+				children: [y(a, {}), y("input", {
 					type: "search",
 					dir: "auto",
-					placeholder: z("people.find"),
-					"aria-label": z("people.find"),
-					value: A.value.text ?? "",
-					onInput: ({ currentTarget: e }) => j({ text: e.value })
+					placeholder: H("people.find"),
+					"aria-label": H("people.find"),
+					value: k.value.text ?? "",
+					onInput: ({ currentTarget: e }) => E({ text: e.value })
 				})]
 			}),
-			d(K, {
+			y(Y, {
 				name: "state",
-				label: z("people.state"),
-				all: ni.map((e) => [e, t(e)])
+				label: H("people.state"),
+				all: dr.map((e) => [e, t(e)])
 			}),
-			d(K, {
+			y(Y, {
 				name: "queue",
-				label: z("people.queue"),
-				all: [["", z("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, p(e)])]
+				label: H("people.queue"),
+				all: [["", H("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, N(e)])]
 			}),
-			n.length > 1 && d(K, {
+			n.length > 1 && y(Y, {
 				name: "service",
-				label: z("people.service"),
-				all: [["", z("people.anyService")], ...n.map(({ service: e }) => [e, w(e)])]
+				label: H("people.service"),
+				all: [["", H("people.anyService")], ...n.map(({ service: e }) => [e, I(e)])]
 			}),
-			d(K, {
+			y(Y, {
 				name: "agent",
-				label: z("people.agent"),
-				all: [["", z("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
+				label: H("people.agent"),
+				all: [["", H("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
 			})
 		]
 	});
 }
-function K({ name: e, label: t, all: n }) {
-	let r = A.value[e] ?? "";
-	return d("select", {
+function Y({ name: e, label: t, all: n }) {
+	let r = k.value[e] ?? "";
+	return y("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => j({ [e]: t.value }),
-		children: n.map(([e, t]) => d("option", {
+		onChange: ({ currentTarget: t }) => E({ [e]: t.value }),
+		children: n.map(([e, t]) => y("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function ai({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? z("people.inLine", { queue: u(p(t ?? "")) }) : n ? z(e === "after" ? "people.finishing" : "people.with", { agent: u(m(n)) }) : z("people.alone");
+function ni({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? H("people.inLine", { queue: O(N(t ?? "")) }) : n ? H(e === "after" ? "people.finishing" : "people.with", { agent: O(h(n)) }) : H("people.alone");
 }
-function oi({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: a, state: o, since: s } = e, c = N(i, r), f = o === "waiting" ? L(s) : null, p = f?.seconds ?? (l.value - Date.parse(s)) / 1e3;
-	return d("tr", {
+function ri({ row: e, gone: t, supervisor: n }) {
+	let { session: r, nick: i, service: a, state: c, since: l } = e, u = _(i, r), d = c === "waiting" ? B(l) : null, f = d?.seconds ?? (o.value - Date.parse(l)) / 1e3;
+	return y("tr", {
 		class: t ? "gone" : "",
 		children: [
-			d("th", {
+			y("th", {
 				scope: "row",
-				children: d("button", {
+				children: y("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("act.lookAt", { name: u(c) }),
+					title: H("act.lookAt", { name: O(u) }),
 					disabled: t,
 					onClick: () => n.monitor(r),
-					children: c
+					children: u
 				})
 			}),
-			d("td", {
+			y("td", {
 				class: "middle",
-				children: [d("span", {
+				children: [y("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						d(V, { channel: e.channel }),
+						y(W, { channel: e.channel }),
 						" ",
-						w(a)
+						I(a)
 					]
-				}), !t && d(si, {
+				}), !t && y(ii, {
 					row: e,
-					name: c,
+					name: u,
 					supervisor: n
 				})]
 			}),
-			d("td", {
+			y("td", {
 				class: "cut",
-				title: e.overdue ? z("people.overdue") : void 0,
+				title: e.overdue ? H("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && d(te, {
+					e.overdue && !t && y(s, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !t && d("span", {
+					e.overdue && !t && y("span", {
 						class: "unseen",
-						children: z("people.overdue")
+						children: H("people.overdue")
 					}),
-					t ? z("people.gone") : ai(e)
+					t ? H("people.gone") : ni(e)
 				]
 			}),
-			d("td", {
-				class: `n time ${f?.heat ?? ""}`,
-				children: t ? "–" : _(p)
+			y("td", {
+				class: `n time ${d?.heat ?? ""}`,
+				children: t ? "–" : j(f)
 			})
 		]
 	});
 }
-function si({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
+function ii({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return d("span", {
+	return y("span", {
 		class: "acts",
 		children: [
-			d(F, {
+			y(v, {
 				small: !0,
 				onClick: () => i.monitor(e),
-				children: z("act.look")
+				children: H("act.look")
 			}),
-			d(F, {
+			y(v, {
 				small: !0,
-				title: z("act.routingLong"),
+				title: H("act.routingLong"),
 				onClick: () => i.dialog.value = {
 					what: "routing",
 					session: e,
 					name: r
 				},
-				children: z("act.routing")
+				children: H("act.routing")
 			}),
-			t !== "after" && d(F, {
+			t !== "after" && y(v, {
 				small: !0,
 				onClick: () => i.dialog.value = {
 					what: "hand",
 					session: e,
 					name: r
 				},
-				children: z("act.hand")
+				children: H("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && d(F, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && y(v, {
 				small: !0,
 				disabled: o,
 				onClick: () => void a.go(e, n),
-				children: z(o ? "act.taking" : "act.take")
+				children: H(o ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function ci({ queues: e, trend: t }) {
-	let { list: n, hands: r } = W(cn(e), ({ queue: e }) => e);
-	return d("section", {
+function ai({ queues: e, trend: t }) {
+	let { list: n, hands: r } = q(an(e), ({ queue: e }) => e);
+	return y("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [d("h2", {
+		children: [y("h2", {
 			id: "queues",
 			children: [
-				z("queues.title"),
+				H("queues.title"),
 				" ",
-				d("span", { children: z("queues.order") })
+				y("span", { children: H("queues.order") })
 			]
-		}), e.length === 0 ? d("p", {
+		}), e.length === 0 ? y("p", {
 			class: "none",
-			children: z("queues.none")
-		}) : d("table", {
+			children: H("queues.none")
+		}) : y("table", {
 			class: "queues",
 			...r,
-			children: [d("thead", { children: d("tr", { children: [
-				d("th", {
+			children: [y("thead", { children: y("tr", { children: [
+				y("th", {
 					scope: "col",
-					children: d("span", {
+					children: y("span", {
 						class: "unseen",
-						children: z("queues.name")
+						children: H("queues.name")
 					})
 				}),
-				d("th", {
+				y("th", {
 					scope: "col",
 					class: "n",
-					children: z("queues.line")
+					children: H("queues.line")
 				}),
-				d("th", {
+				y("th", {
 					scope: "col",
 					class: "n",
-					children: z("queues.longest")
+					children: H("queues.longest")
 				}),
-				d("th", {
+				y("th", {
 					scope: "col",
 					class: "n estimate",
-					children: z("queues.estimate")
+					children: H("queues.estimate")
 				}),
-				d("th", {
+				y("th", {
 					scope: "col",
 					class: "hour",
-					children: z("queues.hour")
+					children: H("queues.hour")
 				}),
-				d("th", {
+				y("th", {
 					scope: "col",
 					class: "n",
-					children: z("queues.room")
+					children: H("queues.room")
 				}),
-				d("th", {
+				y("th", {
 					scope: "col",
 					class: "n",
-					children: z("queues.staffed")
+					children: H("queues.staffed")
 				})
-			] }) }), d("tbody", { children: n.map(({ row: e }) => d(li, {
+			] }) }), y("tbody", { children: n.map(({ row: e }) => y(oi, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function li({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = L(i), c = p(n), u = A.value.queue === n;
-	return d("tr", {
-		class: s.heat,
+function oi({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: s } = e, c = B(i), l = N(n), u = k.value.queue === n;
+	return y("tr", {
+		class: c.heat,
 		children: [
-			d("th", {
+			y("th", {
 				scope: "row",
-				children: [d("span", {
-					class: `tide ${s.heat}`,
-					style: { "--t": s.part }
-				}), d("button", {
+				children: [y("span", {
+					class: `tide ${c.heat}`,
+					style: { "--t": c.part }
+				}), y("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: z("queues.show", { queue: c }),
+					title: H("queues.show", { queue: l }),
 					"aria-pressed": u,
-					onClick: () => j({ queue: u ? "" : n }),
-					children: c
+					onClick: () => E({ queue: u ? "" : n }),
+					children: l
 				})]
 			}),
-			d("td", {
+			y("td", {
 				class: "n",
 				children: r
 			}),
-			d("td", {
+			y("td", {
 				class: "n time",
-				children: i ? _(s.seconds) : "–"
+				children: i ? j(c.seconds) : "–"
 			}),
-			d("td", {
+			y("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? _(e.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? j(e.wait_s) : "–"
 			}),
-			d("td", {
+			y("td", {
 				class: "hour",
-				children: d(di, { counts: an(t, n, l.value) })
+				children: y(ci, { counts: tn(t, n, o.value) })
 			}),
-			d("td", {
+			y("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
 				children: a
 			}),
-			d("td", {
+			y("td", {
 				class: "n",
-				children: o
+				children: s
 			})
 		]
 	});
 }
-var q = 110, ui = 20;
-function di({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return d("svg", {
+var X = 110, si = 20;
+function ci({ counts: e }) {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = X / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+	return y("svg", {
 		class: "spark",
-		viewBox: `0 0 ${q} ${ui}`,
+		viewBox: `0 0 ${X} ${si}`,
 		role: "img",
-		"aria-label": z("queues.hourIs", { most: t }),
-		children: d("path", { d: i })
+		"aria-label": H("queues.hourIs", { most: t }),
+		children: y("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ea({ chat: e, socket: t, name: n }) {
-	let r = e.summary.value.mode === "open", i = I("all"), a = r ? i.value : "staff", o = u(n);
-	return d(ct, {
+function li({ chat: e, socket: t, name: n }) {
+	let r = e.summary.value.mode === "open", i = P("all"), a = r ? i.value : "staff", o = O(n);
+	return y(at, {
 		class: a === "staff" ? "whispers" : "",
 		draft: e.draft(a),
-		label: a === "staff" ? z("write.coach", { name: o }) : h("write.label"),
-		hint: a === "staff" ? z("write.coach", { name: o }) : h("write.hint"),
+		label: a === "staff" ? H("write.coach", { name: o }) : F("write.label"),
+		hint: a === "staff" ? H("write.coach", { name: o }) : F("write.hint"),
 		onSend: (t) => e.model.send(t, { audience: a }),
 		onTyping: (n) => {
 			a === "all" && t.send({
@@ -748,215 +748,215 @@ function ea({ chat: e, socket: t, name: n }) {
 				on: n
 			});
 		},
-		before: r && d("fieldset", {
+		before: r && y("fieldset", {
 			class: "switch",
-			children: [d("legend", {
+			children: [y("legend", {
 				class: "unseen",
-				children: z("write.to")
-			}), ["all", "staff"].map((t) => d("label", { children: [
-				d("input", {
+				children: H("write.to")
+			}), ["all", "staff"].map((t) => y("label", { children: [
+				y("input", {
 					type: "radio",
 					name: `to-${e.session}`,
 					checked: a === t,
 					onChange: () => i.value = t
 				}),
-				t === "staff" && d(et, { size: "small" }),
-				d("span", {
+				t === "staff" && y(it, { size: "small" }),
+				y("span", {
 					class: "cut",
-					children: t === "staff" ? z("write.toColleagues") : z("write.toCustomer", { name: o })
+					children: t === "staff" ? H("write.toColleagues") : H("write.toCustomer", { name: o })
 				})
 			] }, t))]
 		}),
-		after: d(F, {
+		after: y(v, {
 			type: "submit",
 			primary: !0,
-			iconLabel: h("write.send"),
-			icon: it,
+			iconLabel: F("write.send"),
+			icon: l,
 			class: "send"
 		})
 	}, a);
 }
 // src/watch/monitored/ChatCard.tsx
-var ta = [
+var ui = [
 	"unseen",
 	"coach",
 	"open"
-], na = {
+], di = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ra({ chat: t, supervisor: n }) {
-	let { model: r } = t, i = t.summary.value, a = N(i.nick, t.session), o = L(i.waitingSince), s = r.events.value.length === 0, c = i.queue ? p(i.queue) : i.service && w(i.service), l = i.agent === n.me;
-	return d("article", {
+function ea({ chat: e, supervisor: t }) {
+	let { model: n } = e, i = e.summary.value, a = _(i.nick, e.session), o = B(i.waitingSince), s = n.events.value.length === 0, c = i.queue ? N(i.queue) : i.service && I(i.service), l = i.agent === t.me;
+	return y("article", {
 		class: "seat",
-		"aria-label": z("seat.title", { name: u(a) }),
+		"aria-label": H("seat.title", { name: O(a) }),
 		children: [
-			d("header", {
+			y("header", {
 				class: `tide ${o.heat}`,
 				style: { "--t": o.part },
 				children: [
-					d("h3", {
+					y("h3", {
 						class: "cut",
 						dir: "auto",
-						children: s ? z("seat.loads") : a
+						children: s ? H("seat.loads") : a
 					}),
-					d(V, { channel: i.channel }),
-					d("span", {
+					y(W, { channel: i.channel }),
+					y("span", {
 						class: "soft cut grow small-text",
-						children: [c, i.agent && z("people.with", { agent: u(m(i.agent)) })].filter(Boolean).join(" · ")
+						children: [c, i.agent && H("people.with", { agent: O(h(i.agent)) })].filter(Boolean).join(" · ")
 					}),
-					i.waitingSince && d("span", {
+					i.waitingSince && y("span", {
 						class: "time",
-						title: z("seat.waits", { time: _(o.seconds) }),
-						children: _(o.seconds)
+						title: H("seat.waits", { time: j(o.seconds) }),
+						children: j(o.seconds)
 					}),
-					!i.isClosed && !s && d(aa, {
-						chat: t,
+					!i.isClosed && !s && y(na, {
+						chat: e,
 						name: a,
-						supervisor: n
+						supervisor: t
 					}),
-					d(F, {
+					y(v, {
 						bare: !0,
 						small: !0,
-						iconLabel: z("seat.leave"),
-						icon: e,
-						onClick: () => n.leave(t)
+						iconLabel: H("seat.leave"),
+						icon: T,
+						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			d(nr, {
-				model: r,
+			y(dn, {
+				model: n,
 				canWrite: i.mode === "open" && !i.isClosed,
-				children: [d(en, { model: r }), d(dt, {
-					model: r,
-					explain: P,
-					describeWrite: (e) => tr(e) ?? z(na[e.frame.op] ?? "seat.more"),
-					onEdit: (e, { frame: n }) => {
-						let r = t.draft(n.audience === "staff" ? "staff" : "all");
-						r.value = r.value ? `${e}
-${r.value}` : e;
+				children: [y(lt, { model: n }), y(ct, {
+					model: n,
+					explain: r,
+					describeWrite: (e) => un(e) ?? H(di[e.frame.op] ?? "seat.more"),
+					onEdit: (t, { frame: n }) => {
+						let r = e.draft(n.audience === "staff" ? "staff" : "all");
+						r.value = r.value ? `${t}
+${r.value}` : t;
 					}
 				})]
 			}),
-			i.isClosed ? d("p", {
+			i.isClosed ? y("p", {
 				class: "under",
-				children: z("seat.over")
-			}) : d("footer", { children: [l ? d("p", {
+				children: H("seat.over")
+			}) : y("footer", { children: [l ? y("p", {
 				class: "under",
 				children: [
-					z("seat.yours"),
+					H("seat.yours"),
 					" ",
-					d("a", {
-						...M("watch", ""),
-						children: z("seat.desk")
+					y("a", {
+						...R("watch", ""),
+						children: H("seat.desk")
 					})
 				]
-			}) : d(ia, {
-				chat: t,
-				supervisor: n
-			}), (i.mode === "coach" || i.mode === "open") && d(ea, {
-				chat: t,
-				socket: n.socket,
+			}) : y(ta, {
+				chat: e,
+				supervisor: t
+			}), (i.mode === "coach" || i.mode === "open") && y(li, {
+				chat: e,
+				socket: t.socket,
 				name: a
 			})] })
 		]
 	});
 }
-function ia({ chat: e, supervisor: t }) {
+function ta({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
-	return d("fieldset", {
+	return y("fieldset", {
 		class: "switch",
-		children: [d("legend", {
+		children: [y("legend", {
 			class: "unseen",
-			children: z("seat.part")
-		}), ta.map((r) => d("label", { children: [d("input", {
+			children: H("seat.part")
+		}), ui.map((r) => y("label", { children: [y("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
 			onChange: () => t.join(e, r)
-		}), z(`seat.${r}`)] }, r))]
+		}), H(`seat.${r}`)] }, r))]
 	});
 }
-function aa({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+function na({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 	let { take: i } = r, a = i.wanted.value.has(e);
-	return d(D, {
-		label: z("seat.more"),
-		icon: k,
+	return y(d, {
+		label: H("seat.more"),
+		icon: f,
 		children: [
-			d(F, {
+			y(v, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "hand",
 					session: e,
 					name: n
 				},
-				children: z("act.hand")
+				children: H("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && d(F, {
+			t.value.agent !== r.me && (a || i.isPossible) && y(v, {
 				bare: !0,
 				disabled: a,
 				onClick: () => void i.go(e, t.value.agent || null),
-				children: z(a ? "act.taking" : "act.take")
+				children: H(a ? "act.taking" : "act.take")
 			}),
-			d(F, {
+			y(v, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "routing",
 					session: e,
 					name: n
 				},
-				children: z("act.routingLong")
+				children: H("act.routingLong")
 			}),
-			d(F, {
+			y(v, {
 				bare: !0,
 				onClick: () => r.dialog.value = {
 					what: "close",
 					session: e,
 					name: n
 				},
-				children: z("act.close")
+				children: H("act.close")
 			})
 		]
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function oa({ supervisor: e }) {
+function ra({ supervisor: e }) {
 	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return d("section", {
+	return y("section", {
 		class: "seats",
-		"aria-label": z("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && d("header", { children: [
-			e.followed.value.map((t) => d("span", {
+		"aria-label": H("seats.title"),
+		children: [(e.followed.value.length > 0 || n > 0) && y("header", { children: [
+			e.followed.value.map((t) => y("span", {
 				class: "chip",
-				children: [z("seats.of", { name: u(m(t)) }), d("button", {
+				children: [H("seats.of", { name: O(h(t)) }), y("button", {
 					type: "button",
 					class: "link",
-					"aria-label": z("agents.unfollow", { name: m(t) }),
+					"aria-label": H("agents.unfollow", { name: h(t) }),
 					onClick: () => e.unfollow(t),
-					children: z("seats.stop")
+					children: H("seats.stop")
 				})]
 			}, t)),
-			d("span", { class: "grow" }),
-			n > 0 && d(F, {
+			y("span", { class: "grow" }),
+			n > 0 && y(v, {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
-				children: z("seats.clear", { count: n })
+				children: H("seats.clear", { count: n })
 			})
-		] }), d("div", {
+		] }), y("div", {
 			class: "grid",
-			children: [t.map((t) => d(ra, {
+			children: [t.map((t) => y(ea, {
 				chat: t,
 				supervisor: e
-			}, t.session)), r.map((e) => d("p", {
+			}, t.session)), r.map((e) => y("p", {
 				class: "seat none",
-				children: z("seats.quiet", { name: u(m(e)) })
+				children: H("seats.quiet", { name: O(h(e)) })
 			}, e))]
 		})]
 	});
 }
 // src/watch/monitored/summary.ts
-var J = {
+var Z = {
 	nick: "",
 	customer: 0,
 	service: "",
@@ -968,12 +968,12 @@ var J = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, sa = {
+}, ia = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function ca(e, t, n) {
+function aa(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -989,7 +989,7 @@ function ca(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: sa[String(s)] ?? "open"
+				mode: ia[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1039,17 +1039,17 @@ function ca(e, t, n) {
 	}
 }
 // src/watch/monitored/chat.ts
-var Y = class {
+var Q = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		this.next = J, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		this.next = Z, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = ca(this.next, e, r);
+				this.next = aa(this.next, e, r);
 			}
-		}), this.summary = v(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = w(() => this.model.events.value.length ? this.next : Z);
 	}
 	draft(e) {
-		return lt(this.store, `session.${this.session}.draft.${e}`);
+		return ot(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1066,48 +1066,48 @@ var Y = class {
 			}[e]
 		});
 	}
-}, la = 3e4, ua = class {
+}, oa = 3e4, sa = class {
 	constructor(e) {
-		this.own = s(null), this.wanted = s(new Set()), this.before = null, this.supervisor = e;
+		this.own = A(null), this.wanted = A(new Set()), this.before = null, this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (y() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (D() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
-		await this.supervisor.report(z("take.done"), async () => {
+		await this.supervisor.report(H("take.done"), async () => {
 			let n = {
-				id: O(),
+				id: i(),
 				...t ? { from: t } : {}
 			};
-			await T("POST /v1/sessions/{session}/pull", {
+			await L("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
 		}), this.want(e, !1);
 	}
 	async transferToSelf(e) {
-		await this.supervisor.report(z("take.comes"), async () => {
+		await this.supervisor.report(H("take.comes"), async () => {
 			try {
 				let t = {
-					id: O(),
+					id: i(),
 					agent: this.supervisor.me
 				};
-				await T("POST /v1/sessions/{session}/transfer", {
+				await L("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), la);
+			setTimeout(() => this.givesUp(e), oa);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !y() && this.answer(t);
+		e && (this.own.value = e), t && !D() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,16 +1115,16 @@ var Y = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: O(),
+				id: i(),
 				session: t
 			}
 		};
-		if (!n) return void T("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(z("take.done"), () => T("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void L("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(H("take.done"), () => L("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
-			text: z("take.late"),
+			text: H("take.late"),
 			isError: !0
 		});
 	}
@@ -1134,33 +1134,33 @@ var Y = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await T("POST /v1/agents/me/state", { body: {
-			id: O(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await L("POST /v1/agents/me/state", { body: {
+			id: i(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await T("POST /v1/agents/me/state", { body: {
-			id: O(),
+		this.before = null, e && await L("POST /v1/agents/me/state", { body: {
+			id: i(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, X = 200, Z = new oe("sessionStorage", "holdfast.watch."), da = class {
+}, ca = 200, $ = new se("sessionStorage", "holdfast.watch."), la = class {
 	constructor(e) {
-		this.board = s(null), this.chats = s([]), this.followed = s(Z.get("followed") ?? []), this.feedback = s(null), this.dialog = s(null), this.trends = new ln(Z), this.isUnsupported = s(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new re(e, {
-			store: Z,
+		this.board = A(null), this.chats = A([]), this.followed = A($.get("followed") ?? []), this.feedback = A(null), this.dialog = A(null), this.trends = new on($), this.isUnsupported = A(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new ce(e, {
+			store: $,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new ua(this);
+		}), this.take = new sa(this);
 	}
 	start() {
-		let e = v(() => Math.floor(l.value / 6e4));
-		this.stopTrends = b(() => {
+		let e = w(() => Math.floor(o.value / 6e4));
+		this.stopTrends = ie(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
-		for (let e of Z.get("seats") ?? []) this.monitor(e);
+		for (let e of $.get("seats") ?? []) this.monitor(e);
 		this.socket.start();
 	}
 	stop() {
@@ -1168,14 +1168,14 @@ var Y = class {
 	}
 	monitor(e) {
 		if (this.chats.value.some((t) => t.session === e)) return;
-		let t = new Y(e, {
+		let t = new Q(e, {
 			socket: this.socket,
-			store: Z,
+			store: $,
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = b(() => {
-			t.model.events.value.length && setTimeout(() => this.enter(t, n), X);
+		let n = ie(() => {
+			t.model.events.value.length && setTimeout(() => this.enter(t, n), ca);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -1190,10 +1190,10 @@ var Y = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: O(),
+			id: i(),
 			then: "keep"
 		};
-		T("POST /v1/sessions/{session}/leave", {
+		L("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var Y = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = O();
+		let t = i();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Y = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: O(),
+			id: i(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1221,18 +1221,18 @@ var Y = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(z("done.handed", { name: u(n) }), async () => {
+		await this.report(H("done.handed", { name: O(n) }), async () => {
 			let n = { session: e };
-			r && await T("POST /v1/sessions/{session}/notes", {
+			r && await L("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: O(),
+					id: i(),
 					text: r
 				}
-			}), await T("POST /v1/sessions/{session}/transfer", {
+			}), await L("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: O(),
+					id: i(),
 					...t
 				}
 			});
@@ -1241,36 +1241,36 @@ var Y = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: O() }
+			body: { id: i() }
 		};
-		await this.report(z("done.closed"), () => T("POST /v1/sessions/{session}/close", t));
+		await this.report(H("done.closed"), () => L("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: O(),
+				id: i(),
 				state: n
 			}
 		};
-		await this.report(z(`done.${n}`, { name: t }), () => T("POST /v1/agents/{agent}/state", r));
+		await this.report(H(`done.${n}`, { name: t }), () => L("POST /v1/agents/{agent}/state", r));
 	}
-	async report(e, t) {
+	async report(t, n) {
 		try {
-			await t(), this.feedback.value = {
-				text: e,
+			await n(), this.feedback.value = {
+				text: t,
 				isError: !1
 			};
-		} catch (e) {
-			if (!(e instanceof ue)) throw e;
+		} catch (t) {
+			if (!(t instanceof e)) throw t;
 			this.feedback.value = {
-				text: P(e.details),
+				text: r(t.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		x(), this.boardRequestId = O(), this.socket.send({
+		x(), this.boardRequestId = i(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1279,9 +1279,9 @@ var Y = class {
 	}
 	receive(e) {
 		let { board: t, followed: n, refused: r } = e;
-		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new Y(n.session, {
+		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new Q(n.session, {
 			socket: this.socket,
-			store: Z,
+			store: $,
 			me: this.me,
 			followed: n.agent
 		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
@@ -1289,13 +1289,13 @@ var Y = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: P(e),
+			text: r(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(c.value?.queues.map(({ queue: e }) => e));
-		c.value && e.some(({ queue: e }) => !t.has(e)) && x();
+		let t = new Set(M.value?.queues.map(({ queue: e }) => e));
+		M.value && e.some(({ queue: e }) => !t.has(e)) && x();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1304,175 +1304,175 @@ var Y = class {
 		let { mode: r } = n.summary.value;
 		this.socket.rewatch(e), setTimeout(() => {
 			n.summary.value.mode === "none" && this.enter(n, () => {}, r);
-		}, X);
+		}, ca);
 	}
 	drop(e) {
 		this.socket.close(e), this.setChats(this.chats.value.filter((t) => t.session !== e));
 	}
 	setChats(e) {
-		this.chats.value = e, Z.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
+		this.chats.value = e, $.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
 	}
 	setFollowed(e) {
-		this.followed.value = e, Z.set("followed", e);
+		this.followed.value = e, $.set("followed", e);
 	}
 };
-function eo({ who: e }) {
-	let n = f(() => new da(e), []);
-	t(() => (n.start(), () => n.stop()), []);
-	let r = n.board.value, i = n.chats.value.length > 0 || n.followed.value.length > 0;
-	return d(ae, {
+function ua({ who: e }) {
+	let t = le(() => new la(e), []);
+	nt(() => (t.start(), () => t.stop()), []);
+	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
+	return y(re, {
 		page: "watch",
-		socket: n.socket,
-		status: d(io, { supervisor: n }),
-		children: [d("main", {
-			class: `page ${i ? "watching" : ""}`,
+		socket: t.socket,
+		status: y(ro, { supervisor: t }),
+		children: [y("main", {
+			class: `page ${r ? "watching" : ""}`,
 			children: [
-				d("header", { children: [
-					d("h1", { children: z("title") }),
-					d(no, {}),
-					d(Q, {}),
-					d("span", { class: "grow" }),
-					d("a", {
+				y("header", { children: [
+					y("h1", { children: H("title") }),
+					y(eo, {}),
+					y(to, {}),
+					y("span", { class: "grow" }),
+					y("a", {
 						class: "button bare low",
 						href: function() {
-							let e = A.value.unit;
-							return `${le("watch/wall")}?${new URLSearchParams({
+							let e = k.value.unit;
+							return `${de("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(B.value)
+								limit: String(U.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [d(se, {}), z("wall.open")]
+						children: [y(rt, {}), H("wall.open")]
 					})
 				] }),
-				d(ro, { supervisor: n }),
-				tt.value ? r ? d(to, {
-					supervisor: n,
-					board: r
-				}) : d(ao, { isOld: n.isUnsupported.value }) : d(oo, {})
+				y(no, { supervisor: t }),
+				tt.value ? n ? y(da, {
+					supervisor: t,
+					board: n
+				}) : y(io, { isOld: t.isUnsupported.value }) : y(ao, {})
 			]
-		}), d(sr, { supervisor: n })]
+		}), y(ir, { supervisor: t })]
 	});
 }
-function to({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = dn(t, A.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return d(E, { children: [
-		t.partial && d("p", {
+function da({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = cn(t, k.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return y(g, { children: [
+		t.partial && y("p", {
 			class: "notice",
 			role: "status",
-			children: z("board.partial")
+			children: H("board.partial")
 		}),
-		d(ei, { board: t }),
-		d(sn, {
+		y(lr, { board: t }),
+		y(rn, {
 			board: r,
 			trend: n
 		}),
-		d("div", {
+		y("div", {
 			class: "split",
-			children: [d("div", {
+			children: [y("div", {
 				class: "stack",
 				children: [
-					d(ci, {
+					y(ai, {
 						queues: r.queues,
 						trend: n
 					}),
-					d(ri, {
+					y(ei, {
 						supervisor: e,
 						board: t
 					}),
-					i && d(U, {
+					i && y(K, {
 						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), i ? d(oa, { supervisor: e }) : d(U, {
+			}), i ? y(ra, { supervisor: e }) : y(K, {
 				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function no() {
-	let e = c.value?.units ?? [];
+function eo() {
+	let e = M.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = z("filter.unit");
-	return d("select", {
+	let t = H("filter.unit");
+	return y("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: A.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => j({ unit: e.value }),
-		children: [d("option", {
+		value: k.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => E({ unit: e.value }),
+		children: [y("option", {
 			value: "",
-			children: z("filter.units")
-		}), e.map(({ unit: e, title: t }) => d("option", {
+			children: H("filter.units")
+		}), e.map(({ unit: e, title: t }) => y("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function Q() {
-	let e = z("filter.limit"), t = [...new Set([...nn, B.value])].sort((e, t) => e - t);
-	return d("select", {
+function to() {
+	let e = H("filter.limit"), t = [...new Set([...dt, U.value])].sort((e, t) => e - t);
+	return y("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: B.value,
+		value: U.value,
 		onChange: ({ currentTarget: e }) => {
-			un(Number(e.value)), j({ limit: "" });
+			sn(Number(e.value)), E({ limit: "" });
 		},
-		children: t.map((e) => d("option", {
+		children: t.map((e) => y("option", {
 			value: e,
-			children: z("filter.limitIs", { time: _(e) })
+			children: H("filter.limitIs", { time: j(e) })
 		}, e))
 	});
 }
-function ro({ supervisor: t }) {
-	let n = t.feedback.value, i = I(0);
-	return r(() => {
-		t.feedback.value && (i.value = l.peek());
-	}), r(() => {
-		l.value - i.value > 8e3 && t.feedback.peek()?.isError === !1 && (t.feedback.value = null);
-	}), d("div", {
-		role: n?.isError ? "alert" : "status",
-		class: `news ${n?.isError ? "bad" : ""}`,
-		children: n && d(E, { children: [d("span", {
+function no({ supervisor: e }) {
+	let t = e.feedback.value, n = P(0);
+	return S(() => {
+		e.feedback.value && (n.value = o.peek());
+	}), S(() => {
+		o.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), y("div", {
+		role: t?.isError ? "alert" : "status",
+		class: `news ${t?.isError ? "bad" : ""}`,
+		children: t && y(g, { children: [y("span", {
 			class: "grow",
-			children: n.text
-		}), d(F, {
+			children: t.text
+		}), y(v, {
 			bare: !0,
 			small: !0,
-			iconLabel: z("news.away"),
-			icon: e,
-			onClick: () => t.feedback.value = null
+			iconLabel: H("news.away"),
+			icon: T,
+			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
-function io({ supervisor: e }) {
+function ro({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return d("span", { children: t ? z("status.own", { count: t }) : z("status.watch") });
+	return y("span", { children: t ? H("status.own", { count: t }) : H("status.watch") });
 }
-var ao = ({ isOld: e }) => d("p", {
+var io = ({ isOld: e }) => y("p", {
 	class: "empty",
 	role: "status",
-	children: z(e ? "board.old" : "board.waits")
-}), oo = () => d("div", {
+	children: H(e ? "board.old" : "board.waits")
+}), ao = () => y("div", {
 	class: "empty",
 	children: [
-		d("h2", { children: z("need.supervisor") }),
-		d("p", { children: z("need.how") }),
-		d("a", {
-			...M("watch", ""),
-			children: z("seat.desk")
+		y("h2", { children: H("need.supervisor") }),
+		y("p", { children: H("need.how") }),
+		y("a", {
+			...R("watch", ""),
+			children: H("seat.desk")
 		})
 	]
-}), $ = document.getElementById("page");
-await ne(navigator.languages, st), $ && rt(d(
+}), oo = document.getElementById("page");
+await ue(navigator.languages, t), oo && n(y(
 	// src/watch/Watch.tsx
 	function() {
-		let e = ce.value;
-		return e ? d(eo, { who: e }, e.agent) : d(de, {});
+		let e = ee.value;
+		return e ? y(ua, { who: e }, e.agent) : y(oe, {});
 	},
 	{}
-), $);
+), oo);

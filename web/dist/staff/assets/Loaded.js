@@ -1,0 +1,16 @@
+import { q as e } from "./center.js";
+import { a as t } from "./words.js";
+import { t as n } from "./Notice.js";
+import { Zt as r } from "./shared.js";
+// src/admin/parts/Loaded.tsx
+function i({ resource: i, children: a }) {
+	let [o, s] = [i.data.value, i.problem.value];
+	return s ? r(n, {
+		kind: "error",
+		children: t(s.details)
+	}) : o === null ? r("p", {
+		class: "soft",
+		children: e("loading")
+	}) : a(o);
+}
+export { i as t };

@@ -1,0 +1,30 @@
+// src/desk/assist/i18n/de.ts
+var e = {
+	articles: "Artikel",
+	"articles.search": "Artikel suchen",
+	"articles.none": "Kein Artikel passt.",
+	internal: "Intern",
+	insert: "In die Antwort einfügen",
+	waiting: "Das Modell arbeitet …",
+	check: "Generierter Text. Bitte prüfen.",
+	failed: "Das Modell lieferte kein brauchbares Ergebnis.",
+	retry: "Erneut versuchen",
+	discard: "Verwerfen",
+	draft: "Entwurf",
+	"draft.go": "Entwurf",
+	"draft.confirm": "In die Antwort einfügen",
+	"draft.empty": "Die öffentlichen Artikel beantworten diese Frage nicht.",
+	summary: "Zusammenfassung",
+	"summary.go": "Zusammenfassen",
+	"summary.confirm": "Als Notiz speichern",
+	"summary.empty": "Der Kunde hat noch nichts geschrieben.",
+	"summary.cut": "(Erfasst ist nur das Ende eines langen Gesprächs.)",
+	incoming: "Eingang übersetzen",
+	translation: "Übersetzung",
+	"translation.go": "Übersetzen in",
+	"translation.language": "Sprache der Antwort",
+	"translation.confirm": "Übersetzung senden",
+	"translation.empty": "Es gibt nichts zu übersetzen.",
+	"translation.note": "Vor der Übersetzung: {text}"
+};
+export { e as default };
