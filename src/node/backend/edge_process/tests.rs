@@ -126,6 +126,7 @@ async fn node_at(
             router: member.router,
             outside: member.outside,
             rows,
+            decisions: None,
             cluster: Some(member.admin),
             isolated: Some(member.isolated),
             stop: member.stop,
