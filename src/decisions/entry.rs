@@ -25,7 +25,7 @@ pub enum Decision {
     Unsubscribed { #[store(5)] session: SessionId, #[store(6)] kind: TargetKind, #[store(7)] target: TargetId },
 }
 
-/// A successful compare-and-set.
+/// A successful compare-and-set, or a stored article.
 #[derive(Clone, PartialEq, Eq, Row)]
 pub struct RowChange {
     #[store(1)]
@@ -73,8 +73,10 @@ impl LoggedTable {
             .into_iter()
             .find(|own| own.table() == table)?;
         let has_decisions = match logged {
-            // A version of the knowledge base names articles, which are plain writes and would be missing.
-            Self::Config => !partition.strip_prefix(b"\xff").unwrap_or(partition).starts_with(b"knowledge"),
+            // An embedding pass names vectors, which are not logged and can be computed again.
+            Self::Config => {
+                !partition.strip_prefix(b"\xff").unwrap_or(partition).starts_with(b"knowledge-vectors")
+            }
             Self::ChannelAddresses => true,
             Self::Privacy => holdfast_privacy::has_decisions(partition),
         };

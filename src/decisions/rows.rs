@@ -1,5 +1,5 @@
-//! A store that logs its compare-and-set writes. Credentials, configuration, opt-outs, holds and erasure requests
-//! change in no other way, so their writers need not know of the log.
+//! A store that logs its compare-and-set writes and articles. Credentials, configuration, opt-outs, holds and
+//! erasure requests change in no other way, so their writers need not know of the log.
 
 use std::time::Duration;
 
@@ -10,14 +10,42 @@ use super::entry::{Decision, LoggedTable, RowChange, fingerprint};
 use super::writer::{RETRY, report_loss};
 use crate::runtime::oneshot;
 use crate::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
+    WriteError,
 };
 use crate::types::Time;
 
 /// The reads that try to resolve an unknown outcome: about an hour.
 const RESOLVE_ATTEMPTS: usize = 128;
 
+/// The prefix of an article's partition in `config`.
+const ARTICLE: &[u8] = b"article-";
+
 impl RowChange {
+    /// An article is a plain write, but the logged versions of the knowledge base depend on it.
+    fn of_article(mutation: &Mutation) -> Option<Self> {
+        let Mutation::Put { table: Table::Config, partition, clustering, value, .. } = mutation else {
+            return None;
+        };
+        partition.starts_with(ARTICLE).then(|| Self {
+            table: LoggedTable::Config,
+            partition: partition.clone(),
+            clustering: clustering.clone(),
+            value: value.clone(),
+            replaces: None,
+        })
+    }
+
+    /// Whether it may depend on an earlier row, as a version does on its text, or a later one on it. Articles
+    /// are too many to log in turn, so a restore checks them instead.
+    pub(super) fn is_ordered(&self) -> bool {
+        match self.table {
+            LoggedTable::Config => !self.partition.starts_with(ARTICLE),
+            LoggedTable::Privacy => true,
+            LoggedTable::ChannelAddresses => false,
+        }
+    }
+
     /// The value that the row has now.
     pub(super) async fn stored(&self, rows: &dyn Rows) -> Result<Option<Bytes>, ReadError> {
         let slice = Slice {
@@ -88,7 +116,19 @@ impl Rows for DecisionLog {
     }
 
     fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
-        self.0.rows.write(batch)
+        let articles: Vec<RowChange> = batch.mutations.iter().filter_map(RowChange::of_article).collect();
+        let written = self.0.rows.write(batch);
+        if articles.is_empty() {
+            return written;
+        }
+        let log = self.clone();
+        Box::pin(async move {
+            written.await?;
+            for change in articles {
+                log.record(&Decision::RowChanged { change }).await;
+            }
+            Ok(())
+        })
     }
 
     fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {

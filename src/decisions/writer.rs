@@ -5,6 +5,8 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
+use parking_lot::Mutex;
+
 use super::entry::{Decision, Name};
 use super::{Location, LogError, StoreLog};
 use crate::metrics;
@@ -34,6 +36,8 @@ pub(super) struct Shared {
     pending_bytes: watch::Sender<usize>,
     /// While it is set, callers do not wait.
     is_slow: AtomicBool,
+    /// Closes when the last ordered entry is written, so that a crash leaves none without those before it.
+    last_ordered: Mutex<Option<oneshot::Receiver<()>>>,
 }
 
 /// What is known once the shards have started.
@@ -48,7 +52,15 @@ impl DecisionLog {
     #[must_use]
     pub fn new(location: Location, rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
         let (pending_bytes, is_slow) = (watch::Sender::new(0), AtomicBool::new(false));
-        Self(Arc::new(Shared { rows, runtime, location, node: OnceLock::new(), pending_bytes, is_slow }))
+        Self(Arc::new(Shared {
+            rows,
+            runtime,
+            location,
+            node: OnceLock::new(),
+            pending_bytes,
+            is_slow,
+            last_ordered: Mutex::default(),
+        }))
     }
 
     /// Starts logging, and returns the log of the router's store.
@@ -106,8 +118,15 @@ impl DecisionLog {
         let (weight, (done, written)) = (content.len().max(ENTRY_WEIGHT), oneshot::channel());
         shared.pending_bytes.send_modify(|bytes| *bytes += weight);
         metrics::restore().decisions_pending.inc();
+        let (turn, turn_ended) = oneshot::channel::<()>();
+        let is_ordered = matches!(decision, Decision::RowChanged { change } if change.is_ordered());
+        let previous = if is_ordered { self.0.last_ordered.lock().replace(turn_ended) } else { None };
         self.0.runtime.spawn(Box::pin(async move {
+            if let Some(previous) = previous {
+                let _closed = previous.await;
+            }
             shared.write(&log, name, &content).await;
+            drop(turn);
             shared.pending_bytes.send_modify(|bytes| *bytes -= weight);
             metrics::restore().decisions_pending.dec();
             // The caller may have stopped waiting.

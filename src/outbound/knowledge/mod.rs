@@ -15,6 +15,7 @@ use parking_lot::Mutex;
 
 use self::embeddings::Embedded;
 use self::search::Library;
+pub use self::store::drop_lost_articles;
 use super::{Failure, Outbound};
 use crate::center::Center;
 use crate::center::integrations::BotProtocol;

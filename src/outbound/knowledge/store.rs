@@ -138,3 +138,20 @@ pub async fn put_vectors(rows: &dyn Rows, model: Hash, vectors: &[(Hash, Vector)
         vectors.iter().map(|(text, it)| (vector_key(model, *text), Bytes::from(it.to_bytes()))).collect();
     write(rows, all).await
 }
+
+/// After a restore from an incomplete decision log, the newest version may list articles that are not stored,
+/// and could then be neither read nor replaced. Commits a version without them, and returns their number.
+pub async fn drop_lost_articles(rows: &dyn Rows, now: u64) -> Result<usize, Error> {
+    let Some(newest) = VERSIONS.newer(rows, 0).await? else { return Ok(0) };
+    let mut manifest: Manifest = decode(newest.text.as_bytes())?;
+    let listed = std::mem::take(&mut manifest.articles);
+    let stored = read(rows, listed.iter().copied().map(article_key).collect()).await?;
+    manifest.articles.extend(listed.iter().zip(stored).filter_map(|(hash, row)| row.map(|_| *hash)));
+    let lost = listed.len() - manifest.articles.len();
+    if lost == 0 {
+        return Ok(0);
+    }
+    (manifest.time, manifest.author) = (now, "restore".to_owned());
+    let text = serde_json::to_string(&manifest).map_err(|_| Error::Damaged)?;
+    if VERSIONS.commit(rows, newest.version + 1, text).await? { Ok(lost) } else { Err(Error::Conflict) }
+}

@@ -14,6 +14,7 @@ use crate::node::cli::Wrong;
 use crate::node::cli::schema::store;
 use crate::node::config::StoreKind;
 use crate::node::exit::Exit;
+use crate::outbound::knowledge::drop_lost_articles;
 use crate::runtime::Real;
 use crate::shard::{generation, stored_level};
 use crate::store::rows::Rows;
@@ -97,6 +98,13 @@ impl Restore {
             print_summary(&backlog, backlog.restore_rows(rows).await?);
         }
         let (now, has_log) = (Real::start().now(), location.is_some());
+        match drop_lost_articles(rows, now.0).await {
+            Ok(0) => {}
+            Ok(count) => {
+                eprintln!("warning: articles that the log lacks were removed: {count}; import them again")
+            }
+            Err(error) => eprintln!("warning: cannot check the articles: {error}"),
+        }
         let lost = LostPeriod { from: self.backup_started.unwrap_or(now), to: now };
         let begin = move |status: &mut StoreStatus| status.begin_restore(random_secret(), lost, has_log);
         StatusCell::default().update(rows, now, begin).await?;
