@@ -5,9 +5,10 @@ use std::fmt;
 use bytes::Bytes;
 
 use crate::codec::{Decoded, Fields, Row, Store, Writer};
+use crate::contact::EntryId;
 use crate::session::event::{CharRange, TargetId, TargetKind};
 use crate::store::rows::{Mutation, Table};
-use crate::types::{Seq, SessionId, Time};
+use crate::types::{ContactId, MessageId, Seq, SessionId, Time};
 
 const VERSION: u8 = 1;
 
@@ -23,6 +24,44 @@ pub enum Decision {
     /// A customer stopped a conversation's emails or push notifications.
     #[store(4)]
     Unsubscribed { #[store(5)] session: SessionId, #[store(6)] kind: TargetKind, #[store(7)] target: TargetId },
+    /// The channel event `id` unsent the message `of`. Both ids are hashes.
+    #[store(5)]
+    Unsent {
+        #[store(5)] session: SessionId,
+        #[store(8)] channel: String,
+        #[store(9)] id: MessageId,
+        #[store(10)] of: MessageId,
+    },
+    /// The file that event `seq` shared under `key` was deleted.
+    #[store(6)]
+    FileRemoved { #[store(5)] session: SessionId, #[store(11)] seq: Seq, #[store(12)] key: u128 },
+    #[store(7)]
+    ContactChanged {
+        #[store(13)] contact: ContactId,
+        #[store(14)] author: String,
+        #[store(15)] change: ContactChange,
+    },
+}
+
+/// A change to a contact. It holds none of the contact's values, because erasure does not reach the log.
+#[rustfmt::skip]
+#[derive(Clone, PartialEq, Eq, Row)]
+#[store(tag = 1)]
+pub enum ContactChange {
+    /// The names of attributes and tags, and the hashes of identifiers.
+    #[store(1)]
+    Removed {
+        #[store(2)] attributes: Vec<String>,
+        #[store(3)] identifiers: Vec<String>,
+        #[store(4)] tags: Vec<String>,
+    },
+    #[store(2)] NoteDeleted { #[store(5)] note: EntryId },
+    #[store(3)] Merged { #[store(6)] member: ContactId },
+    #[store(4)] Split { #[store(6)] member: ContactId },
+    #[store(5)] Linked { #[store(7)] session: SessionId },
+    /// Without `until`, the block was lifted. `visitor` is a hash of whom it applies to.
+    #[store(6)]
+    Blocked { #[store(8)] unit: String, #[store(9)] visitor: String, #[store(10)] until: Option<Time> },
 }
 
 /// A successful compare-and-set, or a stored article.

@@ -16,9 +16,10 @@ mod rows;
 mod writer;
 
 pub use backlog::{Backlog, is_store_behind};
-pub use entry::{Decision, LoggedTable, Redaction, RowChange};
+pub use entry::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
 pub use location::{Location, StoreLog};
 pub use writer::DecisionLog;
+pub(crate) use writer::report_loss;
 
 use crate::store::rows::{ReadError, WriteError};
 

@@ -164,7 +164,8 @@ impl Shared {
     }
 }
 
-pub(super) fn report_loss(why: &str) {
+/// Counts a decision that will not be logged.
+pub(crate) fn report_loss(why: &str) {
     metrics::restore().decisions_dropped.inc();
     tracing::error!(why, "the decision log may be incomplete; take a new backup");
 }

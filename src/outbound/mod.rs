@@ -39,7 +39,7 @@ use crate::session::outbound::OutboundRequest;
 use crate::shard::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use crate::shard::api::outbound::{Answer, Download, OutboundPort, Request};
 use crate::store::rows::Pending;
-use crate::types::SessionId;
+use crate::types::{MessageId, SessionId};
 
 /// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could
 /// exhaust.
@@ -102,7 +102,7 @@ impl Outbound {
         }))
     }
 
-    /// Logs the unsubscriptions that this node's shards store.
+    /// Logs the unsubscriptions and unsends that pass through this node.
     pub(crate) fn log_to(&self, log: &DecisionLog) {
         self.0.decisions.get_or_init(|| log.clone());
     }
@@ -139,6 +139,17 @@ impl OutboundPort for Outbound {
         if let Some(log) = self.0.decisions.get() {
             log.record_later(&Decision::Unsubscribed { session, kind, target });
         }
+    }
+
+    fn unsent(&self, session: SessionId, channel: &str, id: &MessageId, of: &MessageId) -> Pending<()> {
+        let log = self.0.decisions.get().cloned();
+        let decision =
+            Decision::Unsent { session, channel: channel.to_owned(), id: id.clone(), of: of.clone() };
+        Box::pin(async move {
+            if let Some(log) = log {
+                log.record(&decision).await;
+            }
+        })
     }
 
     fn typing(&self, indicator: TypingIndicator) -> Pending<()> {

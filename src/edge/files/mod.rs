@@ -11,6 +11,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+pub(crate) use serve::repeat_removal;
 pub use serve::{Link, download, link, remove};
 pub use upload::{NewFile, upload, upload_at_least};
 

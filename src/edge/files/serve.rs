@@ -11,6 +11,7 @@ use utoipa::ToSchema;
 
 use super::store;
 use super::upload::uploaded;
+use crate::decisions::Decision;
 use crate::edge::ApiState;
 use crate::edge::auth::access::Grant;
 use crate::edge::auth::access::guard::guard_response;
@@ -279,6 +280,34 @@ pub async fn remove(
         Err(RequestError::Refused(Refusal::NoFile))
             if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? => {}
         Err(error) => return Err(error.into()),
+    }
+    if let Some(log) = shared.decisions.get() {
+        log.record(&Decision::FileRemoved { session, seq, key: copy.key }).await;
+    }
+    Ok(files.retire(&noted, shared.runtime.now()).await?)
+}
+
+/// Repeats a logged deletion. The restored conversation may lack the file, or have another one at `seq`.
+pub(crate) async fn repeat_removal(
+    shared: &ApiState,
+    who: Principal,
+    copy: FileCopy,
+    seq: Seq,
+) -> Result<(), Problem> {
+    let Some(files) = &shared.files else { return Ok(()) };
+    let is_shared = match find(shared, &who, copy.session, seq).await {
+        Ok(file) => file.id.key == copy.key,
+        Err(problem) if matches!(problem.code, Code::NoFile | Code::NoSession | Code::SessionErased) => false,
+        Err(problem) => return Err(problem),
+    };
+    let noted = files.note(copy).await?;
+    if is_shared {
+        let act = Act::RemoveFile { file: seq };
+        let request = ActRequest { by: who.by.clone(), id: shared.draw_id(), after: None, act };
+        match shared.sessions().ask(who, copy.session, request).await {
+            Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::NoFile)) => {}
+            Err(error) => return Err(error.into()),
+        }
     }
     Ok(files.retire(&noted, shared.runtime.now()).await?)
 }

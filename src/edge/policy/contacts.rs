@@ -10,6 +10,7 @@ use holdfast_audit::{Class, Outcome};
 use holdfast_indexer::{Kind, Search};
 use holdfast_search::Request;
 
+use super::contact_log::ContactLog;
 use super::conversation::own_summary;
 use super::through::{held_summary, through_session};
 use super::{Caller, Permission, ScopedSearch};
@@ -359,7 +360,7 @@ impl ContactUser {
             .map_err(|_| Code::Unknown)?;
         let written = self.change(id, Change::Relink { conversation, contact, identifiers }).await?;
         if let Some(link) = written.link.clone().filter(|_| head.state != RecordState::Closed) {
-            notify_session(self, head.id, link).await?;
+            notify_session(&self.shared, head.id, link).await?;
         }
         Ok(written)
     }
@@ -376,7 +377,11 @@ impl Caller {
         if self.shared.privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
             return Err(Code::OnHold.into());
         }
-        self.router.change_contact(ChangeRequest { author: self.name(), id, change }).await.map_err(problem)
+        let request = ChangeRequest { author: self.name(), id, change };
+        let written = self.router.change_contact(request.clone()).await.map_err(problem)?;
+        let log = ContactLog { shared: &self.shared, router: &*self.router, author: &request.author };
+        log.record(&request.change, written.contact).await;
+        Ok(written)
     }
 }
 
@@ -396,7 +401,11 @@ async fn selected_contact(user: &ContactUser, params: &Params) -> Result<Option<
 }
 
 /// Adds the `identified` event to an open conversation. If this fails, the client's retry completes it.
-async fn notify_session(user: &ContactUser, session: SessionId, link: Identification) -> Result<(), Problem> {
+pub(super) async fn notify_session(
+    shared: &ApiState,
+    session: SessionId,
+    link: Identification,
+) -> Result<(), Problem> {
     let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     let id = MessageId(format!("link-{}", link.stamp));
     let request = ActRequest {
@@ -405,7 +414,7 @@ async fn notify_session(user: &ContactUser, session: SessionId, link: Identifica
         after: None,
         act: Act::Identified(Identified::new(link, Seq(0))),
     };
-    match user.shared.router.ask(who, session, request).await {
+    match shared.router.ask(who, session, request).await {
         Ok(_) | Err(RequestError::Refused(Refusal::Stopped)) => Ok(()),
         Err(error) => Err(error.into()),
     }

@@ -10,6 +10,7 @@
 mod articles;
 mod blocks;
 mod caller;
+pub(crate) mod contact_log;
 pub(crate) mod contacts;
 mod conversation;
 mod follow_ups;

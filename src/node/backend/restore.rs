@@ -12,7 +12,10 @@ use holdfast_privacy::{Privacy, PrivacyError};
 use crate::contact::EntryId;
 use crate::decisions::{Backlog, Decision, DecisionLog, Location, LoggedTable, StoreLog, is_store_behind};
 use crate::edge::ApiState;
+use crate::edge::files::repeat_removal;
+use crate::edge::policy::contact_log::ContactLog;
 use crate::edge::staff::repeat_redaction;
+use crate::files::FileCopy;
 use crate::files::backend::{Bucket, open_bucket, open_directory};
 use crate::json::errors::{Code, Problem};
 use crate::metrics;
@@ -20,14 +23,14 @@ use crate::node::config::{ExportAt, Settings};
 use crate::node::lifecycle::Lifecycle;
 use crate::outbound::Outbound;
 use crate::runtime::Runtime;
-use crate::session::event::{Actor, RemoveDeliveryTarget, TargetRemoval};
+use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, RemoveDeliveryTarget, TargetRemoval};
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::background::{Lease, MaintenanceJob};
 use crate::shard::api::{Principal, RequestError, StaffRouter, Wait};
 use crate::shard::generation;
 use crate::store::rows::Rows;
 use crate::store::status::{Phase, StatusCell, StoreStatus};
-use crate::types::SessionId;
+use crate::types::{MessageId, SessionId};
 
 /// How long a starting node tries to compare the store with the log.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
@@ -146,7 +149,7 @@ fn copy_metrics(status: &StoreStatus) {
     }
 }
 
-/// Repeats the decisions that need a conversation's owner. Every step is idempotent.
+/// Repeats the decisions that need a conversation's owner or the contact directory. Every step is idempotent.
 #[derive(Clone)]
 struct ReplayJob {
     log: StoreLog,
@@ -184,20 +187,12 @@ impl Replay {
         let backlog = Backlog::read(log, &*rows, self.status.get().replay_from).await?;
         let mut requests = BTreeSet::<EntryId>::new();
         for decision in backlog.decisions() {
-            match decision {
-                Decision::RowChanged { change } if change.table == LoggedTable::Privacy => {
-                    requests.extend(holdfast_privacy::request_of(&change.partition));
-                }
-                Decision::Started { .. } | Decision::RowChanged { .. } => {}
-                Decision::Redacted { redaction } => {
-                    settle(redaction.session, repeat_redaction(&self.shared, &self.router, redaction).await)?;
-                }
-                Decision::Unsubscribed { session, kind, target } => {
-                    let why = TargetRemoval::Requested;
-                    let removal = RemoveDeliveryTarget { kind: *kind, id: Some(*target), device: None, why };
-                    settle(*session, self.unsubscribe(*session, removal).await)?;
-                }
+            if let Decision::RowChanged { change } = decision
+                && change.table == LoggedTable::Privacy
+            {
+                requests.extend(holdfast_privacy::request_of(&change.partition));
             }
+            self.repeat(decision).await?;
         }
         let (privacy, requests) = (self.shared.privacy(&*self.router), Vec::from_iter(requests));
         for window in requests.chunks(WINDOW) {
@@ -217,12 +212,42 @@ impl Replay {
         Ok(())
     }
 
-    async fn unsubscribe(&self, session: SessionId, removal: RemoveDeliveryTarget) -> Result<(), Problem> {
-        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-        let act = Act::RemoveDeliveryTarget(removal);
-        let request = ActRequest { by: Actor::System, id: self.shared.draw_id(), after: None, act };
-        match self.router.ask(who, session, request).await {
-            // A conversation that has ended, or that the backup lacks, notifies nobody.
+    async fn repeat(&self, decision: &Decision) -> anyhow::Result<()> {
+        let (session, result) = match decision {
+            Decision::Started { .. } | Decision::RowChanged { .. } => return Ok(()),
+            Decision::ContactChanged { contact, author, change } => {
+                let log = ContactLog { shared: &self.shared, router: &*self.router, author };
+                let result = log.repeat(*contact, change).await;
+                return settle(&format!("contact {contact}"), result);
+            }
+            Decision::Redacted { redaction } => {
+                (redaction.session, repeat_redaction(&self.shared, &self.router, redaction).await)
+            }
+            Decision::Unsubscribed { session, kind, target } => {
+                let why = TargetRemoval::Requested;
+                let removal = RemoveDeliveryTarget { kind: *kind, id: Some(*target), device: None, why };
+                (
+                    *session,
+                    self.act(*session, self.shared.draw_id(), Act::RemoveDeliveryTarget(removal)).await,
+                )
+            }
+            Decision::Unsent { session, channel, id, of } => {
+                let event = ChannelEvent::new(channel, ChannelEventKind::Unsend { of: of.clone() });
+                let act = Act::ReceiveChannelEvent(Box::new(ChannelEvent { search_all: true, ..event }));
+                (*session, self.act(*session, id.clone(), act).await)
+            }
+            Decision::FileRemoved { session, seq, key } => {
+                let copy = FileCopy { session: *session, key: *key };
+                (*session, repeat_removal(&self.shared, system(), copy, *seq).await)
+            }
+        };
+        settle(&format!("conversation {session}"), result)
+    }
+
+    async fn act(&self, session: SessionId, id: MessageId, act: Act) -> Result<(), Problem> {
+        let request = ActRequest { by: Actor::System, id, after: None, act };
+        match self.router.ask(system(), session, request).await {
+            // The backup lacks the conversation, or what the act would remove.
             Ok(_) | Err(RequestError::Refused(_)) => Ok(()),
             Err(error) => Err(error.into()),
         }
@@ -253,13 +278,17 @@ impl Replay {
     }
 }
 
+fn system() -> Principal {
+    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() }
+}
+
 /// Fails if a retry may succeed. One damaged conversation must not block the whole restore.
-fn settle(session: SessionId, result: Result<(), Problem>) -> anyhow::Result<()> {
+fn settle(subject: &str, result: Result<(), Problem>) -> anyhow::Result<()> {
     let Err(problem) = result else { return Ok(()) };
-    let status = problem.code.spec().status;
+    let (status, error) = (problem.code.spec().status, format!("{subject}: {}", problem.detail));
     if problem.code != Code::Quarantined && (status >= 500 || status == 429) {
-        bail!("conversation {session}: {}", problem.detail);
+        bail!(error);
     }
-    tracing::error!(%session, error = %problem.detail, "a logged decision cannot be repeated");
+    tracing::error!(%error, "a logged decision cannot be repeated");
     Ok(())
 }

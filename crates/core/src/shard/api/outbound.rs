@@ -9,7 +9,7 @@ use crate::session::event::{Actor, DeliveryReason, MediaRef, TargetId, TargetKin
 use crate::session::input::BotAct;
 use crate::session::outbound::OutboundRequest;
 use crate::store::rows::Pending;
-use crate::types::{Seq, SessionId};
+use crate::types::{MessageId, Seq, SessionId};
 
 /// Sends requests to external systems.
 pub trait OutboundPort: Send + Sync + 'static {
@@ -29,6 +29,11 @@ pub trait OutboundPort: Send + Sync + 'static {
 
     /// Notes outside the store that a customer has stopped a target's notifications. It must not block.
     fn unsubscribed(&self, _session: SessionId, _kind: TargetKind, _target: TargetId) {}
+
+    /// Notes outside the store that the channel event `id` has unsent the message `of`.
+    fn unsent(&self, _session: SessionId, _channel: &str, _id: &MessageId, _of: &MessageId) -> Pending<()> {
+        Box::pin(std::future::ready(()))
+    }
 
     /// Shows a customer on a channel that somebody is typing, if that is possible at once.
     fn typing(&self, _indicator: TypingIndicator) -> Pending<()> {

@@ -265,6 +265,11 @@ impl Inbox {
                 Err(RequestError::Refused(refusal)) => rejected(refusal)?,
                 Err(error) => return Err(error),
             };
+            if let ChannelEventKind::Unsend { of } = &submission.event.kind
+                && matches!(step, Step::Done(Acknowledged::Stored(_) | Acknowledged::Duplicate(_)))
+            {
+                self.node.outside.unsent(session, &self.channel, &submission.id, of).await;
+            }
             if retries == 0 || !matches!(step, Step::Redirect(Redirect::Sending)) {
                 return Ok(step);
             }

@@ -1,0 +1,175 @@
+//! Logs the changes to contacts that remove data, block a visitor or decide whose history a conversation is in,
+//! and repeats them after a restore. They were authorized, and checked against holds, when they were made.
+
+use super::contacts::notify_session;
+use crate::contact::{
+    Change, ChangeRequest, Contact, ContactError, Conversation, Edit, Identifier, Written, limits,
+};
+use crate::decisions::{ContactChange, Decision, report_loss};
+use crate::edge::ApiState;
+use crate::edge::staff::contacts::errors::{problem, unavailable};
+use crate::json::errors::{Code, Problem};
+use crate::session::RecordState;
+use crate::shard::api::StaffRouter;
+use crate::shard::api::background::supplied::supplied_by;
+use crate::shard::api::contacts::DirectoryError;
+use crate::store::contacts::{Hasher, HistoryEntry, HistoryQuery};
+use crate::store::rows::ReadError;
+use crate::types::{ContactId, SessionId};
+
+/// The changes of one author.
+pub struct ContactLog<'a> {
+    pub shared: &'a ApiState,
+    pub router: &'a dyn StaffRouter,
+    pub author: &'a str,
+}
+
+impl ContactLog<'_> {
+    /// Logs a change that the directory has stored in the contact `survivor`.
+    pub(super) async fn record(&self, change: &Change, survivor: ContactId) {
+        let Some(log) = self.shared.decisions.get().filter(|log| log.is_active()) else { return };
+        let Ok(entries) = self.entries(change, survivor).await else {
+            return report_loss("a changed contact cannot be read");
+        };
+        for (contact, change) in entries {
+            log.record(&Decision::ContactChanged { contact, author: self.author.to_owned(), change }).await;
+        }
+    }
+
+    async fn entries(
+        &self,
+        change: &Change,
+        survivor: ContactId,
+    ) -> Result<Vec<(ContactId, ContactChange)>, ReadError> {
+        let reader = self.router.contacts();
+        let logged = match change {
+            Change::Merge { from, .. } => {
+                return Ok(vec![(survivor, ContactChange::Merged { member: *from })]);
+            }
+            Change::Split { member, .. } => {
+                return Ok(vec![(survivor, ContactChange::Split { member: *member })]);
+            }
+            Change::Relink { conversation, .. } => {
+                let session = conversation.session;
+                let profile = reader.link(session).await?.map_or(survivor, |link| link.contact);
+                return Ok(vec![(profile, ContactChange::Linked { session })]);
+            }
+            Change::Edit { edit, .. } if removes(edit) => ContactChange::Removed {
+                attributes: edit.remove.clone(),
+                identifiers: edit.remove_identifiers.iter().map(|one| self.hash(one, &one.scope)).collect(),
+                tags: edit.remove_tags.clone(),
+            },
+            Change::DeleteNote { note, .. } => ContactChange::NoteDeleted { note: *note },
+            Change::Block { conversation, until } => {
+                let is_verified = reader.link(conversation.session).await?.is_some_and(|link| link.verified);
+                let (unit, visitor) = (conversation.unit.clone(), self.visitor(conversation, is_verified));
+                ContactChange::Blocked { unit, visitor, until: *until }
+            }
+            Change::Edit { .. }
+            | Change::FindOrCreate { .. }
+            | Change::AddNote { .. }
+            | Change::AddNoteThrough { .. }
+            | Change::AddItem { .. }
+            | Change::ImportRow(_) => return Ok(Vec::new()),
+        };
+        // A backup may have only some of the merged profiles.
+        let contact = reader.contact(survivor).await?;
+        Ok(contact.iter().flat_map(Contact::profiles).map(|profile| (profile.id, logged.clone())).collect())
+    }
+
+    fn hash(&self, identifier: &Identifier, scope: &str) -> String {
+        let parts = [identifier.kind.name(), scope, identifier.value.as_str()].map(str::as_bytes);
+        format!("{:032x}", Hasher::new(&self.router.secret()).hash("logged identifier", &parts))
+    }
+
+    /// It is equal for those conversations of a contact through which a block has the same effect.
+    fn visitor(&self, conversation: &Conversation, is_verified: bool) -> String {
+        match conversation.identifiers.iter().find(|one| one.verified) {
+            _ if is_verified => "verified".to_owned(),
+            Some(identity) => self.hash(identity, &identity.scope),
+            None => "anonymous".to_owned(),
+        }
+    }
+
+    /// Repeats a change as far as the restored store has its subjects.
+    pub async fn repeat(&self, id: ContactId, logged: &ContactChange) -> Result<(), Problem> {
+        let found = self.router.contacts().contact(id).await.map_err(unavailable)?;
+        let change = match (logged, found) {
+            (ContactChange::Linked { session }, found) => {
+                return self.link(*session, found.map(|_| id)).await;
+            }
+            (_, None) => return Ok(()),
+            (ContactChange::Removed { attributes, identifiers, tags }, Some(contact)) => {
+                let mut remove_identifiers = contact.identifiers();
+                remove_identifiers.retain(|held| {
+                    [held.scope.as_str(), ""]
+                        .into_iter()
+                        .any(|scope| identifiers.contains(&self.hash(held, scope)))
+                });
+                let (remove, remove_tags) = (attributes.clone(), tags.clone());
+                let edit = Edit { remove, remove_identifiers, remove_tags, ..Edit::default() };
+                if !removes(&edit) {
+                    return Ok(());
+                }
+                Change::Edit { contact: id, version: contact.version(), edit }
+            }
+            (ContactChange::NoteDeleted { note }, Some(_)) => Change::DeleteNote { contact: id, note: *note },
+            (ContactChange::Merged { member }, Some(_)) => {
+                Change::Merge { contact: id, from: *member, values: std::collections::BTreeMap::new() }
+            }
+            (ContactChange::Split { member }, Some(_)) => Change::Split { contact: id, member: *member },
+            (ContactChange::Blocked { unit, visitor, until }, Some(contact)) => {
+                let Some(conversation) = self.visit(&contact, unit, visitor).await? else { return Ok(()) };
+                Change::Block { conversation, until: *until }
+            }
+        };
+        self.send(change).await.map(drop)
+    }
+
+    /// Any recent conversation of this visitor. The one that led to the block is usually newer than the backup.
+    async fn visit(
+        &self,
+        contact: &Contact,
+        unit: &str,
+        visitor: &str,
+    ) -> Result<Option<Conversation>, Problem> {
+        let (reader, units) = (self.router.contacts(), vec![unit.to_owned()]);
+        let query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: false };
+        let page = reader.history(contact, &query).await.map_err(unavailable)?;
+        Ok(page.entries.into_iter().find_map(|entry| {
+            let HistoryEntry::Conversation { head, verified } = entry else { return None };
+            let conversation = reader.conversation(&head);
+            (self.visitor(&conversation, verified) == visitor).then_some(conversation)
+        }))
+    }
+
+    /// Without `contact`, the conversation still leaves its wrong contact, for a new one.
+    async fn link(&self, session: SessionId, contact: Option<ContactId>) -> Result<(), Problem> {
+        let reader = self.router.contacts();
+        let (head, link) = reader.head_and_link(session).await.map_err(unavailable)?;
+        let Some(head) = head.filter(|_| contact.is_some() || link.is_some()) else { return Ok(()) };
+        let conversation =
+            supplied_by(&*self.router.journals(), &reader, &head).await.map_err(|_| Code::Unknown)?;
+        let written = self.send(Change::Relink { conversation, contact, identifiers: Vec::new() }).await?;
+        match written.and_then(|written| written.link).filter(|_| head.state != RecordState::Closed) {
+            Some(link) => notify_session(self.shared, session, link).await,
+            None => Ok(()),
+        }
+    }
+
+    /// `None` if the store has the change already, or lacks one of its contacts.
+    async fn send(&self, change: Change) -> Result<Option<Written>, Problem> {
+        use ContactError::{NoContact, NotMerged, SameContact, VersionConflict};
+        let request = ChangeRequest { author: self.author.to_owned(), id: self.shared.draw_id(), change };
+        match self.router.change_contact(request).await {
+            Ok(written) => Ok(Some(written)),
+            Err(DirectoryError::Rejected(NoContact | NotMerged | SameContact)) => Ok(None),
+            Err(DirectoryError::Rejected(VersionConflict { .. })) => Err(Code::Unknown.into()),
+            Err(error) => Err(problem(error)),
+        }
+    }
+}
+
+fn removes(edit: &Edit) -> bool {
+    !(edit.remove.is_empty() && edit.remove_identifiers.is_empty() && edit.remove_tags.is_empty())
+}
