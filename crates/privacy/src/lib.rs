@@ -45,7 +45,7 @@ pub use error::PrivacyError;
 pub use hold_list::HoldCache;
 pub use job::{JobEvent, JobPorts, PrivacyJob};
 pub use requests::{Restore, Restored};
-pub use rows::{fuzzed as fuzz_row, has_decisions, request_of};
+pub use rows::{fuzzed as fuzz_row, has_decisions, request_to_repeat};
 
 /// The storage level that the table `privacy` needs.
 const LEVEL: u32 = 3;

@@ -190,7 +190,7 @@ impl Replay {
             if let Decision::RowChanged { change } = decision
                 && change.table == LoggedTable::Privacy
             {
-                requests.extend(holdfast_privacy::request_of(&change.partition));
+                requests.extend(holdfast_privacy::request_to_repeat(&change.partition, &change.value));
             }
             self.repeat(decision).await?;
         }

@@ -17,6 +17,7 @@ use holdfast_core::types::{JournalId, SessionId};
 use tokio::sync::MutexGuard;
 
 use super::Job;
+use crate::hold_list::ActiveHolds;
 use crate::holds::Coverage;
 use crate::rows::{BatchEntry, Cause, State, Subject};
 use crate::{PrivacyError, Result, concurrently, try_concurrently};
@@ -34,12 +35,14 @@ const COMMIT_ATTEMPTS: usize = 8;
 pub(super) struct Turn<'a> {
     job: &'a Job,
     next_batch: MutexGuard<'a, Duration>,
+    /// Set while a restore repeats a complete erasure. Any hold on its data was placed after the data was gone.
+    pub ignores_holds: bool,
 }
 
 impl Job {
     /// Waits for the turn and for the pace, so that the caller can decide just before it commits.
     pub(super) async fn turn(&self) -> Turn<'_> {
-        let turn = Turn { job: self, next_batch: self.next_batch.lock().await };
+        let turn = Turn { job: self, next_batch: self.next_batch.lock().await, ignores_holds: false };
         turn.keep_pace().await;
         turn
     }
@@ -48,6 +51,14 @@ impl Job {
 impl Turn<'_> {
     async fn keep_pace(&self) {
         self.job.sleep(self.next_batch.saturating_sub(self.job.clock())).await;
+    }
+
+    /// The holds that apply, for a caller that has just read the `state` row.
+    pub async fn coverage(&self, state: &State) -> Result<Coverage<'_>> {
+        let privacy = &self.job.privacy;
+        let holds =
+            if self.ignores_holds { ActiveHolds::default() } else { privacy.holds_after(state).await? };
+        Ok(Coverage::new(privacy, holds))
     }
 
     /// Erases at most [`BATCH`] subjects, except those that a hold covers. Returns the number of those.
@@ -69,7 +80,7 @@ impl Turn<'_> {
         let privacy = &self.job.privacy;
         for _ in 0..COMMIT_ATTEMPTS {
             let seen = privacy.state().await?;
-            let coverage = Coverage::new(privacy, privacy.holds_after(&seen).await?);
+            let coverage = self.coverage(&seen).await?;
             let checks =
                 subjects.iter().map(|subject| self.admit(&seen, &coverage, subject, cause)).collect();
             let entries: Vec<BatchEntry> = try_concurrently(checks).await?.into_iter().flatten().collect();

@@ -4,6 +4,7 @@
 use holdfast_core::center::write_duration;
 use holdfast_core::contact::{Contact, EntryId, provenance};
 use holdfast_core::store::erasure::Marker;
+use holdfast_core::store::status::Phase;
 use holdfast_core::types::{ContactId, JournalId, SessionId, Time};
 
 use super::batch::{BATCH, Turn};
@@ -58,9 +59,11 @@ impl Job {
     pub(super) async fn run_request(&self, turn: &mut Turn<'_>, id: EntryId) -> Result<Checked> {
         let mut request: Request =
             self.privacy.read(Request::key(id)).await?.ok_or(PrivacyError::NoErasure)?;
+        let was_complete = !request.certificates.is_empty() && request.held == 0 && !request.is_contact_held;
+        turn.ignores_holds = was_complete && self.privacy.source.status().get().phase == Phase::Replaying;
         let sessions = self.privacy.sessions_of(&request).await?;
         self.erase_conversations(turn, &mut request, &sessions).await?;
-        let tally = self.inspect(&sessions).await?;
+        let tally = self.inspect(turn, &sessions).await?;
         if !tally.remaining.is_empty() {
             let count = tally.remaining.len();
             return Err(PrivacyError::Unavailable(format!(
@@ -80,7 +83,7 @@ impl Job {
     ) -> Result<()> {
         let (mut erased, mut outcome) = (0, Ok(()));
         for sessions in all.chunks(BATCH) {
-            let tally = self.inspect(sessions).await?;
+            let tally = self.inspect(turn, sessions).await?;
             erased += tally.erased;
             if tally.remaining.is_empty() {
                 continue;
@@ -119,9 +122,9 @@ impl Job {
         self.privacy.update(Request::key(seen.id), change).await?.ok_or(PrivacyError::NoErasure)
     }
 
-    async fn inspect(&self, sessions: &[SessionId]) -> Result<Tally> {
+    async fn inspect(&self, turn: &Turn<'_>, sessions: &[SessionId]) -> Result<Tally> {
         let state = self.privacy.state().await?;
-        let coverage = Coverage::new(&self.privacy, self.privacy.holds_after(&state).await?);
+        let coverage = turn.coverage(&state).await?;
         let reads =
             sessions.iter().map(|session| self.find_conversation(&state, &coverage, *session)).collect();
         let mut tally = Tally::default();
@@ -168,13 +171,13 @@ impl Job {
             .then_some(if request.excluded == 0 { Time(0) } else { request.requested_at });
         let mut is_held = false;
         for contact in request.contacts.clone() {
-            let mut found = self.find_contact(request, contact, keep).await?;
+            let mut found = self.find_contact(turn, request, contact, keep).await?;
             if matches!(found, Found::Remaining) {
                 *request = self.note_progress(request, request.erased).await?;
                 let subject =
                     Subject::Contact { contact, keep: keep.to_vec(), unused_since: None, excluded_before };
                 turn.erase(&[subject], Cause::Request).await?;
-                found = self.find_contact(request, contact, keep).await?;
+                found = self.find_contact(turn, request, contact, keep).await?;
             }
             match found {
                 Found::Erased(_) => {}
@@ -192,7 +195,13 @@ impl Job {
         Ok(is_held)
     }
 
-    async fn find_contact(&self, request: &Request, contact: ContactId, keep: &[SessionId]) -> Result<Found> {
+    async fn find_contact(
+        &self,
+        turn: &Turn<'_>,
+        request: &Request,
+        contact: ContactId,
+        keep: &[SessionId],
+    ) -> Result<Found> {
         let (state, reader) = (self.privacy.state().await?, self.privacy.contacts());
         let is_committed =
             |subject: &Subject| matches!(subject, Subject::Contact { contact: id, .. } if *id == contact);
@@ -207,10 +216,7 @@ impl Job {
             Some(_) if !request.are_contacts_erased => {}
             Some(_) | None => return Ok(Found::Erased(Marker::default())),
         }
-        if Coverage::new(&self.privacy, self.privacy.holds_after(&state).await?)
-            .covers_contact(contact)
-            .await?
-        {
+        if turn.coverage(&state).await?.covers_contact(contact).await? {
             return Ok(Found::Held);
         }
         // The directory erases all members, and the requester has confirmed only some of them.

@@ -56,9 +56,16 @@ pub fn has_decisions(partition: &[u8]) -> bool {
     HOLDS == partition || REQUESTS == partition || request_of(partition).is_some()
 }
 
-/// The erasure request that a partition belongs to.
+/// The erasure request that must run again if a backup lacks this row. A recheck that found nothing does not
+/// count: after an earlier restore, a returning customer's new contact may have the id of the erased one.
 #[must_use]
-pub fn request_of(partition: &[u8]) -> Option<EntryId> {
+pub fn request_to_repeat(partition: &[u8], value: &[u8]) -> Option<EntryId> {
+    let is_recheck = decode::<Request>(value)
+        .is_ok_and(|request| request.status == Status::Complete && request.rechecked_at.is_some());
+    request_of(partition).filter(|_| !is_recheck)
+}
+
+fn request_of(partition: &[u8]) -> Option<EntryId> {
     Some(EntryId(u128::from_be_bytes(partition.strip_prefix(b"request")?.try_into().ok()?)))
 }
 
