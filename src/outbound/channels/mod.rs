@@ -175,6 +175,16 @@ impl Channels {
         Duration::from_nanos(self.runtime.monotonic())
     }
 
+    /// Waits until a restored store is released. Reading a mailbox or an SMPP bind consumes messages, which a
+    /// rehearsal or an abandoned restore would take with it.
+    async fn restore_released(&self) {
+        const CHECK_EVERY: Duration = Duration::from_millis(100);
+        let status = self.router.journals().status();
+        while status.get().is_held() {
+            self.runtime.sleep(CHECK_EVERY).await;
+        }
+    }
+
     /// The future's output, or `None` if `limit` passes first.
     pub async fn timeout<T>(&self, limit: Duration, future: impl Future<Output = T>) -> Option<T> {
         tokio::select! {

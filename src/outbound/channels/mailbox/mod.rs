@@ -84,6 +84,7 @@ impl MaintenanceJob for Polling {
         let channels = self.0.upgrade();
         Box::pin(async move {
             let Some(channels) = channels else { return };
+            channels.restore_released().await;
             loop {
                 let mailboxes = configured(&channels.router.center());
                 tokio::select! {

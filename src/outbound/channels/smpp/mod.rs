@@ -84,6 +84,7 @@ impl Channels {
 
     /// A changed bind ends before its successor starts, because providers limit their number.
     async fn follow_configuration(self: &Arc<Self>) {
+        self.restore_released().await;
         loop {
             let center = self.router.center();
             self.binds.close(|name, own| center.channels.get(name).and_then(keys) != Some(own)).await;
