@@ -16,7 +16,7 @@ pub struct File {
 pub struct Tree(pub Vec<File>);
 
 /// Folders that hold nothing of ours.
-const FOREIGN: [&str; 4] = ["target", "node_modules", ".git", "holdfast-data"];
+const FOREIGN: [&str; 5] = ["target", "node_modules", ".git", "holdfast-data", "holdfast-decisions"];
 
 static REPOSITORY: LazyLock<Tree> = LazyLock::new(|| {
     let mut files = Vec::new();

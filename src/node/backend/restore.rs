@@ -47,8 +47,9 @@ pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Lo
     Ok(match settings.decision_log.at() {
         None => None,
         Some(ExportAt::Directory(path)) => {
+            let path = settings.decision_log_directory(path);
             let cannot = || format!("cannot use {} (decision_log.url)", path.display());
-            Some(Location::new(open_directory(path).with_context(cannot)?.0, ""))
+            Some(Location::new(open_directory(&path).with_context(cannot)?.0, ""))
         }
         Some(ExportAt::Bucket { name, prefix }) => {
             let (endpoint, region) =
@@ -69,7 +70,19 @@ pub(super) async fn logged(
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
 ) -> anyhow::Result<(Arc<dyn Rows>, Option<DecisionLog>)> {
-    let Some(location) = location(settings)? else { return Ok((rows, None)) };
+    let is_relative =
+        matches!(settings.decision_log.at(), Some(ExportAt::Directory(path)) if path.is_relative());
+    let location = match location(settings) {
+        Ok(Some(location)) => location,
+        Ok(None) => return Ok((rows, None)),
+        // The settings from `holdfast init` must also work where only the store's directory is writable.
+        Err(error) if is_relative => {
+            let error = format!("{error:#}");
+            tracing::error!(%error, "starting without a decision log; set decision_log.url to a writable location");
+            return Ok((rows, None));
+        }
+        Err(error) => return Err(error),
+    };
     let checked = tokio::select! {
         checked = is_unprepared(&location, &*rows) => checked,
         () = runtime.sleep(CHECK_TIMEOUT) => Err(anyhow!("timed out")),

@@ -64,6 +64,17 @@ impl Settings {
         self.export.at()
     }
 
+    /// Resolves the decision log's directory. A relative one is beside the store's directory, because the
+    /// working directory is often that directory itself, and differs between a node and `store restore`.
+    pub(crate) fn decision_log_directory(&self, configured: &Path) -> PathBuf {
+        let store = self.store_directory();
+        store.parent().unwrap_or(&store).join(configured)
+    }
+
+    fn store_directory(&self) -> PathBuf {
+        std::path::absolute(&self.store.directory).unwrap_or_else(|_| self.store.directory.clone())
+    }
+
     /// The access key id and the secret key of the decision log's bucket.
     #[must_use]
     pub fn decision_log_bucket_key(&self) -> Option<(String, SecretString)> {
@@ -121,6 +132,11 @@ pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem
         }
         Some(ExportAt::Directory(path)) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
             "must be a directory or a bucket outside the store; to turn the log off, leave it empty"
+        }
+        Some(ExportAt::Directory(path))
+            if settings.decision_log_directory(path).starts_with(settings.store_directory()) =>
+        {
+            "must be outside store.directory, which a restore replaces"
         }
         Some(_) | None => return,
     };

@@ -70,7 +70,7 @@ impl Operator {
             ("DATA", data.display().to_string()),
             ("BACKUP", desk.folder().join("backup").display().to_string()),
             ("REPLICATION", format!("{}:1", options.datacenter)),
-            ("HOLDFAST_DECISION_LOG__URL", "decisions".into()),
+            ("HOLDFAST_DECISION_LOG__URL", desk.folder().join("decisions").display().to_string()),
             ("HOLDFAST_KEY", KEY.into()),
         ];
         let desk =

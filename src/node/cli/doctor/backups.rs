@@ -34,11 +34,15 @@ async fn check_log(settings: &Settings) -> Result<(), String> {
     let resolved =
         |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_default();
     if let Some(ExportAt::Directory(path)) = settings.decision_log.at() {
-        if resolved(path).starts_with(resolved(&settings.store.directory)) {
+        let path = settings.decision_log_directory(path);
+        if resolved(&path).starts_with(resolved(&settings.store.directory)) {
             return Err("it is inside store.directory, which a restore replaces".into());
         }
         if !path.exists() {
-            return Err(empty.into());
+            return Err(format!(
+                "{} does not exist; a starting node must be able to create it",
+                path.display()
+            ));
         }
     }
     let location = location(settings).map_err(|error| format!("{error:#}"))?.ok_or(
