@@ -74,7 +74,8 @@ pub const BOARD: Board = Board {
                         "max by (channel) (clamp_min(time() - holdfast_email_oldest_timestamp_seconds, 0) * (holdfast_email_oldest_timestamp_seconds > bool 0))",
                         "{{channel}}",
                     )],
-                ),
+                )
+                .quiet("no email channel is configured"),
                 stack(
                     ("Emails for review", "cpm"),
                     "Emails per minute that are moved to the review folder, by channel and reason.",
@@ -82,7 +83,8 @@ pub const BOARD: Board = Board {
                         "sum by (channel, reason) (rate(holdfast_email_review_total[$__rate_interval])) * 60",
                         "{{channel}} {{reason}}",
                     )],
-                ),
+                )
+                .quiet("no email has needed a review"),
             ],
         },
         Row {

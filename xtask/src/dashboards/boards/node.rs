@@ -44,6 +44,12 @@ pub const BOARD: Board = Board {
                     &[("holdfast_config_version", "{{instance}}")],
                 ),
                 lines(
+                    ("Stale revocations", "s"),
+                    "How long a node has failed to read revocations and configuration changes.",
+                    &[("holdfast_config_behind_seconds", "{{instance}}")],
+                )
+                .red_from(10.0),
+                lines(
                     ("Certificate expiry", "s"),
                     "Time until the first certificate in each listener's chain expires.",
                     &[("holdfast_certificate_ends_timestamp_seconds - time()", "{{instance}} {{listener}}")],

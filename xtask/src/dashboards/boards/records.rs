@@ -111,5 +111,34 @@ pub const BOARD: Board = Board {
                 ),
             ],
         },
+        Row {
+            title: "Backups and restores",
+            panels: &[
+                lines(
+                    ("Age of the last backup and repair", "s"),
+                    "Time since `holdfast store record` was last run for each task.",
+                    &[(
+                        "time() - max by (task) (holdfast_store_maintenance_timestamp_seconds > 0)",
+                        "{{task}}",
+                    )],
+                )
+                .quiet("no backup or repair has been recorded"),
+                lines(
+                    ("Unwritten decisions", "none"),
+                    "Decisions that wait for the decision log. A restore would undo them.",
+                    &[("holdfast_decisions_pending", "{{instance}}")],
+                ),
+                lines(
+                    ("Dropped decisions", "none"),
+                    "Decisions that a node gave up logging in the last hour. Take a new backup.",
+                    &[("increase(holdfast_decisions_dropped_total[1h])", "{{instance}}")],
+                ),
+                lines(
+                    ("Restore held", "none"),
+                    "1 while a restored store waits for `holdfast store release`.",
+                    &[("max(holdfast_restore_held)", "held")],
+                ),
+            ],
+        },
     ],
 };

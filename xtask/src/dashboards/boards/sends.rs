@@ -144,5 +144,28 @@ pub const BOARD: Board = Board {
                 ),
             ],
         },
+        Row {
+            title: "Knowledge and models",
+            panels: &[
+                stack(
+                    ("Article searches", "cpm"),
+                    "Searches per minute by method. A fallback used keywords because embeddings were unavailable.",
+                    &[("sum by (method) (rate(holdfast_article_searches_total[$__rate_interval])) * 60", "{{method}}")],
+                ),
+                stack(
+                    ("Model requests", "cpm"),
+                    "Requests to models per minute, by feature and outcome.",
+                    &[(
+                        "sum by (feature, outcome) (rate(holdfast_model_requests_total[$__rate_interval])) * 60",
+                        "{{feature}} {{outcome}}",
+                    )],
+                ),
+                stack(
+                    ("Model tokens in the last hour", "none"),
+                    "Input and output tokens that the model servers report, by feature.",
+                    &[("sum by (feature, kind) (increase(holdfast_model_tokens_total[1h]))", "{{feature}} {{kind}}")],
+                ),
+            ],
+        },
     ],
 };
