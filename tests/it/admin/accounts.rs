@@ -17,7 +17,7 @@ async fn post(node: &Node, path: &str, body: Value) -> Answer {
 }
 
 /// Gives an agent a second factor, and returns the response.
-pub(super) async fn enable_second_factor(node: &Node, agent: &str) -> Value {
+pub async fn enable_second_factor(node: &Node, agent: &str) -> Value {
     let mut body = json!({"agent": agent, "password": PASSWORD});
     body["secret"] = post(node, "/second-factor/secret", body.clone()).await.good()["secret"].clone();
     let secret =

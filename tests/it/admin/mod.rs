@@ -2,7 +2,7 @@
 
 mod access;
 mod access_export;
-mod accounts;
+pub mod accounts;
 mod appearance;
 mod audit;
 mod config;

@@ -1,12 +1,13 @@
 //! The stored forms of the status row, of decisions and of holds.
 
 use bytes::Bytes;
-use holdfast::decisions::{Decision, LoggedTable, Redaction, RowChange};
+use holdfast::contact::EntryId;
+use holdfast::decisions::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
 use holdfast::session::event::{CharRange, TargetId, TargetKind};
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Rows as _, Table};
 use holdfast::store::status::{LostPeriod, StoreStatus};
-use holdfast::types::{Seq, SessionId, Time};
+use holdfast::types::{ContactId, MessageId, Seq, SessionId, Time};
 
 use super::story::get;
 use crate::support::node::Plan;
@@ -34,6 +35,39 @@ fn the_status_row_and_decisions_keep_their_format() {
         ("row-changed", Decision::RowChanged { change }),
         ("redacted", Decision::Redacted { redaction }),
         ("unsubscribed", Decision::Unsubscribed { session, kind: TargetKind::Email, target: TargetId(2) }),
+    ] {
+        assert_eq!(decision.to_bytes(), golden(name), "{name}");
+    }
+}
+
+#[test]
+fn removals_and_contact_changes_keep_their_format() {
+    let (session, member, word) = (SessionId([3; 16]), ContactId([3; 16]), || "a".to_owned());
+    let (key, words) = (u128::from_be_bytes([3; 16]), || vec![word()]);
+    let of_contact = |change| Decision::ContactChanged { contact: member, author: word(), change };
+    for (name, decision) in [
+        (
+            "unsent",
+            Decision::Unsent {
+                session,
+                channel: word(),
+                id: MessageId("i".into()),
+                of: MessageId("o".into()),
+            },
+        ),
+        ("file-removed", Decision::FileRemoved { session, seq: Seq(2), key }),
+        (
+            "removed",
+            of_contact(ContactChange::Removed { attributes: words(), identifiers: words(), tags: words() }),
+        ),
+        ("note-deleted", of_contact(ContactChange::NoteDeleted { note: EntryId(key) })),
+        ("merged", of_contact(ContactChange::Merged { member })),
+        ("split", of_contact(ContactChange::Split { member })),
+        ("linked", of_contact(ContactChange::Linked { session })),
+        (
+            "blocked",
+            of_contact(ContactChange::Blocked { unit: word(), visitor: word(), until: Some(Time(2)) }),
+        ),
     ] {
         assert_eq!(decision.to_bytes(), golden(name), "{name}");
     }

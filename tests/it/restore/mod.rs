@@ -2,6 +2,8 @@
 
 mod formats;
 mod keys;
+mod log;
+mod removals;
 mod story;
 mod verify;
 
@@ -18,7 +20,7 @@ use crate::support::wait::until;
 use crate::support::{self, Agent, Node};
 
 const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
-/// Relative to the node's working directory.
+/// Beside the node's data directory.
 const LOG: &str = "decisions";
 
 /// Runs a command with the node's settings, and checks its exit code and output.
@@ -55,6 +57,12 @@ fn put_back(node: &mut Node, name: &str) {
     copy(&node.scratch().join(name), &node.data());
 }
 
+async fn restore(node: &mut Node, name: &str) {
+    put_back(node, name);
+    command(node, "store restore", 0, "All staff are signed out").await;
+    node.start_again().await;
+}
+
 async fn has_metric(node: &Node, line: &str) -> bool {
     node.admin("GET", "/metrics").send().await.text.lines().any(|found| found == line)
 }
@@ -75,9 +83,7 @@ async fn successive_restores_undo_no_decision() {
         rounds.push(Round::begin(&node, &simulator, number).await);
         back_up(&mut node, backup).await;
         rounds[number].decide(&node).await;
-        put_back(&mut node, backup);
-        command(&node, "store restore", 0, "All staff are signed out").await;
-        node.start_again().await;
+        restore(&mut node, backup).await;
         for round in &rounds {
             round.check(&node).await;
         }

@@ -49,7 +49,7 @@ pub async fn post(node: &Node, path: &str, body: Value) -> Answer {
     Agent::with_token(node, KEY).ask("POST", &format!("/v1/{path}")).json(&body).send().await
 }
 
-fn text(value: &Value) -> String {
+pub fn text(value: &Value) -> String {
     value.as_str().expect("a text").to_owned()
 }
 
@@ -75,7 +75,7 @@ pub async fn closed_chat(node: &Node, name: &str) -> (Customer, u64) {
     (customer, seq)
 }
 
-async fn contact_of(node: &Node, session: &str) -> String {
+pub async fn contact_of(node: &Node, session: &str) -> String {
     until("the contact", || async {
         let found = get(node, &format!("sessions/{session}")).await.json();
         found["head"]["contact_id"].as_str().filter(|id| *id != session).map(str::to_owned)
@@ -100,6 +100,12 @@ pub async fn hold(node: &Node, session: &str) -> String {
     text(
         &post(node, "admin/holds", json!({"session": session, "reference": "LIT-1"})).await.good()["hold"]["id"],
     )
+}
+
+pub async fn put_article(node: &Node, id: &str, internal: bool) {
+    let body = json!({"title": id, "text": "Text", "units": ["demo"], "internal": internal});
+    let put = Agent::with_token(node, KEY).ask("PUT", &format!("/v1/knowledge/articles/{id}"));
+    put.header("if-match", "*").json(&body).send().await.good();
 }
 
 /// Returns whether the device was registered. Its removal is a hidden event, which leaves a gap between seqs.
@@ -149,6 +155,7 @@ impl Round {
     pub async fn begin(node: &Node, simulator: &Simulator, number: usize) -> Self {
         let open = chat(node, "inbox", &format!("open{number}")).await;
         open.0.ask("PUT", "/push/phone").json(&json!({"kind": "fcm", "token": "device"})).send().await.good();
+        put_article(node, &format!("article{number}"), false).await;
         let kept = closed_chat(node, &format!("kept{number}")).await.0.session;
         Self {
             number,
@@ -180,13 +187,7 @@ impl Round {
             let ranges = json!({"ranges": [{"start": 0, "end": SECRET.len()}]});
             post(node, &format!("sessions/{}/messages/{seq}/redact", customer.session), ranges).await.good();
         }
-        let article = Agent::with_token(node, KEY).ask("PUT", "/v1/knowledge/articles/lost");
-        article
-            .header("if-match", "*")
-            .json(&json!({"title": "Lost", "text": "Text", "units": ["demo"]}))
-            .send()
-            .await
-            .good();
+        put_article(node, &format!("article{}", self.number), true).await;
         self.opted_out.0.text("STOP").await;
         self.placed_hold = hold(node, &self.redacted[1].0.session).await;
         node.admin("DELETE", &format!("/v1/admin/holds/{}", self.released_hold)).send().await.good();
@@ -214,7 +215,8 @@ impl Round {
             let response = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
             assert_eq!(response.status < 300, is_valid, "{}", response.text);
         }
-        assert_eq!(get(node, "knowledge/articles/lost").await.status, 404);
+        let article = get(node, &format!("knowledge/articles/article{}", self.number)).await.text;
+        assert!(article.contains("\"internal\":true"), "{article}");
         let holds = get(node, "admin/holds").await.text;
         assert!(holds.contains(&self.placed_hold) && !holds.contains(&self.released_hold), "{holds}");
         assert_eq!(

@@ -1,0 +1,88 @@
+//! The location of the decision log, gaps in it, and the connections that wait for a release.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::future::ready;
+use std::net::TcpListener;
+use std::path::{Path, PathBuf};
+
+use serde_json::json;
+
+use super::story::{closed_chat, get, put_article};
+use super::{LOG, LOG_VARIABLE, back_up, command, put_back};
+use crate::support::Agent;
+use crate::support::node::{KEY, Plan, center, holdfast, run};
+use crate::support::wait::until;
+
+fn entries(path: &Path) -> BTreeSet<PathBuf> {
+    let Ok(listed) = fs::read_dir(path) else { return BTreeSet::from([path.to_owned()]) };
+    listed.flatten().flat_map(|entry| entries(&entry.path())).collect()
+}
+
+#[tokio::test]
+async fn a_relative_log_is_beside_the_store_and_never_prevents_a_start() {
+    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
+    for (url, expected) in [(LOG, "ok     decision_log"), ("data/log", "must be outside store.directory")] {
+        let mut doctor = holdfast();
+        doctor.arg("doctor").current_dir(node.data());
+        doctor.env(LOG_VARIABLE, url).env("HOLDFAST_STORE__DIRECTORY", node.data());
+        let output = run(doctor).await;
+        let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(printed.contains(expected), "{printed}");
+    }
+    node.kill();
+    fs::remove_dir_all(node.scratch().join(LOG)).unwrap();
+    fs::write(node.scratch().join(LOG), "not a directory").unwrap();
+    node.start_again().await;
+    assert_eq!(get(&node, "admin/store").await.good()["decision_log"], false);
+}
+
+#[tokio::test]
+async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_deleted() {
+    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
+    put_article(&node, "deleted", false).await;
+    back_up(&mut node, "backup").await;
+    let (log, key) = (node.scratch().join(LOG), Agent::with_token(&node, KEY));
+    key.ask("DELETE", "/v1/knowledge/articles/deleted").header("if-match", "*").send().await.good();
+    let long = json!({"title": "Lost", "text": "Long text. ".repeat(300), "units": ["demo"]});
+    key.ask("PUT", "/v1/knowledge/articles/lost").header("if-match", "*").json(&long).send().await.good();
+    put_article(&node, "kept", false).await;
+    assert!(node.stop().await.success());
+    let largest = entries(&log).into_iter().max_by_key(|path| path.metadata().unwrap().len());
+    fs::remove_file(largest.unwrap()).unwrap();
+
+    put_back(&mut node, "backup");
+    command(&node, "store restore", 0, "articles that the log lacks were removed: 1").await;
+    node.start_again().await;
+    for (id, status) in [("deleted", 404), ("lost", 404), ("kept", 200)] {
+        assert_eq!(get(&node, &format!("knowledge/articles/{id}")).await.status, status, "{id}");
+    }
+}
+
+#[tokio::test]
+async fn mailboxes_and_smpp_binds_wait_for_the_release() {
+    let servers = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+    let [imap, smpp] = servers.each_ref().map(|server| server.local_addr().unwrap());
+    let tables = format!(
+        "[service.inbox]\nunit = 'demo'\nqueue = 'support'\nasync = true\n\
+         [channel.mail]\nkind = 'email'\nservice = 'inbox'\nfrom = 'help@example.com'\npassword = 'secret'\n\
+         imap = 'imaps://{imap}'\nsmtp = 'smtp://{imap}'\nsince = '2026-01-01T00:00:00Z'\n\
+         [channel.sms]\nkind = 'smpp'\nservice = 'inbox'\nserver = 'smpp://{smpp}'\nsystem_id = 'shop'\n\
+         password = 'secret'\nfrom = '+15550100123'\n"
+    );
+    let mut node =
+        Plan::new().center(&format!("{}\n{tables}", center())).set(LOG_VARIABLE, LOG).start().await;
+    node.kill();
+    command(&node, "store restore --without-log", 0, "signed out").await;
+    for server in &servers {
+        server.set_nonblocking(true).unwrap();
+        while server.accept().is_ok() {}
+    }
+    node.start_again().await;
+    closed_chat(&node, "ada").await;
+    assert!(servers.iter().all(|server| server.accept().is_err()));
+    command(&node, "store release", 0, "running").await;
+    for server in &servers {
+        until("a connection", || ready(server.accept().ok())).await;
+    }
+}
