@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use serde_json::json;
 
 use super::story::{closed_chat, get, put_article};
-use super::{LOG, LOG_VARIABLE, back_up, command, put_back};
+use super::{LOG, LOG_VARIABLE, back_up, command, has_metric, put_back};
 use crate::support::Agent;
 use crate::support::node::{KEY, Plan, center, holdfast, run};
 use crate::support::wait::until;
@@ -47,7 +47,8 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
     let long = json!({"title": "Lost", "text": "Long text. ".repeat(300), "units": ["demo"]});
     key.ask("PUT", "/v1/knowledge/articles/lost").header("if-match", "*").json(&long).send().await.good();
     put_article(&node, "kept", false).await;
-    assert!(node.stop().await.success());
+    until("the log", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
+        .await;
     let largest = entries(&log).into_iter().max_by_key(|path| path.metadata().unwrap().len());
     fs::remove_file(largest.unwrap()).unwrap();
 
