@@ -297,7 +297,7 @@ pub(crate) async fn repeat_removal(
     let Some(files) = &shared.files else { return Ok(()) };
     let is_shared = match find(shared, &who, copy.session, seq).await {
         Ok(file) => file.id.key == copy.key,
-        Err(problem) if matches!(problem.code, Code::NoFile | Code::NoSession | Code::SessionErased) => false,
+        Err(problem) if problem.code == Code::NoFile => false,
         Err(problem) => return Err(problem),
     };
     let noted = files.note(copy).await?;

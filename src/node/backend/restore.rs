@@ -228,6 +228,14 @@ impl Replay {
     async fn repeat(&self, decision: &Decision) -> anyhow::Result<()> {
         let (session, result) = match decision {
             Decision::Started { .. } | Decision::RowChanged { .. } => return Ok(()),
+            // A request would load the empty journal, which cannot be erased while it is in memory.
+            Decision::Unsubscribed { session, .. }
+            | Decision::Unsent { session, .. }
+            | Decision::FileRemoved { session, .. }
+                if self.lacks(*session).await =>
+            {
+                return Ok(());
+            }
             Decision::ContactChanged { contact, author, change } => {
                 let log = ContactLog { shared: &self.shared, router: &*self.router, author };
                 let result = log.repeat(*contact, change).await;
@@ -239,10 +247,8 @@ impl Replay {
             Decision::Unsubscribed { session, kind, target } => {
                 let why = TargetRemoval::Requested;
                 let removal = RemoveDeliveryTarget { kind: *kind, id: Some(*target), device: None, why };
-                (
-                    *session,
-                    self.act(*session, self.shared.draw_id(), Act::RemoveDeliveryTarget(removal)).await,
-                )
+                let act = Act::RemoveDeliveryTarget(removal);
+                (*session, self.act(*session, self.shared.draw_id(), act).await)
             }
             Decision::Unsent { session, channel, id, of } => {
                 let event = ChannelEvent::new(channel, ChannelEventKind::Unsend { of: of.clone() });
@@ -257,10 +263,14 @@ impl Replay {
         settle(&format!("conversation {session}"), result)
     }
 
+    async fn lacks(&self, session: SessionId) -> bool {
+        matches!(self.router.journals().scan(session).await, Ok(None))
+    }
+
     async fn act(&self, session: SessionId, id: MessageId, act: Act) -> Result<(), Problem> {
         let request = ActRequest { by: Actor::System, id, after: None, act };
         match self.router.ask(system(), session, request).await {
-            // The backup lacks the conversation, or what the act would remove.
+            // The conversation has ended, or lacks what the act would remove.
             Ok(_) | Err(RequestError::Refused(_)) => Ok(()),
             Err(error) => Err(error.into()),
         }
