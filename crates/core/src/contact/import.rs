@@ -140,6 +140,7 @@ impl Profile {
             sources: Vec::new(),
             tag_sources: Vec::new(),
             attribute_sources: Vec::new(),
+            replaced: Vec::new(),
             ..profile.clone()
         };
         // A store below level 4 keeps no sources.

@@ -12,6 +12,7 @@
 //! | [`matching`], [`scope`] | Selects the contact for a set of identifiers; the units in which a request looks |
 //! | `coincidence` | Whether two people typed the same number by chance |
 //! | [`provenance`], `withdrawal` | Where each value came from; what leaves a profile with a conversation |
+//! | [`replaced`] | Identifiers that a customer typed and then corrected |
 //! | [`signed`], [`disclosure`] | Identifiers in a signed identity; what a proof opens, and which tags a flow sees |
 //! | [`edit`], [`merge`] | Changes to profiles |
 //! | [`import`] | Which copies from another store replace stored ones |
@@ -34,6 +35,7 @@ mod policy;
 mod profile;
 pub mod provenance;
 mod reading;
+pub mod replaced;
 mod request;
 pub mod scope;
 mod search;

@@ -6,6 +6,7 @@ use std::fmt;
 use super::attribute_sources::AttributeSource;
 use super::disclosure::TagSource;
 use super::provenance::{Source, Supplied, Visit};
+use super::replaced::Replaced;
 use super::{ContactBlock, Conversation, Identifier, limits, names};
 use crate::codec::{Redacted, Row, newtypes, not_redacted};
 use crate::types::{ContactId, SessionId, Time};
@@ -141,6 +142,8 @@ pub struct Profile {
     pub tag_sources: Vec<TagSource>,
     #[store(165, level = 4)]
     pub attribute_sources: Vec<AttributeSource>,
+    #[store(166, level = 4)]
+    pub replaced: Vec<Replaced>,
     /// Whether the contact was erased. The row then only reserves its id.
     #[store(244)]
     pub erased: bool,
@@ -168,6 +171,7 @@ impl Profile {
             sources: Vec::new(),
             tag_sources: Vec::new(),
             attribute_sources: Vec::new(),
+            replaced: Vec::new(),
             erased: false,
         }
     }

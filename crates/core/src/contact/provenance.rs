@@ -85,20 +85,6 @@ impl Supplied {
         self.values().iter().any(|own| own.is_same(value))
     }
 
-    /// Whether this is the last identifier of its kind that the conversation supplied.
-    pub(crate) fn is_latest(&self, identifier: &Identifier) -> bool {
-        let last = self.identifiers.iter().rfind(|own| own.is_comparable(identifier));
-        last.is_some_and(|own| own.is_same(identifier))
-    }
-
-    /// The earlier identifiers, as far as there is room, followed by the current values.
-    pub(crate) fn corrected(self, current: Self) -> Self {
-        let mut identifiers = self.without(&current).identifiers;
-        identifiers.truncate(limits::IDENTIFIERS.saturating_sub(current.identifiers.len()));
-        identifiers.extend(current.identifiers);
-        Self { identifiers, name: current.name }
-    }
-
     pub(crate) fn without(mut self, removed: &Self) -> Self {
         self.identifiers.retain(|own| !removed.has(&Value::Identifier(own.clone())));
         self.name.take_if(|own| removed.has(&Value::Name(own.clone())));

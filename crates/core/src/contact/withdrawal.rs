@@ -20,6 +20,7 @@ pub struct Departure {
 pub struct Withdrawn {
     pub(crate) attributes: BTreeMap<String, String>,
     identifiers: Vec<Identifier>,
+    replaced: Vec<Identifier>,
     tags: Vec<TagSource>,
     blocks: Vec<ContactBlock>,
 }
@@ -94,7 +95,8 @@ impl Profile {
         let blocks = self.blocks.extract_if(.., has_left).collect();
         let tags = self.take_tags(|source| source.conversation == Some(departure.visit.session));
         self.prune_sources();
-        Withdrawn { attributes, identifiers, tags, blocks }
+        let replaced = self.take_replaced(departure.visit.session, |_| true);
+        Withdrawn { attributes, identifiers, replaced, tags, blocks }
     }
 
     /// Like [`Self::withdraw`], for only the `redacted` values of a conversation that stays.
@@ -102,6 +104,7 @@ impl Profile {
         let mut added = self.values();
         added.retain(|value| redacted.has(value) && self.is_from(value, departure));
         self.release(added, remaining);
+        self.take_replaced(departure.visit.session, |one| redacted.has(&Value::Identifier(one.clone())));
     }
 
     /// Removes the values that no remaining conversation supplied, and returns the identifiers among them.
@@ -127,6 +130,7 @@ impl Profile {
         let identifiers = withdrawn.identifiers.drain(..).map(as_supplied).collect();
         let supplied = Supplied { identifiers, name: visit.supplied.name.clone() };
         self.contribute(&Visit { session: visit.session, verified: true, supplied });
+        self.add_replaced(visit.session, &withdrawn.replaced);
         for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(TagSource { verified: true, ..source });
         }
@@ -134,15 +138,16 @@ impl Profile {
         self.receive_blocks(withdrawn);
     }
 
-    /// Like [`Self::receive`], for a conversation that a typed identifier led here.
-    pub(crate) fn receive_unverified(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
-        self.contribute(visit);
+    /// Like [`Self::receive`], for a conversation that its corrected identifiers led here.
+    pub(crate) fn receive_corrected(&mut self, session: SessionId, mut withdrawn: Withdrawn) {
+        self.add_replaced(session, &withdrawn.replaced);
         for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(source);
         }
         // Anyone can type this contact's address, so nothing that it holds is replaced.
         withdrawn.attributes.retain(|key, _| !self.attributes.contains_key(key));
-        self.receive_attributes(visit.session, withdrawn.attributes);
+        self.receive_attributes(session, std::mem::take(&mut withdrawn.attributes));
+        self.receive_blocks(withdrawn);
     }
 
     /// Adds only the blocks, which concern the conversation's unit alone.

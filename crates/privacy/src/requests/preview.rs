@@ -215,7 +215,7 @@ impl Privacy {
         if let Some(id) = selection.contacts.first()
             && let Some(contact) = reader.contact(*id).await?
         {
-            found.extend(reader.holders(&contact.usable_identifiers()).await?.iter().map(Contact::id));
+            found.extend(reader.related(&contact).await?.iter().map(Contact::id));
         }
         Ok(found.iter().filter(|id| !selection.contacts.contains(id)).map(ContactId::to_string).collect())
     }

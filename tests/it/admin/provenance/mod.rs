@@ -122,6 +122,17 @@ async fn identified(node: &Node, session: &str) -> Value {
     .await
 }
 
+/// Gives a linked conversation an email address, and waits until the directory has seen it.
+async fn give_address(node: &Node, session: &str, address: &str) {
+    let path = format!("/v1/sessions/{session}");
+    let set = post(node, &format!("{path}/data"), json!({"set": {"customer.email": address}})).await;
+    until("the directory's result", || async {
+        let page = get(node, &format!("{path}/events?from={}", set["seq"])).await;
+        page["events"].as_array()?.iter().any(|event| event["type"] == "identified").then_some(())
+    })
+    .await;
+}
+
 async fn history(node: &Node, contact: &str) -> Vec<String> {
     let page = get(node, &format!("/v1/contacts/{contact}/history?limit=100")).await;
     page["entries"]

@@ -1,9 +1,11 @@
-//! Three people chat, often under each other's email address, while staff tag, link, merge, split, import, add
-//! items and erase. `CONTACTS_SEED` selects other runs.
+//! Three people chat, often under each other's email address, which they may correct. Staff tag, link, merge, split,
+//! import, add items and erase. `CONTACTS_SEED` selects other runs.
 
 use serde_json::{Value, json};
 
-use super::{chat, erase, export, find, get, history, import, item, link, plan, post, string, tag, text};
+use super::{
+    chat, erase, export, find, get, give_address, history, import, item, link, plan, post, string, tag, text,
+};
 use crate::admin::erased::containing;
 use crate::support::Node;
 
@@ -44,6 +46,8 @@ struct World {
     chats: Vec<(Person, String)>,
     /// Who has typed whose email address.
     typed: Vec<(Person, Person)>,
+    /// The chats with another person's address that was not corrected.
+    mistyped: Vec<(Person, String)>,
     /// Survivors and their members.
     merges: Vec<(String, String)>,
 }
@@ -91,7 +95,7 @@ impl World {
     }
 
     async fn step(&mut self) {
-        let kind = if self.chats.is_empty() { 0 } else { self.below(12) };
+        let kind = if self.chats.is_empty() { 0 } else { self.below(14) };
         if kind < 4 {
             return self.chat().await;
         }
@@ -103,6 +107,7 @@ impl World {
             7 => self.merge(person, &session).await,
             8 => self.split().await,
             9 | 10 => self.add_item(person).await,
+            11 | 12 => self.correct().await,
             _ => self.check_export(person, &self.contact_of(&session).await).await,
         }
     }
@@ -124,7 +129,19 @@ impl World {
         assert!(tags.is_empty() || tags == person.tag(), "{person:?} was told {}", chat.greeting);
         tag(&self.node, &chat.contact, Some(&chat.session), person.tag()).await;
         self.typed.push((person, owner));
+        if owner != person {
+            self.mistyped.push((person, chat.session.clone()));
+        }
         self.chats.push((person, chat.session));
+    }
+
+    async fn correct(&mut self) {
+        self.mistyped.retain(|chat| self.chats.contains(chat));
+        if let Some((person, session)) = self.mistyped.pop() {
+            println!("{person:?} corrects {session}");
+            give_address(&self.node, &session, &person.email()).await;
+            self.check_export(person, &self.contact_of(&session).await).await;
+        }
     }
 
     /// Imports a person, whose values must not reach a contact that another person opens by signing in.
@@ -254,6 +271,7 @@ async fn run(seed: u64) {
         erased: Vec::new(),
         chats: Vec::new(),
         typed: Vec::new(),
+        mistyped: Vec::new(),
         merges: Vec::new(),
     };
     // Every run has an import and an item for an address that another person has typed.

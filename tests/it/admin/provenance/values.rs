@@ -2,7 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::{Chat, admin, chat, erase, exported, find, get, history, import, link, post, released_plan, tag};
+use super::{
+    Chat, admin, chat, erase, exported, find, get, give_address, history, import, link, post, released_plan,
+    tag,
+};
 use crate::support::Node;
 use crate::support::wait::until;
 
@@ -155,28 +158,17 @@ async fn sources_survive_a_records_export_and_import() {
     assert_eq!(get(&target, &format!("/v1/contacts/{}", own.contact)).await["tags"], json!(["vip"]));
 }
 
-/// Gives a linked conversation an email address, and waits until the directory has seen it.
-async fn give_address(node: &Node, chat: &Chat, address: &str) {
-    let path = format!("/v1/sessions/{}", chat.session);
-    let set = post(node, &format!("{path}/data"), json!({"set": {"customer.email": address}})).await;
-    until("the directory's result", || async {
-        let page = get(node, &format!("{path}/events?from={}", set["seq"])).await;
-        page["events"].as_array()?.iter().any(|event| event["type"] == "identified").then_some(())
-    })
-    .await;
-}
-
 #[tokio::test]
 async fn an_address_given_after_the_link_finds_the_contact_and_leaves_with_its_conversation() {
     let node = super::plan().start().await;
     let first = chat(&node, "Cora", Value::Null, json!({"phone": PHONE})).await;
     for address in ["cora@exmple.com", "cora@example.com"] {
-        give_address(&node, &first, address).await;
+        give_address(&node, &first.session, address).await;
         assert_eq!(find(&node, &format!("email={address}")).await, [first.contact.as_str()]);
     }
     let relative = chat(&node, "Cora", Value::Null, json!({"phone": PHONE})).await;
     assert_eq!(relative.contact, first.contact);
-    give_address(&node, &relative, "junior@example.com").await;
+    give_address(&node, &relative.session, "junior@example.com").await;
     let junior = find(&node, "email=junior@example.com").await;
     assert_eq!(history(&node, &junior[0]).await, [relative.session.as_str()]);
     erase(&node, json!({"session": first.session})).await;
@@ -190,13 +182,15 @@ async fn a_corrected_address_moves_the_conversation_to_its_customer() {
     let earlier = chat(&node, "Stanley", Value::Null, json!({"email": "stan@example.com"})).await;
     for (address, to, from) in [("stan", &earlier, &own), ("cora", &own, &earlier), ("stan", &earlier, &own)]
     {
-        give_address(&node, &mistyped, &format!("{address}@example.com")).await;
+        give_address(&node, &mistyped.session, &format!("{address}@example.com")).await;
         assert!(history(&node, &to.contact).await.contains(&mistyped.session));
         assert_eq!(history(&node, &from.contact).await, [from.session.as_str()]);
     }
     let export = exported(&node, &own.contact, &[]).await;
     assert!(["Stanley", "stan@", PHONE].iter().all(|value| !export.contains(value)), "{export}");
-    assert!(find(&node, "email=cora@example.com").await.contains(&earlier.contact));
+    assert_eq!(find(&node, "email=cora@example.com").await, [own.contact.as_str()]);
+    let related = post(&node, "/v1/admin/erasures?dry_run=true", json!({"contact_id": own.contact})).await;
+    assert_eq!(related["duplicates"], json!([earlier.contact]));
 
     let hold = post(&node, "/v1/admin/holds", json!({"contact_id": own.contact, "reference": "case"})).await;
     let preview = json!({"contact_id": earlier.contact});
@@ -206,4 +200,31 @@ async fn a_corrected_address_moves_the_conversation_to_its_customer() {
     erase(&node, preview).await;
     assert_eq!(find(&node, "email=stan@example.com").await, NOBODY);
     assert_eq!(find(&node, "email=cora@example.com").await, [own.contact.as_str()]);
+}
+
+#[tokio::test]
+async fn a_replaced_address_finds_the_contact_but_never_selects_it() {
+    let node = super::plan().start().await;
+    for (n, (is_known, claims)) in
+        [(false, Value::Null), (true, Value::Null), (true, json!({"sub": "stan"}))].into_iter().enumerate()
+    {
+        let address = format!("cora{n}@example.com");
+        let visit = async |name, claims| chat(&node, name, claims, json!({"email": address})).await;
+        let earlier = if is_known { Some(visit("Cora", Value::Null).await) } else { None };
+        let mistyped = visit("Stanley", claims).await;
+        give_address(&node, &mistyped.session, &format!("stan{n}@example.com")).await;
+        if let Some(earlier) = earlier {
+            assert_eq!(history(&node, &earlier.contact).await, [earlier.session]);
+            erase(&node, json!({"contact_id": earlier.contact})).await;
+        }
+        let his = find(&node, &format!("email=stan{n}@example.com")).await;
+        assert_eq!(find(&node, &format!("email={address}")).await, his);
+        let later = visit("Cora", Value::Null).await;
+        assert_eq!(history(&node, &later.contact).await, [later.session.as_str()]);
+        assert_eq!(history(&node, &his[0]).await, [mistyped.session.as_str()]);
+        for session in [later.session, mistyped.session] {
+            erase(&node, json!({"session": session})).await;
+        }
+        assert_eq!(find(&node, &format!("email={address}")).await, NOBODY);
+    }
 }

@@ -3,9 +3,8 @@
 use super::selection::Selection;
 use super::{Attempt, Directory};
 use crate::contact::coincidence::{StatedBy, is_stranger};
-use crate::contact::provenance::{Supplied, Visit};
+use crate::contact::provenance::Supplied;
 use crate::contact::{Contact, Conversation, Identify, Link, Profile, matching};
-use crate::store::contacts::rows;
 
 impl Directory {
     /// Returns the link and contact that apply now. The writes follow rule C8, and a retry decides the same. The
@@ -33,21 +32,27 @@ impl Directory {
             // Staff have just merged them.
             return Ok((old, previous));
         }
-        // The earlier identifier may be the customer's too, so a privacy request must still find it.
-        let supplied = old.visit(conversation).supplied.corrected(Supplied::by(conversation));
-        let visit = Visit { session, verified: false, supplied };
+        let supplied = Supplied::by(conversation);
+        let replaced = old.visit(conversation).supplied.without(&supplied).identifiers;
         let (remainder, withdrawn) = self.without(&previous, conversation, &old).await?;
         let mut after = before.clone();
-        after.update(target, |profile| profile.receive_unverified(&visit, withdrawn));
+        after.update(target, |profile| {
+            profile.receive_corrected(session, withdrawn);
+            profile.add_replaced(session, &replaced);
+        });
         let contact = self.store(Some(&before), after).await?;
         self.move_notes(&previous, session, Some((target, applied))).await?;
         self.store(Some(&previous), remainder).await?;
-        let (left, supplied) = (old.contact, Some(visit.supplied));
-        let first = old.first.or(Some(left));
-        let link = Link { contact: target, decided: decision.position, supplied, first, ..old };
-        let link = self.store_link(conversation, link).await?;
-        self.write(vec![rows::delete_conversation(conversation, left, link.stamp)]).await;
-        Ok((link, contact))
+        let left = Some(old.contact);
+        let link = Link {
+            contact: target,
+            verified: decision.verified,
+            decided: decision.position,
+            supplied: Some(supplied),
+            first: old.first.or(left),
+            ..old
+        };
+        Ok((self.store_moved_link(conversation, link, left).await?, contact))
     }
 
     /// Whether the conversation would not have joined this contact with the identifiers that it has now.
@@ -58,9 +63,8 @@ impl Directory {
         contact: &Contact,
     ) -> Attempt<bool> {
         let current = Supplied::by(conversation);
-        let is_typed = !link.verified && current.proofs().next().is_none();
-        let Some(known) = link.supplied.as_ref().filter(|_| is_typed) else { return Ok(false) };
-        if current.identifiers.iter().all(|one| known.is_latest(one)) {
+        let Some(known) = link.supplied.as_ref().filter(|_| !link.verified) else { return Ok(false) };
+        if current.clone().without(known).identifiers.is_empty() {
             return Ok(false);
         }
         let others = [self.without(contact, conversation, link).await?.0];

@@ -155,11 +155,7 @@ impl Directory {
             (link.supplied, link.first) = (Some(visit.supplied), old.first.or(Some(old.contact)));
         }
         link.remember(request);
-        let link = self.store_link(conversation, link).await?;
-        if is_moved && stored.is_some() {
-            self.write(vec![rows::delete_conversation(conversation, old.contact, link.stamp)]).await;
-        }
-        Ok((link, contact))
+        Ok((self.store_moved_link(conversation, link, stored.map(|it| it.contact)).await?, contact))
     }
 
     /// Removes a conversation's values from its profile, and then from its link, which stays until the erasure.

@@ -78,12 +78,9 @@ impl Directory {
             return self.absence(link.contact).await;
         };
         let conversation = reader.conversation(&head);
-        let link = self.store_link(&conversation, link.imported(old.as_ref(), self.next_decision())).await?;
-        let Some(old) = old else { return Ok(ContactImported::Added) };
-        if old.contact != link.contact {
-            self.write(vec![rows::delete_conversation(&conversation, old.contact, link.stamp)]).await;
-        }
-        Ok(ContactImported::Updated)
+        let link = link.imported(old.as_ref(), self.next_decision());
+        self.store_moved_link(&conversation, link, old.as_ref().map(|it| it.contact)).await?;
+        Ok(old.map_or(ContactImported::Added, |_| ContactImported::Updated))
     }
 
     async fn identify_imported(&self, session: SessionId) -> Attempt<ContactImported> {

@@ -90,8 +90,13 @@ impl Directory {
         let scope =
             Scope::of_customer(&self.services.centers.current(), &conversation.unit).except(erased.id());
         let request = self.own_request("survive", session, xxhash_rust::xxh3::xxh3_64(&old.contact.0));
-        let fill =
-            |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started);
+        let replaced =
+            erased.replaced().filter(|it| it.conversation == session && !erased.holds(&it.identifier));
+        let replaced: Vec<Identifier> = replaced.map(|it| it.identifier.clone()).collect();
+        let fill = |profile: &mut Profile, _: bool| {
+            profile.add_history(&conversation.unit, conversation.started);
+            profile.add_replaced(session, &replaced);
+        };
         let Selection { profile, decision, .. } =
             self.select_for(&scope, Some(conversation), &conversation.identifiers, request, fill).await?;
         let (verified, decided, supplied) =

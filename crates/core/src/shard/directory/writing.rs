@@ -9,7 +9,7 @@ use crate::limits;
 use crate::store::contacts::rows;
 use crate::store::journal::lists::{K_MAX, stamp};
 use crate::store::rows::{Batch, Mutation};
-use crate::types::{SessionId, Time};
+use crate::types::{ContactId, SessionId, Time};
 
 impl Directory {
     /// Whether a stamp is of an earlier epoch, so that an evicted directory could still overwrite its row.
@@ -75,6 +75,7 @@ impl Directory {
         if !self.tracks_sources() && !has_sources {
             (after.sources, after.tag_sources, after.attribute_sources) =
                 (Vec::new(), Vec::new(), Vec::new());
+            after.replaced.clear();
         } else if let Some(stored) = stored.filter(|stored| **stored != after) {
             after.adopt_sources(stored);
         }
@@ -109,6 +110,20 @@ impl Directory {
             self.store_link(&reader.conversation(&head), link.unwrap_or_else(own)).await?;
         }
         Ok(())
+    }
+
+    /// Like [`Self::store_link`], and then removes the conversation from the history of the profile that it left.
+    pub(super) async fn store_moved_link(
+        &self,
+        conversation: &Conversation,
+        link: Link,
+        previous: Option<ContactId>,
+    ) -> Attempt<Link> {
+        let link = self.store_link(conversation, link).await?;
+        if let Some(left) = previous.filter(|previous| *previous != link.contact) {
+            self.write(vec![rows::delete_conversation(conversation, left, link.stamp)]).await;
+        }
+        Ok(link)
     }
 
     /// Stores a conversation's history row and then its link. `link.stamp` is that of the row that it

@@ -72,7 +72,14 @@ impl Hasher {
         let digit = profile.id.0[0] / NAME_PARTS;
         let names =
             profile.names.iter().flat_map(|name| names::terms(name)).map(|term| self.name(&term, digit));
-        profile.identifiers.iter().map(|identifier| self.identifier(identifier)).chain(names).collect()
+        let replaced = profile.replaced.iter().map(|it| &it.identifier);
+        profile
+            .identifiers
+            .iter()
+            .chain(replaced)
+            .map(|identifier| self.identifier(identifier))
+            .chain(names)
+            .collect()
     }
 
     /// The id of a contact that is created from an identifier. `n` counts earlier contacts with that origin.

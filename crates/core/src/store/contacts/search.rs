@@ -24,14 +24,30 @@ const TERMS_AT_ONCE: usize = 4;
 
 impl ContactReader {
     /// The contacts of these units that hold one of the identifiers, then those that match `name` as a whole,
-    /// and then those with a name in which each of its words starts a word.
+    /// and then those with a name in which each of its words starts a word. If there are none, those in
+    /// whose conversations one of the identifiers was typed and then replaced.
     pub async fn search(
         &self,
         identifiers: &[Identifier],
         name: Option<&str>,
         units: &[String],
     ) -> Result<Vec<Contact>, ReadError> {
-        let mut listed = self.listed_under(identifiers, LISTED_PER_TERM).await?;
+        let listed = self.listed_under(identifiers, LISTED_PER_TERM).await?;
+        let found = self.search_current(listed.clone(), identifiers, name, units).await?;
+        if !found.is_empty() {
+            return Ok(found);
+        }
+        self.collect(listed, |contact| contact.is_visible_in(units) && contact.has_replaced(identifiers))
+            .await
+    }
+
+    async fn search_current(
+        &self,
+        mut listed: Vec<ContactId>,
+        identifiers: &[Identifier],
+        name: Option<&str>,
+        units: &[String],
+    ) -> Result<Vec<Contact>, ReadError> {
         let is_holder = |contact: &Contact| identifiers.iter().any(|one| contact.holds(one));
         let Some(name) = name else {
             return self.collect(listed, |contact| contact.is_visible_in(units) && is_holder(contact)).await;
@@ -159,6 +175,17 @@ impl ContactReader {
     pub async fn holders(&self, identifiers: &[Identifier]) -> Result<Vec<Contact>, ReadError> {
         let listed = self.listed_under(identifiers, limits::CANDIDATES).await?;
         self.collect(listed, |contact| identifiers.iter().any(|one| contact.holds(one))).await
+    }
+
+    /// The contacts of any unit that share a current or replaced identifier with this one, including itself.
+    pub async fn related(&self, contact: &Contact) -> Result<Vec<Contact>, ReadError> {
+        let mut identifiers = contact.usable_identifiers();
+        identifiers.extend(contact.replaced().map(|it| it.identifier.clone()));
+        let listed = self.listed_under(&identifiers, limits::CANDIDATES).await?;
+        let is_related = |other: &Contact| {
+            other.has_replaced(&identifiers) || identifiers.iter().any(|one| other.holds(one))
+        };
+        self.collect(listed, is_related).await
     }
 
     /// Other contacts of these units that share an identifier with this one.

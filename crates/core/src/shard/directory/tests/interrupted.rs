@@ -21,6 +21,8 @@ struct Setup {
     c: ContactId,
     first: Conversation,
     unlinked: Conversation,
+    /// Session 5, which has the address of `b`.
+    mistyped: Conversation,
 }
 
 impl Setup {
@@ -32,14 +34,16 @@ impl Setup {
             (owner.visit(2, &[email("b")]).await.contact, owner.visit(3, &[email("c")]).await.contact);
         owner.change("setup", Change::Merge { contact: b, from: c, values: BTreeMap::new() }).await.unwrap();
         let unlinked = owner.conversation(4, &[]).await;
-        Self { owner, a, b, c, first, unlinked }
+        let mistyped = owner.conversation(5, &[email("b")]).await;
+        owner.identify(plain(mistyped.clone())).await;
+        Self { owner, a, b, c, first, unlinked, mistyped }
     }
 }
 
 /// Everything that readers see, without ids, which differ between stores.
 async fn visible(owner: &Owner) -> Vec<String> {
     let (reader, mut lines, mut contacts) = (owner.node.router.contacts(), Vec::new(), Vec::new());
-    for number in 1..=4 {
+    for number in 1..=5 {
         let link = reader.contact_of(session(number)).await.unwrap();
         lines.push(format!("{number} is verified: {}", link.as_ref().is_some_and(|link| link.verified)));
         contacts.push(owner.contact(link.map_or(session(number).into(), |link| link.contact)).await);
@@ -117,6 +121,18 @@ fn an_interrupted_identification_is_completed() {
                 ..setup.unlinked.clone()
             }))
         });
+    }
+}
+
+#[test]
+fn an_interrupted_correction_is_completed() {
+    let correct = |conversation: &Conversation, name| {
+        let identifiers = vec![email(name)];
+        ContactRequest::Identify(plain(Conversation { identifiers, ..conversation.clone() }))
+    };
+    assert_retry_completes(|setup| correct(&setup.first, "d"));
+    for name in ["a", "d"] {
+        assert_retry_completes(|setup| correct(&setup.mistyped, name));
     }
 }
 

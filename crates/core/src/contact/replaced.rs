@@ -1,0 +1,60 @@
+//! Identifiers that a customer typed and then replaced. One may be a stranger's, so it never selects the contact
+//! and is not shown as its own. It may also be the customer's, so a privacy request still finds the contact.
+
+use super::provenance::Supplied;
+use super::{Contact, Identifier, Profile, limits};
+use crate::codec::{Redacted, Row};
+use crate::types::SessionId;
+
+/// An identifier that a conversation no longer states.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Replaced {
+    #[store(1)]
+    pub identifier: Identifier,
+    #[store(2)]
+    pub conversation: SessionId,
+}
+
+impl Supplied {
+    /// The typed identifiers for which `current` has a new typed value of the same kind.
+    pub(crate) fn replaced_by(&self, current: &Self) -> Self {
+        let new = current.clone().without(self).identifiers;
+        let mut identifiers = self.clone().without(current).identifiers;
+        identifiers
+            .retain(|old| !old.verified && new.iter().any(|one| !one.verified && one.is_comparable(old)));
+        Self { identifiers, name: None }
+    }
+}
+
+impl Profile {
+    /// Records a conversation's replaced identifiers, as far as there is room.
+    pub(crate) fn add_replaced(&mut self, conversation: SessionId, identifiers: &[Identifier]) {
+        for identifier in identifiers {
+            let entry = Replaced { identifier: identifier.clone(), conversation };
+            if !self.replaced.contains(&entry) && self.replaced.len() < limits::IDENTIFIERS {
+                self.replaced.push(entry);
+            }
+        }
+    }
+
+    /// Removes and returns a conversation's replaced identifiers that match.
+    pub(super) fn take_replaced(
+        &mut self,
+        conversation: SessionId,
+        matches: impl Fn(&Identifier) -> bool,
+    ) -> Vec<Identifier> {
+        let is_taken = |it: &mut Replaced| it.conversation == conversation && matches(&it.identifier);
+        self.replaced.extract_if(.., is_taken).map(|it| it.identifier).collect()
+    }
+}
+
+impl Contact {
+    pub(crate) fn replaced(&self) -> impl Iterator<Item = &Replaced> {
+        self.profiles().iter().flat_map(|profile| &profile.replaced)
+    }
+
+    /// Whether one of its conversations replaced one of these identifiers.
+    pub(crate) fn has_replaced(&self, identifiers: &[Identifier]) -> bool {
+        self.replaced().any(|it| identifiers.iter().any(|one| one.finds(&it.identifier)))
+    }
+}
