@@ -52,8 +52,8 @@ fn replies(bytes: &[u8]) {
     }
     let protected = Protected::new(&text, Vec::new());
     assert_eq!(protected.restore(&protected.text).as_deref(), Some(&*text));
-    let _ = Vector::from_response(&serde_json::from_slice(bytes).unwrap_or_default(), 1)
-        .or(Vector::from_bytes(bytes));
+    let _ = Vector::from_response(&serde_json::from_slice(bytes).unwrap_or_default(), 1);
+    let _ = Vector::from_bytes(bytes);
     if let Some(lookup) = Lookup::parse(&text) {
         assert_eq!(Lookup::parse(&lookup.to_string()), Some(lookup));
     }
