@@ -2,13 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::session::Queues;
+use crate::limits;
+use crate::session::{Effect, Queues};
 use crate::shard::api::messages::ToMatchmaker;
 use crate::shard::api::queues::QueueStats;
 use crate::shard::worker::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
 use crate::shard::worker::{Key, Worker};
 use crate::types::routing::{Estimate, RequestId, RoutingRequest};
-use crate::types::{Seq, SessionId};
+use crate::types::{Seq, SessionId, Time};
+
+/// The longest interval, in milliseconds, at which a conversation in a backlog repeats its request.
+const BACKLOG_RESEND_MAX: u64 = 60_000;
 
 /// What a worker remembers about one session's dealings with the matchmaker.
 #[derive(Debug, Default)]
@@ -17,6 +21,8 @@ pub struct Registrations {
     consults: BTreeSet<Seq>,
     /// The last estimate, and the queue to which it applies.
     estimate: Option<(String, Estimate)>,
+    /// Since when the conversation's own request has only been repeated. A change of owners resets it.
+    unchanged_since: Time,
 }
 
 /// The statistics of all queues, with one session's estimate.
@@ -47,6 +53,9 @@ impl Worker {
         request.shift(self.clock_offset - journal.clock_offset);
         let content = NoteContent::Seek(request.clone());
         let Some(consult) = request.consult else {
+            if journal.sent.get(&NoteTopic::Matchmaker).is_none_or(|(_, sent)| *sent != content) {
+                journal.registrations.unchanged_since = self.now();
+            }
             return self.announce(journal, content, ToMatchmaker::Seek(id, request));
         };
         journal.registrations.consults.insert(consult);
@@ -56,6 +65,19 @@ impl Worker {
         {
             journal.sent.remove(&topic);
         }
+    }
+
+    /// When an email or a left message that only waits for an agent repeats its request; `None` for any other
+    /// journal. Thousands may wait for hours, so the interval doubles each time.
+    pub(in crate::shard::worker) fn backlog_resend(&self, journal: &OpenJournal) -> Option<Time> {
+        let (last, _) = journal.sent.get(&NoteTopic::Matchmaker).filter(|_| journal.is_idle())?;
+        let session = journal.session().filter(|it| it.is_on_email() || it.is_left_message())?;
+        let effects = session.effects();
+        let [only] = effects.as_slice() else { return None };
+        let only_waits = matches!(&only.what, Effect::Seek(request) if request.consult.is_none())
+            && self.pending_identification(session).is_none();
+        let interval = last.since(journal.registrations.unchanged_since);
+        only_waits.then(|| last.plus(interval.clamp(limits::ANNOUNCE_AFTER, BACKLOG_RESEND_MAX)))
     }
 
     /// Withdraws the session's requests except those of `wanted`, where `None` is the conversation's own.
