@@ -9,7 +9,7 @@ use crate::session::state::messaging::delivery::{
 };
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{ParkStage, Reader, Session};
-use crate::types::Seq;
+use crate::types::{Audience, Seq};
 
 /// Sent and failed messages whose status is kept. An older one gets no receipts and cannot be resent.
 const TRACKED_MESSAGES: usize = 128;
@@ -227,7 +227,9 @@ impl Outbox {
         let Some(index) = self.queue.iter().position(|queued| queued.message == record.seq) else { return };
         let (queued, before) = (self.queue[index], self.head);
         let mut head = HeadProgress::starting_at(event);
+        head.is_started = before.is_started && !record.outcome.is_final();
         match record.outcome {
+            DeliveryOutcome::Retrying if event.audience == Audience::Nobody => head.is_started = true,
             DeliveryOutcome::Retrying => {
                 let is_repeated = before.is_repeated || record.possibly_duplicated;
                 head = HeadProgress { is_retrying: true, is_unknown: before.is_unknown, is_repeated, ..head };
@@ -245,7 +247,13 @@ impl Outbox {
             DeliveryOutcome::Failed => {
                 self.track(queued).failed_part.get_or_insert(queued.part);
             }
-            DeliveryOutcome::Skipped => {}
+            DeliveryOutcome::Skipped => {
+                // The other messages of a canceled one's email may have arrived with it.
+                let may_be_joined = self.queue.get(1).is_some_and(|next| next.position < before.changed);
+                if before.is_started && before.is_unknown && may_be_joined {
+                    head = before;
+                }
+            }
         }
         // A receipt or echo that confirms the only request leaves nothing unknown.
         let is_confirmed = record.outcome == DeliveryOutcome::Sent && !before.is_repeated;

@@ -165,6 +165,10 @@ impl DecisionBuilder<'_> {
             return;
         }
         let Some(next) = self.state.next_send().filter(|next| next.message == record.seq) else { return };
+        if record.outcome == DeliveryOutcome::Retrying && self.state.has_unstarted_email() {
+            self.system(Audience::Nobody, EventKind::DeliveryRecorded(record.clone()));
+            return;
+        }
         let is_sent = record.outcome == DeliveryOutcome::Sent;
         // A receipt confirms a part without knowing whether it was the last.
         let completes = is_sent && !record.more && record.part.saturating_add(1) == next.part;

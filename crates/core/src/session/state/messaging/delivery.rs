@@ -119,6 +119,9 @@ pub(crate) struct HeadProgress {
     /// Whether it may be sent again despite that.
     #[store(5)]
     pub(crate) is_repeated: bool,
+    /// Whether it is an email whose delay has ended (rule D7).
+    #[store(6)]
+    pub(crate) is_started: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]

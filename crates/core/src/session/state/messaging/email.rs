@@ -67,6 +67,11 @@ impl Session {
         self.email_delay().is_some()
     }
 
+    /// Whether the next request is an email that no owner can have sent yet (rule D7).
+    pub(crate) fn has_unstarted_email(&self) -> bool {
+        self.is_on_email() && self.messaging.delivery.outbox.as_ref().is_some_and(|it| !it.head.is_started)
+    }
+
     /// The further messages of the next email; `None` if the next message is skipped or resent.
     pub(super) fn next_batch(&self) -> Option<Vec<Seq>> {
         let mut queue = self.messaging.delivery.outbox.as_ref()?.queue.iter();

@@ -141,7 +141,8 @@ async fn send(
 impl OpenJournal {
     /// Whether an owner before epoch `mine` may have sent this request without recording it.
     pub(crate) fn has_inherited(&self, next: &NextSend, mine: Epoch) -> bool {
-        self.chain.iter().any(|(epoch, last)| *epoch < mine && next.changed.0 <= *last)
+        !self.session().is_some_and(Session::has_unstarted_email)
+            && self.chain.iter().any(|(epoch, last)| *epoch < mine && next.changed.0 <= *last)
     }
 }
 
@@ -164,6 +165,10 @@ impl Worker {
         if at.now <= open_until && at.session.joined_messages(&at.center).is_some() {
             // Once the clock has moved on, no further message can join the request.
             return Plan::Hold(open_until.plus(1));
+        }
+        // Rule D7. A worker that is stopping makes no attempt, and leaves the record to its successor.
+        if at.session.has_unstarted_email() && self.stopping.is_none() {
+            return Plan::Report(record(outcome_of(&next, DeliveryOutcome::Retrying, None), None));
         }
         let pace = &run.channel;
         if pace.retried == (next.position, next.part) && at.now < run.retry_at {
