@@ -4,7 +4,7 @@ use crate::session::event::{Event, EventKind, MessageMeta, Notice, StepState};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{Session, email};
-use crate::types::Audience;
+use crate::types::{Audience, Time};
 
 /// Inline pictures that are recognized when they arrive again.
 const PICTURES_MAX: usize = 64;
@@ -23,6 +23,7 @@ impl Session {
         state.has_skipped &= !is_reply && !matches!(event.what, EventKind::Assigned { .. });
         state.is_handed_over |= matches!(&event.what, EventKind::Step { state: StepState::Done(result), .. } if result == HANDED_OVER);
         if is_reply && std::mem::take(&mut state.awaits_agent) {
+            state.other_automatic = 0;
             self.allow_resume_emails();
         }
     }
@@ -35,6 +36,7 @@ impl Session {
         let state = self.messaging.email.get_or_insert_default();
         state.is_unattended = meta.facts.get(email::KIND).is_some_and(|kind| kind == email::UNATTENDED);
         (state.has_skipped, state.is_handed_over) = (false, false);
+        (state.other_since, state.other_automatic) = other_thread(meta).unwrap_or_default();
         if let EventKind::AttachmentPending(pending) = &event.what {
             state.pictures.extend(pending.media.details.get(email::PICTURE).cloned());
             let excess = state.pictures.len().saturating_sub(PICTURES_MAX);
@@ -51,6 +53,11 @@ impl Session {
             (emails.count, emails.skips_wait) = (0, true);
         }
     }
+}
+
+fn other_thread(meta: &MessageMeta) -> Option<(Time, u32)> {
+    let (since, count) = meta.facts.get(email::OTHER_THREAD)?.split_once(' ')?;
+    Some((Time(since.parse().ok()?), count.parse().ok()?))
 }
 
 /// The size that an event adds to an email; `None` if it is skipped.

@@ -7,7 +7,7 @@ use crate::session::event::{ChannelEvent, ChannelEventKind, HOUR, Redirect};
 use crate::session::{Phase, Refusal, Session, email};
 use crate::types::{PartyId, Seq, Time};
 
-/// Automatic emails per thread, and the milliseconds in which they are counted.
+/// Automatic emails per address, and the milliseconds in which they are counted.
 pub(crate) const AUTOMATIC_EMAILS: (u32, u64) = (5, 24 * HOUR);
 /// The result of the step at which a flow gave up, because its messages are not sent.
 pub(crate) const HANDED_OVER: &str = "handed_over";
@@ -31,6 +31,12 @@ pub(crate) struct EmailState {
     /// Whether an email has arrived since an agent last wrote.
     #[store(5)]
     pub(crate) awaits_agent: bool,
+    /// The automatic emails of the sender's other thread, as of the latest email.
+    #[store(6, default)]
+    pub(crate) other_automatic: u32,
+    /// The start of the day in which they are counted.
+    #[store(7, default)]
+    pub(crate) other_since: Time,
 }
 
 /// Consecutive messages that are sent as one email.
@@ -94,10 +100,15 @@ impl Session {
 
     /// Milliseconds until an automatic email may be sent; `None` if it may be now.
     pub(crate) fn automatic_email_pause(&self, now: Time) -> Option<u64> {
-        if self.messaging.email.as_ref().is_some_and(|state| state.is_unattended) {
-            return Some(AUTOMATIC_EMAILS.1);
+        let (state, (limit, period)) = (self.messaging.email.as_deref(), AUTOMATIC_EMAILS);
+        if state.is_some_and(|state| state.is_unattended) {
+            return Some(period);
         }
-        let pause = self.send_history().automatic_pause(AUTOMATIC_EMAILS, now);
+        let other = state.filter(|state| now < state.other_since.plus(period));
+        let pause = match limit.saturating_sub(other.map_or(0, |state| state.other_automatic)) {
+            0 => other.map(|state| state.other_since.plus(period).since(now)),
+            left => self.send_history().automatic_pause((left, period), now),
+        };
         pause.filter(|_| !self.last_batch().is_some_and(|batch| batch.is_open(now)))
     }
 

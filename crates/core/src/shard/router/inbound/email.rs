@@ -3,8 +3,10 @@
 use super::Inbox;
 use super::thread::Submission;
 use crate::session::email;
-use crate::shard::api::RequestError;
+use crate::session::event::Actor;
 use crate::shard::api::messaging::inbound::{Acknowledged, DropReason};
+use crate::shard::api::request::Request;
+use crate::shard::api::{Principal, RequestError};
 use crate::store::addresses::AddressRows;
 use crate::types::SessionId;
 
@@ -37,6 +39,27 @@ impl Inbox {
         }
         message.event.is_checked = true;
         self.amend_one(cursor.at.session, message).await.map(Some)
+    }
+
+    /// Tells an email's conversation how much of the address's limit of automatic emails its other thread has used.
+    pub(super) async fn count_other_thread(&self, message: &mut Submission) -> Result<(), RequestError> {
+        let Some(other) = self.parse(&message.event.address).and_then(|own| own.other_thread()) else {
+            return Ok(());
+        };
+        let rows = self.book.read(&self.channel, &[other]).await?;
+        let Some(latest) = rows.first().and_then(|rows| rows.latest) else { return Ok(()) };
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let state = match (self.send)(Request::Summary { session: latest.session, who }).await {
+            Ok(response) => response.into_summary()?.staffing.channel,
+            // It was erased.
+            Err(RequestError::Refused(_)) => None,
+            Err(error) => return Err(error),
+        };
+        if let Some(history) = state.map(|state| state.history).filter(|history| history.automatic > 0) {
+            let value = format!("{} {}", history.automatic_since.0, history.automatic);
+            message.event.facts.insert(email::OTHER_THREAD.to_owned(), value);
+        }
+        Ok(())
     }
 
     /// Adds the other thread of each email sender.
