@@ -29,6 +29,8 @@ pattern!(
 pattern!(
     DEVICE = r"^(Sent from|Get|Von meinem|Envoyé de|Enviado de|Sendt fra)[ a-z]{0,8} (iPhone|iPad|Outlook)( Mobile| for iOS| for Android| gesendet)? ?(<[^ ]+>)? ?$"
 );
+// Samsung's app writes the previous email's headers and text on the line of its separator.
+pattern!(JOINED_HEADERS = r"^-{8} [^-]{5,40} -{8}[^ :]{2,12} ?: [^@]{1,100}@");
 pattern!(AFTERTHOUGHT = r"(?i)^p\.? ?s[.: ]|[?？]( |$)");
 
 pub(crate) fn new_lines(text: &str, headers: &Headers) -> Option<Range<usize>> {
@@ -90,7 +92,9 @@ fn unmarked_history(lines: &[&str]) -> Option<usize> {
             && is_dated(line)
             && ADDRESS.is_match(line);
         let next = || lines[at + 1..].iter().find(|line| !is_blank(line));
-        is_attribution && next().is_some_and(|next| !is_quoted(next)) || is_header_block(&lines[*at..])
+        is_attribution && next().is_some_and(|next| !is_quoted(next))
+            || is_header_block(&lines[*at..])
+            || JOINED_HEADERS.is_match(line) && is_dated(line) && !FORWARD.is_match(line)
     })
 }
 

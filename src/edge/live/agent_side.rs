@@ -304,10 +304,9 @@ impl About {
         let parked = events().rfind(|event| matches!(event.what, EventKind::Parked(_)));
         let first_after = |seq: Seq| {
             let is_customer = |by: &Actor| customer.is_some_and(|party| *by == Actor::Party(party.id));
-            events().find_map(|event| match &event.what {
-                EventKind::Message { text, .. } if event.seq > seq && is_customer(&event.by) => Some(text),
-                _ => None,
-            })
+            events()
+                .filter(|event| event.seq > seq && is_customer(&event.by))
+                .find_map(|it| it.what.main_text())
         };
         let first = parked.and_then(|parked| first_after(parked.seq)).or_else(|| first_after(Seq(0)));
         let nick = customer.map(|party| party.nick.clone());

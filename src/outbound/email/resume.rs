@@ -70,7 +70,11 @@ fn reply_path<'a>(
     notification: &Notification,
     written: Time,
 ) -> Option<(&'a Mail, String)> {
-    let name = service.asynchronous.email_channel.as_deref()?;
+    let sender = crate::text::email::unwrapped(&center.mail.as_ref()?.from);
+    let default = center.configured_channels().find(|(_, channel)| {
+        channel.mailbox().is_some_and(|mailbox| mailbox.address().eq_ignore_ascii_case(sender))
+    });
+    let name = service.asynchronous.email_channel.as_ref().or(default.map(|(name, _)| name))?;
     let mailbox = center.configured_channel(name)?.mailbox()?;
     let token =
         channel::token(Thread::Web, notification.conversation.id(), notification.pending_seq, written);

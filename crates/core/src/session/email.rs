@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, MediaRef, MessageMeta};
+use crate::text::salutation;
 
 /// The fact that every email has: [`PERSONAL`], [`UNATTENDED`] or [`AUTOMATIC_REPLY`].
 pub const KIND: &str = "email.kind";
@@ -34,6 +35,9 @@ pub(super) const DOWNLOADS: &str = "email.downloads";
 pub const CHANNEL: &str = "email.channel";
 /// The detail of an inline picture with the hash of its content.
 pub const PICTURE: &str = "email.picture";
+/// The detail of a file that probably belongs to the sender's signature, and the same fact of its notice. Flows
+/// and bots do not react to it.
+pub const SIGNATURE_FILE: &str = "email.signature_file";
 /// The detail of the channel target with `send_delay`, so that retries keep their content if that key changes.
 pub(super) const SEND_DELAY: &str = "email.send_delay";
 /// The userdata with the latest email's subject.
@@ -61,13 +65,27 @@ fn read_range(value: &str) -> Option<Range<usize>> {
     Some(start.parse::<usize>().ok()?..end.parse::<usize>().ok()?).filter(|range| range.start <= range.end)
 }
 
-pub(super) fn is_picture(file: &MediaRef) -> bool {
-    file.details.contains_key(PICTURE)
+pub(super) fn is_signature_file(file: &MediaRef) -> bool {
+    file.details.contains_key(SIGNATURE_FILE)
 }
 
 impl ChannelEvent {
     pub(crate) fn is_automatic_reply(&self) -> bool {
         self.facts.get(KIND).is_some_and(|kind| kind == AUTOMATIC_REPLY)
+    }
+
+    /// Whether it is an email that is no reply, or has another subject than the conversation with this userdata.
+    pub(super) fn starts_topic(&self, data: &BTreeMap<String, String>) -> bool {
+        let Some(references) = self.facts.get(REFERENCES) else { return false };
+        let [subject, known] = [&self.data, data].map(|data| data.get(SUBJECT).map_or("", String::as_str));
+        // Mail servers add prefixes such as "[External]".
+        references.is_empty() || !subject.ends_with(known)
+    }
+
+    /// What a flow reads of its text, as [`EventKind::main_text`].
+    pub(super) fn main_text<'a>(&self, text: &'a str) -> &'a str {
+        let new = self.new_bytes(text).map_or(text, |new| &text[new]);
+        if self.facts.contains_key(KIND) { salutation::strip(new) } else { new }
     }
 
     /// The bytes of its text that are not folded; `None` if all are shown.
@@ -102,5 +120,12 @@ impl EventKind {
         let Some(chars) = meta.as_deref().and_then(MessageMeta::new_chars) else { return Some(text) };
         let offset = |count: usize| text.char_indices().nth(count).map_or(text.len(), |(at, _)| at);
         Some(&text[offset(chars.start)..offset(chars.end)]).filter(|new| !new.is_empty())
+    }
+
+    /// [`Self::new_text`] without an email's salutation and sign-off.
+    #[must_use]
+    pub fn main_text(&self) -> Option<&str> {
+        let new = self.new_text()?;
+        Some(if self.meta().is_some_and(|meta| meta.is_email()) { salutation::strip(new) } else { new })
     }
 }

@@ -13,3 +13,4 @@ pub mod normalize;
 pub mod number;
 pub(crate) mod own_address;
 pub mod phone;
+pub(crate) mod salutation;

@@ -51,6 +51,7 @@ fn quotes_and_signatures_are_folded_and_kept() {
         format!("New\n-- \nAnn\n\n{WROTE}\nOld"),
         format!("New\n\n{OUTLOOK}"),
         "New\n\nSent from my iPhone".to_owned(),
+        "New\n-------- Original message --------From: <a@b> Date: 4/1/27 10:15 Subject: Order Old".to_owned(),
     ] {
         let read = body(REPLY, &text);
         assert_eq!((read.new_text().as_str(), &read.text), ("New", &text));

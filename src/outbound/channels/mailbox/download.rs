@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use futures_util::{StreamExt as _, stream};
 use holdfast_channels::Reason;
-use holdfast_mail::{Attachment, EMAIL_BYTES, FileLocation, Headers};
+use holdfast_mail::{Attachment, Body, EMAIL_BYTES, FileLocation, Headers};
 
 use super::imap::Connection;
 use super::receive::{Arrival, present};
@@ -17,6 +17,8 @@ use crate::shard::api::outbound::Download;
 /// Emails with the same `Message-ID` or size that are searched in one folder.
 const CANDIDATES_MAX: usize = 100;
 const CHUNK_BYTES: usize = 256 << 10;
+/// A larger inline picture is a photo or a screenshot, not a logo.
+const SIGNATURE_FILE_BYTES: usize = 64 << 10;
 
 /// A file's stored location: `UIDVALIDITY UID SIZE <MESSAGE-ID> PART`.
 struct Locator {
@@ -27,13 +29,17 @@ struct Locator {
     part: FileLocation,
 }
 
-pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, file: &Attachment) -> MediaRef {
+pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file: &Attachment) -> MediaRef {
+    let is_signature = !body.text.is_empty()
+        && file.size <= SIGNATURE_FILE_BYTES
+        && (file.is_inline || file.mime.ends_with("vcard"));
     let (listed, id) = (arrival.listed, headers.message_id.as_deref().unwrap_or_default());
     MediaRef {
         location: format!("{} {} {} <{id}> {}", arrival.validity, listed.uid, listed.size, file.location),
         details: present([
             (email::CHANNEL, Some(arrival.channel.to_owned())),
             (email::PICTURE, file.is_inline.then(|| file.location.digest.clone())),
+            (email::SIGNATURE_FILE, is_signature.then(String::new)),
         ]),
         name: file.name.clone(),
         mime: Some(file.mime.clone()),

@@ -164,7 +164,12 @@ impl Arrival<'_> {
         // A single recipient is the mailbox, perhaps under an alias.
         let recipients =
             headers.to.iter().filter(|_| headers.to.len() > 1 || headers.cc.iter().any(|it| self.is_own(it)));
-        let others = recipients.chain(&headers.cc).filter(|it| !self.is_own(it) && !is_same(it, &address));
+        // An agent must see that the reply goes to a contact form which `forms` does not list.
+        let reply_to = headers.reply_to.iter().map(|it| &it.address).filter(|it| !headers.cc.contains(it));
+        let others = recipients
+            .chain(&headers.cc)
+            .chain(reply_to)
+            .filter(|it| !self.is_own(it) && !is_same(it, &address));
         let others = others.map(String::as_str).collect::<Vec<_>>().join(", ");
         let event = InboundEvent {
             addresses: vec![ChannelAddress::of_email(&address, origin.is_verified)],
@@ -195,7 +200,7 @@ impl Arrival<'_> {
             return InboundKind::Message(InboundMessage { text, ..InboundMessage::default() });
         }
         let files: Vec<_> =
-            body.files.iter().map(|file| download::media(self, &email.headers, file)).collect();
+            body.files.iter().map(|file| download::media(self, &email.headers, body, file)).collect();
         let is_empty = body.text.is_empty() && files.is_empty();
         if is_empty && subject.is_empty() {
             return InboundKind::Unsupported("empty email".to_owned());

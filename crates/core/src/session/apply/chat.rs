@@ -3,7 +3,7 @@
 use crate::limits;
 use crate::session::content::Rich;
 use crate::session::event::{Actor, AfterLeave, Event, LeaveReason, Notice, Party};
-use crate::session::{Past, Present, Session, SharedFile};
+use crate::session::{Past, Present, Session, SharedFile, email};
 use crate::types::file::FileId;
 use crate::types::{Audience, PartyId, Role, Seq};
 
@@ -69,7 +69,9 @@ impl Session {
             self.record_file(event, *bytes);
         }
         let Actor::Party(party) = event.by else { return self.record_activity(event) };
-        if matches!(notice, Notice::File { .. }) {
+        let is_signature =
+            event.what.meta().is_some_and(|meta| meta.facts.contains_key(email::SIGNATURE_FILE));
+        if matches!(notice, Notice::File { .. }) && !is_signature {
             self.queue_bot_turn(event);
         }
         match notice {

@@ -2,6 +2,7 @@
 //! both when to wake and what to do, so the two cannot disagree. `docs/reference/endings.md` lists them.
 
 use super::DecisionBuilder;
+use super::custom_flow::Move;
 use crate::center::{ServiceText, Timers};
 use crate::limits;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd};
@@ -266,6 +267,10 @@ impl DecisionBuilder<'_> {
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait, verdict: None })
             }
             Due::IdleAlert => {
+                // People ignore automatic email, and still expect an answer.
+                if let Some(place) = self.state.ignored_email_step(self.rules) {
+                    return self.go_on(Move::HandOver(place));
+                }
                 let timers = &self.rules.service.timers;
                 let second = timers.idle_alert2_after.filter(|_| self.state.idle_closes.is_none());
                 let (alert_after, close_after) = self.state.idle_times(self.rules);

@@ -316,7 +316,7 @@ impl Session {
             }
             EventKind::AttachmentFailed(_) => state.exchange.awaits_agent |= state.exchange.loses_file(event),
             EventKind::Message { .. } if event.what.new_text().is_some() => {
-                self.track_content(event, event.what.new_text())
+                self.track_content(event, event.what.main_text())
             }
             EventKind::AttachmentPending(_) | EventKind::Notice(Notice::Url(_) | Notice::File { .. }) => {
                 self.track_content(event, None);
@@ -414,7 +414,7 @@ impl Session {
     fn track_ending(&mut self, event: &Event) {
         if let EventKind::Closed { verdict, .. } = event.what {
             (self.follow_up.verdict, self.follow_up.exchange.pending) = (verdict, None);
-        } else if let Some(text) = event.what.new_text() {
+        } else if let Some(text) = event.what.main_text() {
             if self.author(&event.by) == Author::Customer {
                 self.track_customer_content(event, Some(text));
             }

@@ -38,7 +38,7 @@ pub struct Asynchronous {
     #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
     /// The email channel that receives replies to the emails of `resume_email` and `leave_message`. Such a reply
-    /// continues the web conversation.
+    /// continues the web conversation. By default the one with the address that sends them.
     #[key(Reference("channel"), group = Asynchronous)]
     pub email_channel: Option<String>,
 }

@@ -1,8 +1,8 @@
 //! Applies events to the state of files that are still at the provider.
 
-use crate::session::Session;
 use crate::session::event::{Event, EventKind, Notice};
 use crate::session::state::messaging::attachments::PendingAttachment;
+use crate::session::{Session, email};
 
 impl Session {
     pub(super) fn apply_attachments(&mut self, event: &Event) {
@@ -18,7 +18,7 @@ impl Session {
             });
         }
         let settled = if let EventKind::AttachmentFailed(failed) = &event.what {
-            let mut pending = state.pending.iter();
+            let mut pending = state.pending.iter().filter(|it| !email::is_signature_file(&it.media));
             state.has_failed |= pending.any(|pending| pending.seq == failed.attachment && !pending.external);
             Some(failed.attachment)
         } else if let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &event.what {

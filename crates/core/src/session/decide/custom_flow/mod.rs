@@ -35,7 +35,7 @@ pub(super) enum Move {
     FollowUp,
     /// An agent talks now: the bot goes.
     Relieve,
-    /// The customer does not get the flow's messages, so an agent takes over from this step.
+    /// The customer does not get or answer the flow's messages, so an agent takes over from this step.
     HandOver(usize),
     /// The step is over.
     Done(&'static str),
@@ -123,6 +123,14 @@ impl Session {
             }
             (false, false) => (!begun).then_some(Move::On),
         }
+    }
+
+    /// The step whose question or bot an email's sender has left unanswered, unless it has a limit of its own.
+    pub(super) fn ignored_email_step(&self, rules: &DecisionContext<'_>) -> Option<usize> {
+        let step = self.custom_step(rules).filter(|step| self.is_on_email() && step.within.is_none())?;
+        self.flow_position(rules)?
+            .place
+            .filter(|_| matches!(step.verb, StepAction::Ask(_) | StepAction::Bot(_)))
     }
 
     /// Whether an agent has the conversation, or it waits for one.

@@ -7,7 +7,7 @@ use crate::session::event::{
 };
 use crate::session::sanitize::validate;
 use crate::session::state::messaging::attachments::PendingAttachment;
-use crate::session::{Phase, Refusal};
+use crate::session::{Phase, Refusal, email};
 use crate::types::{Audience, Seq};
 
 /// Pending attachments of one conversation. Further ones fail at once.
@@ -22,7 +22,10 @@ impl DecisionBuilder<'_> {
     ) -> Result<(), Refusal> {
         require_system(caller)?;
         let Some(pending) = self.state.pending_attachment(stored.attachment).cloned() else { return Ok(()) };
+        let is_signature = email::is_signature_file(&pending.media);
+        let mark = is_signature.then(|| (email::SIGNATURE_FILE.to_owned(), String::new()));
         let meta = MessageMeta {
+            facts: mark.into_iter().collect(),
             attachment: Some(pending.seq),
             sent_at: pending.sent_at,
             reply_to: pending.reply_to,
@@ -38,7 +41,8 @@ impl DecisionBuilder<'_> {
                 // A file that was sent before the question, or with the previous answer, does not answer it.
                 let step = self.state.flow.as_ref().and_then(|at| at.own.as_ref());
                 let is_open = self.state.phase == Phase::Online && self.state.paused().is_none();
-                if is_open && !pending.external && step.is_some_and(|step| step.seq < pending.seq) {
+                let may_answer = is_open && !pending.external && !is_signature;
+                if may_answer && step.is_some_and(|step| step.seq < pending.seq) {
                     self.on_file_answer(&stored.name);
                 }
             }
@@ -92,6 +96,7 @@ impl DecisionBuilder<'_> {
     fn fail_attachment(&mut self, attachment: Seq, why: AttachmentFailure, largest: Option<u64>) {
         let Some(pending) = self.state.pending_attachment(attachment) else { return };
         let should_notify = !pending.external
+            && !email::is_signature_file(&pending.media)
             && !self.state.messaging.attachments.has_failed
             && self.state.phase == Phase::Online;
         self.system(

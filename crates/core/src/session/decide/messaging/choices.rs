@@ -26,9 +26,10 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Option<Reading<'a>> {
         if let ChannelEventKind::Message(message) = &event.kind {
-            let question = self.open_question(rules).filter(|_| message.files.iter().all(email::is_picture));
+            let question =
+                self.open_question(rules).filter(|_| message.files.iter().all(email::is_signature_file));
             let text = message.text.as_str();
-            let new = event.new_bytes(text).map_or(text, |new| &text[new]);
+            let new = event.main_text(text);
             let answer = question.and_then(|question| question.understand(new));
             Some(Reading { text: Cow::Borrowed(text), ..self.reading(new, &message.files, answer) })
         } else if let ChannelEventKind::Choice { text, answer } = &event.kind {
@@ -44,7 +45,8 @@ impl Session {
     /// Whether the conversation is closed, and the message fits the question that its flow is asking or only
     /// says thanks.
     pub(super) fn answers_survey(&self, reading: &Reading<'_>, rules: &DecisionContext<'_>) -> bool {
-        let Some(party) = self.channel_party().filter(|_| reading.files.iter().all(email::is_picture)) else {
+        let Some(party) = self.channel_party().filter(|_| reading.files.iter().all(email::is_signature_file))
+        else {
             return false;
         };
         let text = &reading.meaning;

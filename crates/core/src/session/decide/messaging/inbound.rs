@@ -30,7 +30,8 @@ impl Session {
             return Err(Refusal::NotAllowed);
         }
         let reading = self.read_message(event, rules).filter(|_| !event.is_automatic_reply());
-        let answers_survey = reading.as_ref().is_some_and(|reading| self.answers_survey(reading, rules));
+        let answers_survey = !event.starts_topic(&self.data)
+            && reading.as_ref().is_some_and(|reading| self.answers_survey(reading, rules));
         self.admit_channel_event(event, answers_survey, now)?;
         let mut builder = DecisionBuilder::new(self, rules, now);
         match (&event.kind, reading) {

@@ -167,10 +167,15 @@ impl TranscriptBuilder {
         Self { authors, reader: customer.filter(|_| matches!(request, OutboundRequest::Email(_))) }
     }
 
+    /// A bot gets an email without its salutation and sign-off.
+    fn text_of<'a>(&self, message: &'a EventKind) -> Option<&'a str> {
+        if self.reader.is_some() { message.new_text() } else { message.main_text() }
+    }
+
     fn entry(&mut self, event: &Event) -> Option<TranscriptEntry> {
         let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
         let (text, kind) = match &event.what {
-            EventKind::Message { rich, .. } => (event.what.new_text()?, EntryKind::Message(rich.clone())),
+            EventKind::Message { rich, .. } => (self.text_of(&event.what)?, EntryKind::Message(rich.clone())),
             EventKind::Notice(Notice::Url(url)) => (url.as_str(), EntryKind::Url),
             EventKind::Notice(Notice::File { name, bytes, mime, .. }) => {
                 (name.as_str(), EntryKind::File { bytes: *bytes, mime: mime.clone() })
