@@ -1,19 +1,104 @@
-//! The stored form of an email. `tests/interop/email` tests the channel with real mail servers.
+//! The stored form and the main text of an email. `tests/interop/email` tests the channel with real mail servers.
 
 use std::collections::BTreeMap;
 
-use holdfast::session::email;
-use holdfast::store::codec::decode_event;
-use holdfast::types::Seq;
+use holdfast::session::event::{
+    Actor, AttachmentPending, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryTarget,
+    DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, StepState, TargetId, TargetKind,
+};
+use holdfast::session::{Session, email};
+use holdfast::store::codec::{decode_event, decode_session, encode_session};
+use holdfast::types::{Audience, PartyId, Role, Seq, SessionId, Time};
+
+fn golden(name: &str) -> Vec<u8> {
+    let lines = std::fs::read_to_string("tests/golden/email_v1.hex").expect("the golden file");
+    let hex = lines.lines().find_map(|line| line.strip_prefix(name)).unwrap_or_default().trim();
+    (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).expect("hex")).collect()
+}
+
+fn map(entries: &[(&str, &str)]) -> BTreeMap<String, String> {
+    entries.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect()
+}
+
+fn message(text: &str, meta: MessageMeta) -> EventKind {
+    EventKind::Message { text: text.to_owned(), rich: None, meta: Some(Box::new(meta)) }
+}
 
 #[test]
 fn a_stored_email_keeps_its_fold_and_its_threading_headers() {
-    let hex = include_str!("../../golden/email_v1.hex").split_whitespace().nth(1).unwrap();
-    let row: Vec<u8> =
-        (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()).collect();
-    let event = decode_event(Seq(1), &row).unwrap();
+    let event = decode_event(Seq(1), &golden("folded-email")).unwrap();
     assert_eq!(event.what.new_text(), Some("New"));
     let facts: &BTreeMap<String, String> = &event.what.meta().unwrap().facts;
     let stored = [email::KIND, email::MESSAGE_ID, email::REFERENCES].map(|key| facts[key].as_str());
     assert_eq!(stored, [email::UNATTENDED, "b@example.com", "a@example.com"]);
+}
+
+#[test]
+fn a_checkpoint_keeps_every_field_of_the_email_state() {
+    let (party, id, all) = (PartyId(1), TargetId(1), Audience::All);
+    let customer = Party {
+        id: party,
+        role: Role::Customer,
+        nick: "Ann".into(),
+        agent: None,
+        audience: all,
+        holder: None,
+    };
+    let mut target = DeliveryTarget::new(TargetKind::Channel, "mail", "ann@example.com");
+    (target.party, target.details) = (Some(party), map(&[("email.send_delay", "10000")]));
+    let mut picture = AttachmentPending {
+        media: MediaRef { details: map(&[(email::PICTURE, "hash")]), ..MediaRef::default() },
+        meta: MessageMeta::default(),
+    };
+    picture.meta.facts = map(&[(email::KIND, email::UNATTENDED), ("email.other_thread", "900 3")]);
+    let skipped = MessageMeta { skip: Some(DeliveryReason::AutomaticLimit), ..MessageMeta::default() };
+    let started = DeliveryRecorded::new(id, Seq(4), DeliveryOutcome::Retrying);
+    let events = [
+        (all, EventKind::Joined(customer)),
+        (all, EventKind::DeliveryTargetAdded(DeliveryTargetAdded { id, target }.into())),
+        (all, EventKind::AttachmentPending(Box::new(picture))),
+        (all, message("Hello", skipped)),
+        (all, EventKind::Step { step: "ask".into(), state: StepState::Done("handed_over".into()) }),
+        (Audience::Nobody, EventKind::DeliveryRecorded(started)),
+    ];
+    let (mut session, mut row) = (Session::new(SessionId([1; 16])), Vec::new());
+    for (seq, (audience, what)) in (1..).map(Seq).zip(events) {
+        session.apply(&Event {
+            seq,
+            at: Time(1_000),
+            by: Actor::System,
+            audience,
+            id: None,
+            masked: 0,
+            what,
+        });
+    }
+    encode_session(&session, &mut row);
+    assert!(decode_session(&golden("checkpoint")).is_ok_and(|stored| stored == session), "{row:02x?}");
+}
+
+#[test]
+fn the_main_text_omits_a_salutation_and_a_sign_off_but_no_request() {
+    let meta = MessageMeta { facts: map(&[(email::KIND, email::PERSONAL)]), ..MessageMeta::default() };
+    for text in [
+        "Hi,\n\n2\n\nKind regards\nPaul de Vries\nHead of Sales | Acme Ltd.\n+44 20 7946 0000\nwww.acme.example",
+        "Sehr geehrte Damen und Herren,\n2\n\nMit freundlichen Grüßen\n\nJörg Müller",
+        "Bonjour Ann,\n2\nCordialement,\nÉlise",
+        "2\n\nThanks,\nFay",
+    ] {
+        assert_eq!(message(text, meta.clone()).main_text(), Some("2"), "{text}");
+        assert_eq!(message(text, MessageMeta::default()).main_text(), Some(text));
+    }
+    for text in [
+        "Hello,",
+        "Hi my order is late,\n5",
+        "5\nThanks\nAnn\nThe lid is broken",
+        "5\nRegards\nAnn\nPS: Refund",
+        "5\nThanks\nCANCEL THE ORDER",
+        "5\n谢谢\n请退款",
+        "Ok,\n4711",
+        "Thanks\nBlue",
+    ] {
+        assert_eq!(message(text, meta.clone()).main_text(), Some(text));
+    }
 }

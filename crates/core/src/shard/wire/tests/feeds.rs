@@ -58,17 +58,15 @@ fn a_greeting_keeps_its_languages() {
     assert!(Feed::decode(&feed.encode()).is_ok_and(|decoded| decoded == feed));
 }
 
-#[test]
-fn an_edge_receives_the_appearance() {
+fn with_appearance() -> Feed {
     let appearance = Some(Appearance {
         logo: Some("https://example.com/logo.png".into()),
         accent: Some("#7a1fa2".into()),
         headline: Some("Hello".into()),
         side: Side::Start,
     });
-    let services = vec![PublicService { appearance, ..PublicService::default() }];
-    let feed = Feed::Center(PublicCenter { services, ..PublicCenter::default() });
-    assert!(Feed::decode(&feed.encode()).is_ok_and(|decoded| decoded == feed));
+    let services = vec![PublicService { name: "support".into(), appearance, ..PublicService::default() }];
+    Feed::Center(PublicCenter { version: 6, services, ..PublicCenter::default() })
 }
 
 /// One of each kind.
@@ -119,7 +117,8 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
     let beside = PublicService { gms: Some(old), ..support };
     let gms = Feed::Center(PublicCenter { version: 5, services: vec![beside], gms: Some(gms), push: None });
     let feeds = feeds.map(|feed| (kind(&feed).to_owned(), feed));
-    feeds.into_iter().chain([("center-shown".to_owned(), shown), ("center-gms".to_owned(), gms)]).collect()
+    let centers = [("center-shown", shown), ("center-gms", gms), ("center-appearance", with_appearance())];
+    feeds.into_iter().chain(centers.map(|(name, feed)| (name.to_owned(), feed))).collect()
 }
 
 #[test]
