@@ -36,6 +36,8 @@ test("email on the desk", async ({ startNode, person }) => {
   ann.page.on("request", (request) => requests.push(request.url()));
   await ann.setReady(true);
   servers.stdin.write(`${JSON.stringify(email(`${node.public}/tracker.png`))}\n`);
+  const offer = ann.page.getByRole("list", { name: "Offers" }).getByText("The lid is broken.");
+  assert.doesNotMatch(await offer.textContent(), /wrote:/);
   await ann.accept();
 
   await ann
@@ -53,8 +55,10 @@ test("email on the desk", async ({ startNode, person }) => {
   await field.pressSequentially("Hello,\nsorry!");
   assert.equal(await field.inputValue(), "Hello,\nsorry!");
   await field.press("Alt+Enter");
-  await ann.page.locator('.entry[data-status="sent"]', { hasText: "sorry!" }).waitFor();
+  await ann.page.locator('.entry[data-status="sending"]', { hasText: "sorry!" }).waitFor();
   await look(ann.page, "email-desk");
+  await ann.button("Cancel sending").click();
+  await ann.page.locator('.entry[data-status="skipped"]').waitFor();
   assert.deepEqual([...requests.filter((url) => url.includes("tracker")), ...ann.errors], []);
   servers.stdin.end();
   await once(servers, "exit");

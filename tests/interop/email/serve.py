@@ -10,8 +10,7 @@ from harness import channel
 from servers import MailServers
 
 with MailServers(["help"]) as servers:
-    print(
-        json.dumps({"table": channel(servers, "help", title="Email"), "root": str(servers.root)}), flush=True
-    )
+    table = channel(servers, "help", title="Email", send_delay="1m")
+    print(json.dumps({"table": table, "root": str(servers.root)}), flush=True)
     for line in sys.stdin:
         servers.place("help", json.loads(line).encode())

@@ -32,7 +32,8 @@ export function TextInput({ schema, path, value, base, input, onChange }: Contro
     onInput: ({ currentTarget: { value: text } }: { currentTarget: { value: string } }) =>
       onChange(isInteger && /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text || undefined),
   };
-  if (["prompt", "text"].includes(path.at(-1) ?? "") || String(base).includes("\n")) return <textarea rows={4} {...shared} />;
+  if (["prompt", "signature", "text"].includes(path.at(-1) ?? "") || String(base).includes("\n"))
+    return <textarea rows={4} {...shared} />;
   if (suggestions.length === 0) return <input autocomplete="off" {...shared} />;
   return (
     <>

@@ -32,6 +32,7 @@ export interface EntryOptions {
   /** Shown below each of the customer's entries. */
   Below?: ComponentType<{ model: ConversationModel; event: Event }> | undefined;
   lacksReceipts?: boolean;
+  hasSendDelay?: boolean;
   /** Absent if the user may not redact. */
   onRedact?: ((message: Redactable) => void) | undefined;
 }
@@ -101,6 +102,7 @@ export function Entry(props: RowProps) {
           <DeliveryStatus
             delivery={delivery}
             lacksReceipts={options.lacksReceipts === true}
+            hasSendDelay={options.hasSendDelay === true}
             onResend={options.canWrite ? () => request(model, "resend", event.seq) : undefined}
             onCancel={options.canWrite ? () => request(model, "retract", event.seq) : undefined}
           />

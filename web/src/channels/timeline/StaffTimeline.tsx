@@ -19,7 +19,7 @@ import { viewOf } from "./view.ts";
 
 import "./timeline.css";
 
-interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts" | "onRedact"> {
+interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts" | "hasSendDelay" | "onRedact"> {
   model: ConversationModel;
   describe?: DescribeEvent;
   /** The first unread event, which gets a "New" marker. */
@@ -42,10 +42,11 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
   );
   const { data } = useResource(async () => (channel ? readChannel(session) : null), `${session} ${channel}`);
   const lacksReceipts = data.value?.capabilities != null && !data.value.receipts;
+  const hasSendDelay = data.value?.kind === "email";
   const redacting = useSignal<{ model: StaffConversationModel; message: Redactable } | null>(null);
   const onRedact = mayRedact(model) ? (message: Redactable) => (redacting.value = { model, message }) : undefined;
   return (
-    <EntryContext.Provider value={{ canWrite, onQuote, Below, lacksReceipts, onRedact }}>
+    <EntryContext.Provider value={{ canWrite, onQuote, Below, lacksReceipts, hasSendDelay, onRedact }}>
       <Timeline
         {...rest}
         model={model}

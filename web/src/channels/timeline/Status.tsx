@@ -19,11 +19,13 @@ interface StatusProps {
   delivery: Delivery;
   /** Whether the channel is known to report neither delivery nor reading. */
   lacksReceipts: boolean;
+  /** Whether a message waits before its first attempt, and can be canceled until then. */
+  hasSendDelay?: boolean;
   onResend: (() => void) | undefined;
   onCancel: (() => void) | undefined;
 }
 
-export function DeliveryStatus({ delivery, lacksReceipts, onResend, onCancel }: StatusProps) {
+export function DeliveryStatus({ delivery, lacksReceipts, hasSendDelay, onResend, onCancel }: StatusProps) {
   const { status, reached, reason, code, duplicated, fallback, isBlocked } = delivery;
   const StatusIcon = ICONS[status];
   const isFinal = status === "sent" && lacksReceipts;
@@ -49,7 +51,7 @@ export function DeliveryStatus({ delivery, lacksReceipts, onResend, onCancel }: 
           {tChannel("status.resend")}
         </Button>
       )}
-      {(status === "retrying" || isBlocked) && onCancel && (
+      {(status === "retrying" || isBlocked || (hasSendDelay && status === "sending")) && onCancel && (
         <Button small onClick={onCancel}>
           {tChannel("status.cancel")}
         </Button>

@@ -34,9 +34,12 @@ export function Attribute({ name, value }: { name: string; value: string }) {
 }
 
 export function Identifiers({ identifiers }: { identifiers: readonly ContactIdentifier[] }) {
+  // An email channel's address is also an email identifier.
+  const emails = identifiers.filter(({ kind }) => kind === "email").map(({ value }) => value);
+  const shown = identifiers.filter(({ kind, value }) => kind !== "channel" || !emails.includes(value));
   return (
     <>
-      {identifiers.map(({ kind, value, scope, verified }) => (
+      {shown.map(({ kind, value, scope, verified }) => (
         <Fact key={`${kind} ${scope} ${value}`} label={labelOf(kind)}>
           <span class="row">
             <span class="cut grow" dir="auto" title={scope ? `${value} (${scope})` : value}>
