@@ -3,6 +3,7 @@
 Every email has its own sender and 4 KB of quoted text. Every second one is HTML, and every tenth has a file.
 """
 
+import os
 import re
 import sys
 import time
@@ -13,7 +14,7 @@ from harness import Node, attach, channel, compose, until
 from servers import MailServers
 
 ADDED_MB_MAX = 150
-# How much longer an email of the last backlog may take than one of the first.
+# How much more CPU time an email of the last backlog may take than one of the first.
 SLOWDOWN_MAX = 1.5
 
 
@@ -35,23 +36,29 @@ def megabytes(node, field):
     )
 
 
+def cpu_seconds(node):
+    fields = Path(f"/proc/{node.process.pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
 def measure(count):
     with MailServers(["help", "backlog"]) as servers, Node(servers, channel(servers, "help")) as node:
         servers.send("backlog", *map(email, range(count)))
         until("the backlog", lambda: servers.count("backlog") == count, 600)
         until("the reader", (servers.root / "mail/help/.Review").exists)
-        before, start = megabytes(node, "VmRSS"), time.monotonic()
+        before, start, used = megabytes(node, "VmRSS"), time.monotonic(), cpu_seconds(node)
         (servers.root / "mail/backlog/new").rename(servers.root / "mail/help/new")
         launcher.until(
             "the inbox", lambda: servers.count("help", "Processed") == count, 60 + count, count / 4000
         )
         seconds, added = time.monotonic() - start, megabytes(node, "VmHWM") - before
+        cpu = cpu_seconds(node) - used
         until("every conversation", lambda: len(list(node.records())) == count)
     print(
-        f"{count} emails: {seconds:.1f} s, {seconds / count * 1000:.1f} ms each, {added:.0f} MB added",
+        f"{count} emails: {seconds:.1f} s, {cpu / count * 1000:.1f} ms of CPU each, {added:.0f} MB added",
         flush=True,
     )
-    return seconds / count, added
+    return cpu / count, added
 
 
 if __name__ == "__main__":

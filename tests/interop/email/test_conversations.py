@@ -36,13 +36,27 @@ queue = "support"
 async = true
 flow = "mail"
 resume_email = true
-email_channel = "help"
 timers.absent_after = "1s"
 [service.answers]
 unit = "demo"
 queue = "support"
 async = true
 answer_bot = true
+[service.menu]
+unit = "demo"
+queue = "support"
+async = true
+ask_rating = true
+flow = "menu"
+timers.idle_alert_after = "1s"
+[[flow.menu]]
+step = "ask"
+if = "customer.subject == 'Menu'"
+ask = "Which topic?"
+choices = ["Order", "Bill"]
+[[flow.menu]]
+step = "wait"
+queue = "support"
 [service.bot]
 unit = "demo"
 queue = "support"
@@ -66,12 +80,13 @@ LOGO = base64.b64decode("R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==")
 
 def setUpModule():
     global servers, node, customers, ann
-    servers = unittest.enterModuleContext(MailServers(["help", "slow", "answers", "bot"]))
+    servers = unittest.enterModuleContext(MailServers(["help", "slow", "answers", "menu", "bot"]))
     tables = [
         TABLES.replace("PORT", str(servers.ports["smtp"])),
         channel(servers, "help", forms=["form@shop.test"]),
         channel(servers, "slow", send_delay="2s", signature="{{ agent }}\nShop"),
         channel(servers, "answers", service="answers"),
+        channel(servers, "menu", service="menu"),
         channel(servers, "bot", service="bot", imap=f"imap://127.0.0.1:{servers.ports['imap']}"),
     ]
     node, customers = unittest.enterModuleContext(Node(servers, "".join(tables))), Customers(servers)
@@ -116,6 +131,10 @@ def stop(session):
     node.act(session, "close", ann)
     node.act(session, "conclude", ann)
     node.wait(session, type="stopped")
+
+
+def latest(sender):
+    return [it for it, to in node.addresses_by_session().items() if to == f"{sender}@customer.test"][-1]
 
 
 def userdata(session):
@@ -227,6 +246,7 @@ class Senders(unittest.TestCase):
             *(compose(it, f"{it} {dmarc}", dmarc=dmarc, Reply_To="fay@customer.test") for it, dmarc in cases)
         )
         self.assertEqual(node.texts(node.session("unverified:fay")), ["form@shop.test pass"])
+        self.assertEqual(userdata(node.session("unlisted"))["system.cc"], "fay@customer.test")
 
 
 class Sending(unittest.TestCase):
@@ -293,7 +313,7 @@ class AutomaticMail(unittest.TestCase):
         deliver(compose("away", "Too early", Auto_Submitted="auto-replied"))
         session, reply = answered("away")
         node.act(session, "park", ann)
-        deliver(compose("away", "Back in May", parent=reply, Auto_Submitted="auto-replied"))
+        deliver(*[compose("away", "Back in May", parent=reply, Auto_Submitted="auto-replied")] * 2)
         (note,) = node.events(session, type="note")
         self.assertIn("Back in May", note["text"])
         self.assertEqual((node.texts(session), node.events(session, type="unparked")), (["Question"], []))
@@ -314,9 +334,31 @@ class AutomaticMail(unittest.TestCase):
         subprocess.run([BINARY, "knowledge", "import", article], env=environment, check=True, capture_output=True)
         last = None
         for text, expected in [("Return an item", "1. Return an item"), ("1", "30 days"), ("No", "")]:
-            deliver(compose("kim", quoting(text, last) if last else text, parent=last), mailbox="answers")
+            signed = f"Hello,\n\n{text}\n\nKind regards\nKim Lee\nTravel Agent"
+            message = compose("kim", quoting(signed, last) if last else signed, parent=last)
+            message.add_related(LOGO, "image", "gif", disposition="inline")
+            message.add_attachment("BEGIN:VCARD", "vcard", filename="kim.vcf")
+            deliver(message, mailbox="answers")
             last = until(expected, lambda: [it for it in customers.emails("kim") if expected in text_of(it)])[0]
         node.wait(node.session("kim"), type="queued")
+        self.assertNotRegex(json.dumps(node.events(node.session("kim"))), "more detail|could not accept")
+
+    def test_an_email_reaches_an_agent_if_its_sender_ignores_the_menu(self):
+        deliver(compose("silent", "My frame has cracked", "Menu"), mailbox="menu")
+        self.assertIn("Which topic?", text_of(customers.wait("silent")))
+        node.wait(node.session("silent"), type="queued")
+
+    def test_a_signed_rating_counts_and_a_new_email_is_no_comment(self):
+        deliver(compose("rater", "Question"), mailbox="menu")
+        session = node.session("rater")
+        answer(session)
+        reply = customers.wait("rater")
+        node.act(session, "close", ann)
+        deliver(compose("rater", quoting("5\n\nViele Grüße\nJörg", reply), parent=reply), mailbox="menu")
+        self.assertEqual(userdata(session)["customer.stars"], "5")
+        deliver(compose("rater", "The helmet is too small.", "Helmet"), mailbox="menu")
+        following = until("the next conversation", lambda: (it := latest("rater")) != session and it)
+        self.assertEqual(node.texts(following), ["The helmet is too small."])
 
     def test_the_loop_with_an_unmarked_responder_ends(self):
         deliver(compose("loop", "Start"), mailbox="bot")
@@ -329,6 +371,8 @@ class AutomaticMail(unittest.TestCase):
         session = node.session("loop")
         node.wait(session, type="queued")
         self.assertEqual(userdata(session)["customer.answer"], "I am away")
+        deliver(compose("loop", "The same address", dmarc="none"), mailbox="bot")
+        node.wait(node.session("unverified:loop"), 1, outcome="skipped", reason="automatic_limit")
         answer(session)
         self.assertEqual(text_of(customers.wait("loop", 6)), "Our answer")
 

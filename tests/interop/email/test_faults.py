@@ -11,13 +11,14 @@ from servers import PASSWORD, MailServers, Proxy
 
 def setUpModule():
     global servers, node, customers, imap, smtp
-    servers = unittest.enterModuleContext(MailServers(["cut", "ask", "google", "microsoft"]))
+    servers = unittest.enterModuleContext(MailServers(["cut", "ask", "slow", "google", "microsoft"]))
     imap, smtp = Proxy(servers.ports["imap"]), Proxy(servers.ports["smtp"])
     relay = {"smtp": f"smtp://127.0.0.1:{smtp.port}", "password": None, "imap_password": PASSWORD}
     oauth = {"password": None, "oauth_token_url": servers.oauth.url, "oauth_client_secret": "secret"}
     tables = [
         channel(servers, "cut", imap=f"imap://127.0.0.1:{imap.port}?tls=none", **relay),
         channel(servers, "ask", on_unknown="ask", **relay),
+        channel(servers, "slow", on_unknown="ask", send_delay="3s", **relay),
         channel(servers, "google", oauth_client_id="google", oauth_refresh_token="refresh", **oauth),
         channel(servers, "microsoft", oauth_client_id="microsoft", **oauth),
         channel(servers, "password", password="wrong", poll_every="5m"),
@@ -53,6 +54,21 @@ class Faults(unittest.TestCase):
 
     def test_a_crash_during_an_attachment_loses_nothing(self):
         self.crash_at(rb"BODY\[\]<[1-9]", "downloading")
+
+    def test_only_a_crash_after_the_send_delay_makes_the_outcome_unknown(self):
+        servers.send("slow", compose("waiting", "Question"))
+        servers.send("ask", compose("started", "Question"))
+        waiting, started = node.session("waiting"), node.session("started")
+        smtp.cut_at = re.compile(b"RCPT TO")
+        node.act(started, "messages", text="Answer")
+        node.wait(started, outcome="retrying")
+        node.act(waiting, "messages", text="Answer")
+        node.kill()
+        smtp.cut_at = None
+        node.start()
+        self.assertEqual([it["outcome"] for it in node.wait(waiting, type="delivery_recorded")], ["sent"])
+        self.assertEqual(text_of(customers.wait("waiting")), "Answer")
+        node.wait(started, outcome="unknown")
 
     def test_each_account_renews_its_expired_token(self):
         for number in (1, 2):
