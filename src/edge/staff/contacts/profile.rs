@@ -56,15 +56,16 @@ pub async fn find_contacts(
         return reader.search_phone(&identifiers, &term.typed, units).await.map_err(unavailable);
     }
     let name = kind.is_none().then_some(term.form.as_str());
-    let found = reader.search(&identifiers, name, units).await.map_err(unavailable)?;
-    let terms = name.filter(|_| found.is_empty()).map(|name| contact_terms(center, name)).unwrap_or_default();
+    let search = reader.search(&identifiers, name, units);
+    let terms = name.map(|name| contact_terms(center, name)).unwrap_or_default();
     if terms.len() < 2 {
-        return Ok(found);
+        return search.await.map_err(unavailable);
     }
     // A name may be combined with an identifier, as in the history search.
-    let mut found = reader.matching_any(&terms, units).await.map_err(unavailable)?;
-    found.retain(|contact| SearchTerm::matching(&terms, contact).len() == terms.len());
-    Ok(found)
+    let (found, mut combined) =
+        tokio::try_join!(search, reader.matching_any(&terms, units)).map_err(unavailable)?;
+    combined.retain(|contact| SearchTerm::matching(&terms, contact).len() == terms.len());
+    Ok(if found.is_empty() { combined } else { found })
 }
 
 /// The identifiers that a query parameter may stand for.

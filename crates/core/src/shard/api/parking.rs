@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::future::ready;
 
 use super::overview::{Overview, SessionFilter};
-use super::{RecordPage, RequestError, Wait};
+use super::{Principal, RecordPage, RecordQuery, RequestError, Wait};
 use crate::types::{SessionId, WorkbinId};
 
 /// The most follow-ups of one unit that are counted.
@@ -37,6 +37,15 @@ pub trait ParkingLists {
         _workbins: Vec<WorkbinId>,
         _units: Vec<String>,
         _paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        Box::pin(ready(Ok(RecordPage::default())))
+    }
+
+    /// A page of at most 50 records in few consecutive reads. It may be short although another follows.
+    fn short_record_page(
+        &self,
+        _who: Principal,
+        _query: RecordQuery,
     ) -> Wait<Result<RecordPage, RequestError>> {
         Box::pin(ready(Ok(RecordPage::default())))
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use futures_util::future::try_join;
+use futures_util::future::{try_join, try_join_all};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use jiff::civil::Date;
 
@@ -24,6 +24,8 @@ use crate::types::{JournalId, SessionId, Time};
 const CONCURRENT_HEADS: usize = 64;
 /// The months that are read first. The older ones are read together, and only if these are not enough.
 const RECENT_MONTHS: usize = 2;
+/// The entries that a short page examines for each record that it should return.
+const ENTRIES_PER_RECORD: usize = 10;
 
 /// The sources of record lists.
 pub struct RecordLists {
@@ -71,6 +73,32 @@ impl RecordLists {
             }
             wanted = limits::RECORDS_PAGE;
         }
+        Ok(page)
+    }
+
+    /// Like [`Self::page`], but it reads the list once and heads in two rounds, even if the page stays short.
+    pub async fn short_page(&self, who: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
+        let (list, mut walk) = (self.list(query).await?, Walk::begin(query, self.runtime.now()));
+        let limit = query.limit.clamp(1, limits::RECORDS_PAGE / ENTRIES_PER_RECORD);
+        let entries = self.entries(&list, &mut walk, limit * ENTRIES_PER_RECORD).await?;
+        let (mut page, mut examined, mut width) = (RecordPage::default(), 0, limit);
+        for _ in 0..2 {
+            let round = &entries[examined..entries.len().min(examined + width)];
+            let reads: Vec<_> = round.iter().map(|entry| self.contacts.head(entry.id)).collect();
+            for head in try_join_all(reads).await? {
+                if page.heads.len() < limit {
+                    page.heads
+                        .extend(head.filter(|head| matches(query, who, head)).map(|head| (head.id, head)));
+                    examined += 1;
+                }
+            }
+            // Twice as many as the share of matches suggests.
+            width = 2 * (limit - page.heads.len()) * examined / page.heads.len().max(1);
+        }
+        page.cursor = match entries[..examined].last().filter(|_| examined < entries.len()) {
+            Some(last) => Some(cursor(last.month, &last.next_key())),
+            None => (!walk.is_finished()).then(|| cursor(walk.month, &walk.from)),
+        };
         Ok(page)
     }
 

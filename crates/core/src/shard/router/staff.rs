@@ -191,6 +191,15 @@ impl<R: NodeRouter> ParkingLists for R {
         Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
     }
 
+    fn short_record_page(
+        &self,
+        who: Principal,
+        query: RecordQuery,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        let lists = self.services().record_lists(&query);
+        Box::pin(async move { lists?.short_page(&who, &query).await.map_err(|_| RequestError::Unknown) })
+    }
+
     fn live_sessions(&self, filter: SessionFilter) -> Wait<Overview> {
         let (mut all, cluster) = (self.services().overviews.filtered(&filter), self.cluster());
         Box::pin(async move {

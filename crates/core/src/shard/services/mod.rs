@@ -88,22 +88,27 @@ pub struct NodeServices {
 impl NodeServices {
     /// Records, from the store: any node has them.
     pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
+        let lists = self.record_lists(&query);
+        Box::pin(async move { lists?.page(&who, &query).await.map_err(|_| RequestError::Unknown) })
+    }
+
+    /// The sources for a query, if its cursor is valid.
+    pub(crate) fn record_lists(&self, query: &RecordQuery) -> Result<RecordLists, RequestError> {
         if query.cursor.as_deref().is_some_and(|cursor| !is_cursor(cursor)) {
             let refusal = Refusal::Malformed {
                 field: "cursor",
                 wants: "is invalid: use the value returned with the previous page",
             };
-            return Box::pin(std::future::ready(Err(refusal.into())));
+            return Err(refusal.into());
         }
-        let lists = RecordLists {
+        Ok(RecordLists {
             rows: self.rows.clone(),
             runtime: self.runtime.clone(),
             contacts: self.contacts(),
             first_month: self.first_month.clone(),
             filter: self.record_filter.get().cloned(),
             level: self.centers.current().level,
-        };
-        Box::pin(async move { lists.page(&who, &query).await.map_err(|_| RequestError::Unknown) })
+        })
     }
 
     /// Reads contacts under the active configuration.

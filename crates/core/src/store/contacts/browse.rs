@@ -12,6 +12,13 @@ use crate::types::ContactId;
 /// partitions are nearly empty.
 const ROUNDS: [usize; 3] = [2, 30, 224];
 
+/// A position from `last` up to `next` that reveals neither id, because they may belong to other units.
+fn position_between(mut last: ContactId, next: ContactId) -> ContactId {
+    let shared = last.0.iter().zip(next.0).take_while(|(one, other)| **one == *other).count();
+    last.0.iter_mut().skip(shared + 1).for_each(|byte| *byte = u8::MAX);
+    last
+}
+
 impl ContactReader {
     /// The contacts of these units among the next `limit` profiles, and the `after` of the next page.
     pub async fn browse(
@@ -21,14 +28,17 @@ impl ContactReader {
         limit: usize,
     ) -> Result<(Vec<Contact>, Option<ContactId>), ReadError> {
         let (mut ids, has_more) = self.ids_after(after, limit).await?;
+        let following = ids.get(limit).copied();
         ids.truncate(limit);
+        let last = ids.last().copied().filter(|_| has_more);
+        let after = last.map(|last| following.map_or(last, |next| position_between(last, next)));
         let reads: Vec<_> = ids.iter().map(|id| self.stored_contact(*id)).collect();
         let stored = try_join_all(reads).await?;
         // A merged contact is listed once, under its survivor's id.
         let contacts = stored.into_iter().zip(&ids).filter_map(|(contact, id)| {
             contact.filter(|contact| contact.id() == *id && contact.is_visible_in(units))
         });
-        Ok((contacts.collect(), ids.last().copied().filter(|_| has_more)))
+        Ok((contacts.collect(), after))
     }
 
     async fn ids_after(

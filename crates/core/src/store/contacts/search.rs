@@ -32,8 +32,10 @@ impl ContactReader {
         name: Option<&str>,
         units: &[String],
     ) -> Result<Vec<Contact>, ReadError> {
-        let listed = self.listed_under(identifiers, LISTED_PER_TERM).await?;
-        let found = self.search_current(listed.clone(), identifiers, name, units).await?;
+        let has_prefixes = async { Ok(name.is_some() && self.prefix_progress().await?.is_finished()) };
+        let (listed, is_indexed) =
+            try_join(self.listed_under(identifiers, LISTED_PER_TERM), has_prefixes).await?;
+        let found = self.search_current(listed.clone(), is_indexed, identifiers, name, units).await?;
         if !found.is_empty() {
             return Ok(found);
         }
@@ -44,6 +46,7 @@ impl ContactReader {
     async fn search_current(
         &self,
         mut listed: Vec<ContactId>,
+        is_indexed: bool,
         identifiers: &[Identifier],
         name: Option<&str>,
         units: &[String],
@@ -60,7 +63,6 @@ impl ContactReader {
         if words[titles..].iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial()) {
             words.drain(..titles);
         }
-        let is_indexed = self.prefix_progress().await?.is_finished();
         let (of_whole, listings) =
             try_join(self.listing(&whole, is_indexed), self.listings(&words, is_indexed)).await?;
         listed.extend(of_whole.ids);
@@ -232,7 +234,10 @@ impl ContactReader {
         listed.retain(|id| seen.insert(*id));
         listed.truncate(limit);
         let (mut found, mut survivors) = (Vec::new(), BTreeSet::new());
-        for ids in listed.chunks(READS_AT_ONCE) {
+        let (first, rest) = listed.split_at(listed.len().min(READS_AT_ONCE));
+        let mut rounds = vec![first];
+        rounds.extend(rest.chunks(LISTED_TOTAL / 2));
+        for ids in rounds {
             let contacts = try_join_all(ids.iter().map(|id| self.stored_contact(*id))).await?;
             found.extend(
                 contacts.into_iter().flatten().filter(|one| is_wanted(one) && survivors.insert(one.id())),

@@ -16,6 +16,7 @@ mod tests;
 mod writer;
 
 use bytes::Bytes;
+use futures_util::future::try_join_all;
 
 use super::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 
@@ -75,28 +76,36 @@ pub async fn read(rows: &dyn Rows, month: Slice) -> Result<ListPage, ReadError> 
     let listed = page.rows.iter().filter_map(|row| Pointer::try_from(&row.clustering[..]).ok());
     let pointers: Vec<Pointer> = first.into_iter().chain(listed).collect();
     page.rows.retain(|row| row.clustering.len() > size_of::<Pointer>());
-    let mut buckets = ListPage::default();
-    for (count, pointer) in pointers.into_iter().enumerate() {
-        let from = month.from.clone().max(Bytes::copy_from_slice(&pointer));
-        if count == BUCKETS_PER_PAGE || buckets.rows.len() >= month.limit {
-            buckets.next = Some(from);
-            break;
-        }
-        let (partition, limit) = (bucket(&month.partition, pointer), month.limit - buckets.rows.len());
-        let to = page.next.clone().or_else(|| month.to.clone());
-        let found = read_partition(rows, Slice { partition, from, to, limit, ..month.clone() }).await?;
-        buckets.rows.extend(found.rows);
-        buckets.next = found.next;
-        if buckets.next.is_some() {
-            break;
-        }
-    }
-    page.merge(buckets);
+    let to = page.next.clone().or_else(|| month.to.clone());
+    page.merge(read_buckets(rows, Slice { to, ..month.clone() }, &pointers).await?);
     if let Some(excess) = page.rows.get(month.limit) {
         page.next = Some(excess.clustering.clone());
         page.rows.truncate(month.limit);
     }
     Ok(page)
+}
+
+/// Reads buckets in rounds, each of as many as the earlier ones suggest will fill the page.
+async fn read_buckets(rows: &dyn Rows, month: Slice, pointers: &[Pointer]) -> Result<ListPage, ReadError> {
+    let start = |pointer: Pointer| month.from.clone().max(Bytes::copy_from_slice(&pointer));
+    let (mut found, mut done, most) = (Vec::<Row>::new(), 0, pointers.len().min(BUCKETS_PER_PAGE));
+    while done < most && found.len() < month.limit {
+        let limit = month.limit - found.len();
+        let width = (limit.saturating_mul(done) / found.len().max(1)).saturating_add(2).min(most - done);
+        let mut reads = Vec::new();
+        for &pointer in &pointers[done..done + width] {
+            let (partition, from) = (bucket(&month.partition, pointer), start(pointer));
+            reads.push(read_partition(rows, Slice { partition, from, limit, ..month.clone() }));
+        }
+        for page in try_join_all(reads).await? {
+            found.extend(page.rows);
+            if page.next.is_some() {
+                return Ok(ListPage { rows: found, next: page.next });
+            }
+        }
+        done += width;
+    }
+    Ok(ListPage { rows: found, next: pointers.get(done).copied().map(start) })
 }
 
 async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadError> {
