@@ -22,7 +22,7 @@ const LATER_MAX: usize = 256;
 /// How long `GET /v1/board` waits for the count.
 const COUNT_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// A conversation of the caller's units that is or was listed.
+/// A conversation of the caller's units that is or was listed, or that the caller may reopen.
 pub struct ListedConversation<'a> {
     caller: &'a Caller,
     summary: Summary,
@@ -108,6 +108,19 @@ impl Caller {
         let found: Result<Summary, Problem> = found.await;
         self.shared.audit_hourly(&self.event("record_read").object(session), outcome(&found));
         Ok(ListedConversation { caller: self, summary: found? })
+    }
+
+    /// A closed conversation that the caller served or supervises, whether or not it was listed.
+    pub async fn reopenable(&self, session: SessionId) -> Result<ListedConversation<'_>, Problem> {
+        let summary = self.conversation(session).await?.summary;
+        if !self.rights().covers_record(Permission::Write, &summary.head) {
+            return Err(Code::NotAllowed.into());
+        }
+        self.require_follow_ups()?;
+        if summary.head.ended.is_none() {
+            return Err(Code::SessionOpen.into());
+        }
+        Ok(ListedConversation { caller: self, summary })
     }
 
     /// A blocked customer gets no follow-up. The caller has checked the right to block.

@@ -77,10 +77,18 @@ impl Caller {
             InboxView::All => {
                 let Paging { limit, cursor } = paging;
                 let query = RecordQuery { agent: own.or(agent), limit, cursor, ..RecordQuery::default() };
-                let page = self.router.records(rights.principal(Permission::ListRecords), query).await?;
+                let page =
+                    self.router.short_record_page(rights.principal(Permission::ListRecords), query).await?;
                 Ok(self.with_live_state(page.into()).await)
             }
         }
+    }
+
+    /// The current row of a conversation that the caller may read.
+    pub async fn inbox_row(&self, session: SessionId) -> Result<InboxRow, Problem> {
+        let head = self.conversation(session).await?.summary.head;
+        let page = RecordPage { heads: vec![(session, head)], cursor: None };
+        self.with_live_state(page.into()).await.rows.pop().ok_or_else(|| Code::NoSession.into())
     }
 
     /// An agent's workbin. The first page starts with all conversations that they hold.
@@ -94,7 +102,9 @@ impl Caller {
             let summary = self.router.agent(agent.clone()).await?;
             held.extend(summary.held.values().filter(|it| it.stage == Stage::Engaged).map(|it| it.session));
         }
-        let workbins = if center.level >= 3 { vec![WorkbinId::Agent(agent)] } else { Vec::new() };
+        // The cursor of a workbin in another unit would reveal its conversations.
+        let may_open = center.agents.get(&agent).is_some_and(|found| self.may_open_personal(&agent, found));
+        let workbins = if center.level >= 3 && may_open { vec![WorkbinId::Agent(agent)] } else { Vec::new() };
         let parked = self.router.workbins(workbins, self.who.units.clone(), paging);
         let (heads, page) = tokio::join!(self.heads(held), parked);
         let (mut heads, page) = (heads?, page?);

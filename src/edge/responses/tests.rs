@@ -76,6 +76,7 @@ fn summary() -> Summary {
         files: crate::center::FilesSent::default(),
         asks: false,
         reply: None,
+        recipient: None,
     }
 }
 

@@ -5,6 +5,7 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::edge::auth::Session;
 use crate::edge::http::Params;
 use crate::edge::policy::{Caller, InboxRow, InboxView};
 use crate::edge::resource::{Routes, handlers};
@@ -27,7 +28,7 @@ const VIEWS: [(&str, InboxView); 5] = [
 ];
 
 pub(super) fn routes() -> Routes {
-    handlers![list_inbox]
+    handlers![list_inbox, show_inbox_entry]
 }
 
 /// A page of the inbox.
@@ -107,6 +108,14 @@ async fn list_inbox(caller: Caller, params: Params) -> Result<Response, Problem>
     let page = caller.inbox_page(view, agent, paging).await?;
     let entries = page.rows.iter().map(entry).collect();
     Ok(Json(InboxPage { entries, cursor: page.cursor.as_deref(), partial: page.is_partial }).into_response())
+}
+
+/// Get the current inbox entry of a conversation
+#[utoipa::path(get, path = "/v1/inbox/{session}", tag = "inbox",
+    responses((status = 200, body = InboxEntry), (status = 404, description = "no_session")))]
+async fn show_inbox_entry(caller: Caller, Session(session): Session) -> Result<Response, Problem> {
+    let row = caller.inbox_row(session).await?;
+    Ok(Json(entry(&row)).into_response())
 }
 
 fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {

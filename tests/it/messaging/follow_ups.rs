@@ -104,6 +104,41 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
 }
 
 #[tokio::test]
+async fn an_answered_web_chat_is_reopened_by_email_and_in_the_widget() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let mail =
+        format!("[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n", smtp.port);
+    let text = format!("{}{mail}[messaging]\npublic_url = 'https://chat.example.com'\n", center());
+    let node = Plan::new().center(&text).start().await;
+    let body = json!({"service": "support", "nick": "Cleo", "contact": {"email": "cleo@example.com"}});
+    let (mut customer, sue) = (Customer::create_with(&node, &body).await, Agent::sign_in(&node, "sue").await);
+    let record = format!("/v1/records/{}", customer.session);
+    let reopen = async |text: &str| {
+        let request = sue.ask("POST", &format!("{record}/reopen")).header("Idempotency-Key", text);
+        request.json(&json!({"text": text})).send().await
+    };
+    assert_eq!(reopen("Early").await.code(), "session_open");
+    for text in ["Shipped", "Delivered"] {
+        let conclude = format!("/v1/sessions/{}/conclude", customer.session);
+        sue.ask("POST", &conclude).json(&json!({})).send().await.good();
+        assert_eq!(sue.ask("GET", &format!("{record}/reach")).send().await.good()["via"], "email");
+        let reopened =
+            until("free capacity", || async { Some(reopen(text).await).filter(|it| it.status != 409) });
+        let next = reopened.await.good()["session"].as_str().unwrap().to_owned();
+        assert_eq!(reopen(text).await.good()["session"], next);
+        assert_eq!(reopen("Again").await.code(), "session_open");
+        let entry = sue.ask("GET", &format!("/v1/inbox/{next}")).send().await.good();
+        assert_eq!((&entry["nick"], &entry["agent"]), (&json!("Cleo"), &json!("sue")));
+        let entered = customer.ask("POST", "/follow-up").send().await.good();
+        customer = Customer::known(&node, &next, 1, entered["token"].as_str().unwrap());
+        assert_eq!(texts(&customer.events().await)[0], text);
+        if text == "Shipped" {
+            assert!(smtp.first_message().await.contains(text));
+        }
+    }
+}
+
+#[tokio::test]
 async fn the_board_the_metric_and_the_report_count_until_a_dismissal_a_block_or_an_erasure() {
     let node = Node::start().await;
     let (sue, mut sessions) = (Agent::sign_in(&node, "sue").await, Vec::new());

@@ -49,7 +49,7 @@ pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, R
 pub use decide::presence::Presence;
 pub use decide::routing::request::requirements;
 pub use effects::{Effect, OutboundId, PendingEffect, outbound};
-pub use follow_up::{FollowUp, FollowUpReason};
+pub use follow_up::{FollowUp, FollowUpReason, Recipient};
 pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub use state::center::consult::{Colleague, OpenConsult};

@@ -26,7 +26,7 @@ use crate::json::time::Moment;
 use crate::session::{FollowUpReason, Head};
 
 pub(super) fn routes() -> Routes {
-    handlers![list_follow_ups, show_follow_up, dismiss_follow_up].merge(reply::routes())
+    handlers![list_follow_ups, show_follow_up, show_reach, dismiss_follow_up].merge(reply::routes())
 }
 
 /// A page of the conversations that need a follow-up.
@@ -106,6 +106,21 @@ async fn show_follow_up(
     let entered = listed.summary().data.iter().filter(|(key, _)| key.starts_with("customer."));
     let data = entered.map(|(key, value)| (key.as_str(), value.as_str())).collect();
     Ok(Json(FollowUpDetail { entry, reach, data }).into_response())
+}
+
+/// Get how a message would reach the customer of a closed conversation
+#[utoipa::path(get, path = "/v1/records/{session}/reach", tag = "follow-ups",
+    responses((status = 200, body = FollowUpReach), (status = 404, description = "no_session"),
+        (status = 409, description = "session_open, level_too_low")))]
+async fn show_reach(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+) -> Result<Response, Problem> {
+    let (closed, center) = (caller.reopenable(session).await?, shared.center());
+    let end = closed.thread_end().await?;
+    let reach = reach::of(&center, &caller, &closed, &end, shared.runtime.now()).await?;
+    Ok(Json(reach).into_response())
 }
 
 /// Take a conversation off the list without a reply

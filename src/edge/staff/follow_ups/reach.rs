@@ -9,8 +9,8 @@ use crate::edge::policy::{Caller, ListedConversation, ThreadEnd};
 use crate::edge::staff::sessions::channel::templates;
 use crate::json::errors::Problem;
 use crate::json::responses::channel::OfferedTemplate;
-use crate::session::event::DeliveryReason;
-use crate::session::{FollowUp, Head};
+use crate::session::Recipient;
+use crate::shard::api::Summary;
 use crate::types::Time;
 
 /// How a reply reaches the customer.
@@ -73,7 +73,7 @@ pub(super) async fn of<'a>(
         return impossible(Obstacle::Unconfigured);
     }
     let Some((name, state)) = head.channel.as_deref().zip(end.last.staffing.channel.as_deref()) else {
-        return plain(on_web(center, caller, head));
+        return plain(on_web(center, caller, listed.summary()));
     };
     let Some(channel) = center.configured_channel(name) else { return impossible(Obstacle::Unconfigured) };
     let flags = listed.address_flags(name, &state.address).await?;
@@ -91,17 +91,18 @@ pub(super) async fn of<'a>(
     Ok(FollowUpReach { via, obstacle: Some(Obstacle::ReplyWindowClosed), templates })
 }
 
-pub(super) fn on_web(center: &Center, caller: &Caller, head: &Head) -> (Via, Option<Obstacle>) {
-    let service = service::for_reply(center, caller, head).and_then(|name| center.services.get(name));
-    match head.follow_up.as_deref() {
-        Some(FollowUp { email_failure: Some(DeliveryReason::Unreachable), .. }) => {
-            (Via::Widget, Some(Obstacle::EmailBounced))
-        }
-        Some(FollowUp { has_email: false, .. }) | None => (Via::Widget, Some(Obstacle::NoEmailAddress)),
+pub(super) fn on_web(center: &Center, caller: &Caller, summary: &Summary) -> (Via, Option<Obstacle>) {
+    let service =
+        service::for_reply(center, caller, &summary.head).and_then(|name| center.services.get(name));
+    match &summary.recipient {
+        Some(Recipient { has_bounced: true, .. }) => (Via::Widget, Some(Obstacle::EmailBounced)),
+        Some(Recipient { has_email: false, .. }) | None => (Via::Widget, Some(Obstacle::NoEmailAddress)),
         Some(_) if service.is_some_and(|service| center.lacks_resume_links(service)) => {
             (Via::Widget, Some(Obstacle::NoPublicUrl))
         }
-        Some(entry) if center.can_email() => (Via::Email, entry.email_failure.map(|_| Obstacle::EmailFailed)),
+        Some(customer) if center.can_email() => {
+            (Via::Email, customer.has_email_failed.then_some(Obstacle::EmailFailed))
+        }
         Some(_) => (Via::Widget, Some(Obstacle::NoMailServer)),
     }
 }

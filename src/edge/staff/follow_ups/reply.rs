@@ -1,7 +1,8 @@
-//! Replies to a listed conversation in the next one of its thread. That one's id follows from the thread, so
+//! Replies to a closed conversation in the next one of its thread. That one's id follows from the thread, so
 //! of two concurrent replies only the first is sent.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use axum::Json;
 use axum::http::StatusCode;
@@ -13,6 +14,7 @@ use super::reach::{self, Via};
 use super::{resolved, service};
 use crate::center::Center;
 use crate::contact::signed;
+use crate::edge::ApiState;
 use crate::edge::auth::Session;
 use crate::edge::http::{Body, Key};
 use crate::edge::policy::{Caller, ListedConversation, Permission, ThreadEnd};
@@ -28,7 +30,7 @@ use crate::shard::api::Summary;
 const EMAIL_KEYS: [&str; 4] = ["email", "mail", "customer.email", "customer.mail"];
 
 pub(super) fn routes() -> Routes {
-    handlers![reply_to_follow_up]
+    handlers![reply_to_follow_up, reopen_record]
 }
 
 /// A reply to a conversation that needs a follow-up.
@@ -68,13 +70,7 @@ async fn reply_to_follow_up(
     Body(body): Body<FollowUpReply>,
 ) -> Result<Response, Problem> {
     let (listed, center) = (caller.listed(session).await?, shared.center());
-    if caller.rights().account().is_none() {
-        let detail = "A reply is assigned to its sender, so an API key cannot send one.";
-        return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
-    }
-    let (who, id) = (caller.acting(Permission::Write)?, key.id(&shared, None)?);
-    let start = first_message(&center, &caller, listed.summary(), body)?;
-    let request = Request { shared: &shared, who, id, may_be_retry: key.0.is_some(), start };
+    let request = prepare(&shared, &caller, listed.summary(), &key, body)?;
     let work = Box::pin(reply(&center, &caller, &listed, &request));
     shared.audit_change(caller.event("follow_up_reply").object(session), work).await.or_else(|problem| {
         if problem.code == Code::FollowUpResolved {
@@ -85,37 +81,88 @@ async fn reply_to_follow_up(
     })
 }
 
+/// Reopen a closed conversation with a message to its customer
+///
+/// It works like the reply to a follow-up, for any closed conversation that the caller served or supervises.
+#[utoipa::path(post, path = "/v1/records/{session}/reopen", tag = "follow-ups", request_body = FollowUpReply,
+    params(("Idempotency-Key" = Option<String>, Header)),
+    responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
+        (status = 409, description = "session_open, reply_window_closed, opted_out or level_too_low")))]
+async fn reopen_record(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+    key: Key,
+    Body(body): Body<FollowUpReply>,
+) -> Result<Response, Problem> {
+    let (closed, center) = (caller.reopenable(session).await?, shared.center());
+    let request = prepare(&shared, &caller, closed.summary(), &key, body)?;
+    let work = Box::pin(continue_thread(&center, &caller, &closed, &request));
+    shared.audit_change(caller.event("record_reopen").object(session), work).await
+}
+
+fn prepare<'a>(
+    shared: &'a Arc<ApiState>,
+    caller: &Caller,
+    summary: &Summary,
+    key: &Key,
+    body: FollowUpReply,
+) -> Result<Request<'a>, Problem> {
+    if caller.rights().account().is_none() {
+        let detail = "A reply is assigned to its sender, so an API key cannot send one.";
+        return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
+    }
+    let (who, id) = (caller.acting(Permission::Write)?, key.id(shared, None)?);
+    let start = first_message(&shared.center(), caller, summary, body)?;
+    Ok(Request { shared, who, id, may_be_retry: key.0.is_some(), start })
+}
+
 async fn reply(
     center: &Center,
     caller: &Caller,
     listed: &ListedConversation<'_>,
     request: &Request<'_>,
 ) -> Result<Response, Problem> {
-    let head = &listed.summary().head;
-    let started = match head.follow_up.as_ref().map(|entry| (entry.is_open, entry.replied_in)) {
-        Some((true, _)) => {
-            let end = listed.thread_end().await?;
-            let started = start_next(center, caller, &end, request).await?;
-            if let Started::New(session, _) = started {
-                listed.replied(end.last.head.id, session).await?;
-            }
-            started
+    match listed.summary().head.follow_up.as_ref().map(|entry| (entry.is_open, entry.replied_in)) {
+        Some((true, _)) => continue_thread(center, caller, listed, request).await,
+        Some((false, Some(session))) => {
+            let started = request.find_in(session).await?.ok_or(Code::FollowUpResolved)?;
+            Ok(response(center, caller, listed.summary(), &started))
         }
-        Some((false, Some(session))) => request.find_in(session).await?.ok_or(Code::FollowUpResolved)?,
-        Some((false, None)) | None => return Err(Code::FollowUpResolved.into()),
-    };
-    Ok(match started {
+        Some((false, None)) | None => Err(Code::FollowUpResolved.into()),
+    }
+}
+
+async fn continue_thread(
+    center: &Center,
+    caller: &Caller,
+    listed: &ListedConversation<'_>,
+    request: &Request<'_>,
+) -> Result<Response, Problem> {
+    let end = listed.thread_end().await?;
+    let started = start_next(center, caller, &end, request).await?;
+    if let Started::New(session, _) = started {
+        listed.replied(end.last.head.id, session).await?;
+    }
+    Ok(response(center, caller, listed.summary(), &started))
+}
+
+fn response(center: &Center, caller: &Caller, summary: &Summary, started: &Started) -> Response {
+    match started {
         Started::New(session, receipt) => {
-            let via =
-                if head.channel.is_some() { Via::Channel } else { reach::on_web(center, caller, head).0 };
+            let via = if summary.head.channel.is_some() {
+                Via::Channel
+            } else {
+                reach::on_web(center, caller, summary).0
+            };
             let replied = FollowUpReplied { session: session.to_string(), via, repeated: receipt.repeated };
             (StatusCode::CREATED, Json(replied)).into_response()
         }
         Started::Open(session) => {
             let detail = "The customer or a colleague has continued this thread in an open conversation.";
-            located(session, Problem { detail: detail.into(), ..Code::SessionOpen.into() })
+            located(*session, Problem { detail: detail.into(), ..Code::SessionOpen.into() })
         }
-    })
+    }
 }
 
 async fn start_next(
@@ -157,10 +204,12 @@ fn first_message(
     let head = &listed.head;
     let missing = if head.channel.is_some() { Code::NoChannel } else { Code::NoService };
     let service = service::for_reply(center, caller, head).ok_or(missing)?;
-    let entry = head.follow_up.as_deref().ok_or(Code::NoSession)?;
+    let customer = listed.recipient.as_ref().ok_or(Code::NoSession)?;
     let inherit = |values: &BTreeMap<String, String>, prefix: &str| -> BTreeMap<String, String> {
         let is_inherited = |key: &str| {
-            key.starts_with(prefix) && !signed::is_key(key) && (entry.has_email || !EMAIL_KEYS.contains(&key))
+            key.starts_with(prefix)
+                && !signed::is_key(key)
+                && (customer.has_email || !EMAIL_KEYS.contains(&key))
         };
         values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()
     };
@@ -176,7 +225,7 @@ fn first_message(
         reopened: None,
         channel: None,
     });
-    let nick = if entry.nick.trim().is_empty() { "Customer".to_owned() } else { entry.nick.clone() };
+    let nick = if customer.nick.trim().is_empty() { "Customer".to_owned() } else { customer.nick.clone() };
     let text = body.text.unwrap_or_default();
     let start = StartOnChannel { birth, nick, text, rich, reservation: None, is_follow_up: true };
     Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;

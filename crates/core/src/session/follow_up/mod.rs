@@ -4,11 +4,13 @@
 mod deliveries;
 mod email;
 mod exchange;
+mod recipient;
 mod wording;
 
 use std::collections::VecDeque;
 
 use self::email::EmailProgress;
+pub use self::recipient::Recipient;
 use self::wording::Wording;
 use crate::center::flow::steps::{ANSWERED, OTHER};
 use crate::center::flow::survey;

@@ -202,6 +202,9 @@ pub struct Summary {
     /// How the customer gets a reply, while the chat is open. Earlier releases send none.
     #[show]
     pub reply: Option<crate::session::ReplyOutlook>,
+    /// For staff, once the chat has closed. Earlier releases send none.
+    #[show]
+    pub recipient: Option<crate::session::Recipient>,
 }
 
 /// The filters and paging of a record list.

@@ -96,6 +96,7 @@ fn encode_summary(summary: &Summary) -> Vec<u8> {
         }
         head.put(24, &summary.asks);
         head.put(110, &summary.reply);
+        head.put(111, &summary.recipient);
     });
     chunk(&mut out, |out| out.extend(encode_head(&summary.head)));
     out
@@ -113,5 +114,6 @@ fn decode_summary(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<Summary>
         files: FilesSent { count: head.get_or_default(19)?, bytes: head.get_or_default(20)? },
         asks: head.get(24)?,
         reply: head.get(110)?,
+        recipient: head.get(111)?,
     })
 }

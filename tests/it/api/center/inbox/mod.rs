@@ -22,6 +22,13 @@ const TABLES: &str = r#"
 unit = "demo"
 queue = "support"
 async = true
+[unit.other]
+title = "Other"
+[queue.other]
+unit = "other"
+[service.other]
+unit = "other"
+queue = "other"
 [workbin.returns]
 unit = "demo"
 "#;
@@ -29,7 +36,7 @@ unit = "demo"
 struct Api {
     public: Router,
     staff: Router,
-    _node: InProcess,
+    node: InProcess,
 }
 
 async fn send(router: &Router, method: &str, path: &str, body: Body) -> (u16, Value) {
@@ -64,7 +71,7 @@ impl Api {
         let router = node.shards.router.clone();
         router.apply_center(0, center() + TABLES).await.expect("a configuration");
         let state = node.api();
-        Self { public: edge::public(state.clone()), staff: edge::staff(state, router, &[]), _node: node }
+        Self { public: edge::public(state.clone()), staff: edge::staff(state, router, &[]), node }
     }
 
     async fn customer(&self) -> String {
@@ -130,6 +137,30 @@ async fn all_shows_the_current_state_of_each_conversation() {
 }
 
 #[tokio::test]
+async fn all_skips_the_records_of_other_units_in_few_rounds() {
+    let api = Api::start().await;
+    let own = api.customer().await;
+    for _ in 0..10 {
+        join_all((0..30).map(|_| post(&api.public, "/v1/sessions", json!({"service": "other"})))).await;
+    }
+    assert_eq!(api.view("all", "session", 1).await, [own]);
+}
+
+#[tokio::test]
+async fn the_workbin_of_an_agent_in_another_unit_has_no_cursor() {
+    let api = Api::start().await;
+    for session in [api.customer().await, api.customer().await] {
+        post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": "agent:ann"})).await;
+    }
+    api.view("mine&agent=ann", "session", 2).await;
+    let (router, text) = (&api.node.shards.router, center() + TABLES);
+    let (before, ann) = text.split_once("[agent.ann]").unwrap();
+    let ann = ann.replacen("[\"demo\"]", "['other']", 1).replacen("queues =", "# queues =", 1);
+    router.apply_center(1, format!("{before}[agent.ann]{ann}")).await.unwrap();
+    assert_eq!(api.page("/v1/inbox?agent=ann&limit=1").await["cursor"], Value::Null);
+}
+
+#[tokio::test]
 async fn parked_merges_workbins_by_due_time_and_the_board_omits_them() {
     let api = Api::start().await;
     let sessions = join_all((0..40).map(|_| api.customer())).await;
@@ -155,7 +186,14 @@ async fn the_directory_lists_each_contact_once() {
             contacts
         );
     }
-    for (query, count) in [("Murph", 50), ("Ida%20Murph", 50), ("ida7@murphy.ie", 1)] {
+    assert!(!contacts.contains(&text(&api.page("/v1/contacts/directory?limit=1").await["cursor"])));
+    for (query, count) in [
+        ("Ida%20Weber", 0),
+        ("Murphy%20ida7@murphy.ie", 1),
+        ("Murph", 50),
+        ("Ida%20Murph", 50),
+        ("ida7@murphy.ie", 1),
+    ] {
         let found = api.page(&format!("/v1/contacts?q={query}")).await;
         assert_eq!(found["contacts"].as_array().map(Vec::len), Some(count), "{query}");
     }

@@ -13,6 +13,7 @@ export default {
   agent_state: "Changed an agent's availability",
   customer_block: "Blocked a customer",
   customer_unblock: "Unblocked a customer",
+  record_reopen: "Reopened a conversation",
   follow_up_reply: "Replied to a follow-up",
   follow_up_dismiss: "Dismissed a follow-up",
   record_export: "Exported a list of conversations",

@@ -147,6 +147,7 @@ impl PeerRights {
             files,
             asks,
             reply,
+            recipient: None,
         }
     }
 

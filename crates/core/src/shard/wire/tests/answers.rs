@@ -77,6 +77,7 @@ fn summary() -> impl Strategy<Value = Summary> {
             data,
             files,
             asks,
+            recipient: None,
             reply: asks.then(|| crate::session::ReplyOutlook { leave_after: Some(9), ..Default::default() }),
         },
     )
@@ -198,6 +199,7 @@ fn a_summary() -> Summary {
         files,
         asks: false,
         reply: None,
+        recipient: None,
     }
 }
 

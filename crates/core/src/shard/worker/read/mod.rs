@@ -333,6 +333,7 @@ impl Worker {
                             files,
                             asks: false,
                             reply: None,
+                            recipient: session.recipient(&reader),
                         };
                         let _ = reply.send(Ok(summary));
                     }
@@ -470,6 +471,7 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
         files,
         asks: session.asks(center),
         reply: session.reply_outlook(center),
+        recipient: session.recipient(reader),
     })
 }
 
