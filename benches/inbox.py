@@ -6,7 +6,8 @@
 
 Starts one node on loopback and fills it through the API. Of the open conversations, a tenth are assigned,
 three tenths are parked and the rest wait; another twentieth has ended and needs a follow-up. A supervisor
-then pages through each list. Exits with 1 if the p95 of a list exceeds 200 ms.
+then pages through each list. Exits with 1 if the p95 of a list exceeds 200 ms. The CPU time is that of the
+whole node. With --keep, a later run reuses the embedded store and repeats only the measurement.
 """
 
 import argparse
@@ -15,7 +16,6 @@ import http.client
 import json
 import os
 import re
-import secrets
 import sys
 import tempfile
 import threading
@@ -29,9 +29,11 @@ sys.path.insert(0, str(ROOT / "tests"))
 import launcher
 
 LIMIT_MS = 200
+IDLE_LOAD = 0.1
+SETTLE_S = 180
 CLIENTS = 16
 CAPACITY = 10
-KEY = "hk_" + secrets.token_hex(32)
+KEY = "hk_" + "1" * 64
 FIRST_NAMES = ["Ida", "Sean", "Mei", "Omar", "Priya", "Tom", "Yuki"]
 LAST_NAMES = ["Murphy", "Weber", "Chen", "Haddad", "Nair", "Becker", "Sato", "Okafor", "Fischer", "Miller"]
 
@@ -49,7 +51,7 @@ def center(agents):
         unit = 'main'
         queue = 'main'
         async = true
-        timers = {{ absent_after = '1h', leave_after = '2h', longest_wait = '1d' }}
+        timers = {{ absent_after = '1h', leave_after = '1d', longest_wait = '1d' }}
     """
     for n in range(agents):
         text += f"""[agent.a{n}]\nnick = 'Agent'\nunits = ['main']\nroles = ['agent']
@@ -74,6 +76,16 @@ class Node(launcher.Node):
             sys.exit(f"{path}: {response.status} {text}")
         return json.loads(text)
 
+    def cpu_ms(self):
+        fields = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()
+        return 1000 * (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+    def load(self):
+        """The share of a core that the node uses without requests."""
+        before = self.cpu_ms()
+        time.sleep(5)
+        return (self.cpu_ms() - before) / 5000
+
     def add_contact(self, n):
         name = f"{FIRST_NAMES[n % len(FIRST_NAMES)]} {LAST_NAMES[n % len(LAST_NAMES)]}"
         identifiers = [{"kind": "email", "value": f"person{n}@example.com"}]
@@ -88,7 +100,7 @@ class Node(launcher.Node):
         self.call(f"sessions/{created['session']}/close", {}, created["token"], "public")
 
     def add_parked(self, n, agents):
-        due = datetime.now(UTC) + timedelta(hours=2 + n % 700)
+        due = datetime.now(UTC) + timedelta(hours=24 + n % 690)
         body = {"workbin": "shared" if n % 2 else f"agent:a{n // 2 % agents}", "due": due.isoformat()}
         self.call(f"sessions/{self.add_waiting(n)['session']}/park", body)
 
@@ -106,7 +118,7 @@ def repeat(add, count, clients=CLIENTS):
 
 def measure(node, name, path, requests):
     """Follows the cursors, and starts again after the last page."""
-    times, cursor = [], None
+    times, cursor, before = [], None, node.cpu_ms()
     for _ in range(requests):
         start = time.perf_counter()
         page = node.call(f"{path}&cursor={cursor}" if cursor else path)
@@ -114,19 +126,30 @@ def measure(node, name, path, requests):
         if not cursor and not any(page.get(key) for key in ("entries", "contacts", "contact_id")):
             sys.exit(f"{path}: the first page is empty")
         cursor = page.get("cursor")
+    cpu = (node.cpu_ms() - before) / requests
     times.sort()
     median, p95 = times[requests // 2], times[requests * 95 // 100]
-    print(f"| {name} | {median:.1f} | {p95:.1f} | {times[-1]:.1f} |", flush=True)
+    print(f"| {name} | {median:.1f} | {p95:.1f} | {times[-1]:.1f} | {cpu:.1f} |", flush=True)
     return p95 <= LIMIT_MS
 
 
-def run(node, options, agents):
-    contacts = repeat(node.add_contact, options.contacts)
+def fill(node, options, agents):
+    repeat(node.add_contact, options.contacts)
     parked = options.conversations * 3 // 10
     repeat(node.add_follow_up, max(1, options.conversations // 20))
     repeat(lambda n: node.add_parked(n, agents), parked)
     repeat(node.add_waiting, options.conversations - parked - agents * CAPACITY)
     repeat(node.add_agent, agents, clients=2)
+
+
+def run(node, options):
+    # Recovery, the statistics and the search index catch up first.
+    deadline = time.monotonic() + SETTLE_S
+    while (load := node.load()) > IDLE_LOAD and time.monotonic() < deadline:
+        pass
+    waiting = node.call("board")["queues"][0]["waiting"]
+    print(f"{waiting} conversations are waiting. Without requests, the node uses {load:.0%} of a core.")
+    contact = node.call("contacts/directory?limit=1")["contacts"][0]["contact_id"]
     pages = {
         "Mine": "inbox?view=mine&agent=a0",
         "Waiting": "inbox?view=waiting",
@@ -137,9 +160,9 @@ def run(node, options, agents):
         "Search by the start of a name": "contacts?q=Murph",
         "Search by full name": "contacts?q=Ida%20Murphy",
         "Search by email address": "contacts?q=person7@example.com",
-        "One contact": f"contacts/{contacts[0]}",
+        "One contact": f"contacts/{contact}",
     }
-    print("| Page | Median, ms | p95, ms | Maximum, ms |\n|---|---|---|---|")
+    print("| Page | Median, ms | p95, ms | Maximum, ms | CPU, ms |\n|---|---|---|---|---|")
     passed = [measure(node, name, path, options.requests) for name, path in pages.items()]
     return all(passed)
 
@@ -150,15 +173,23 @@ def main():
     parser.add_argument("--conversations", type=int, default=10_000)
     parser.add_argument("--contacts", type=int, default=100_000)
     parser.add_argument("--requests", type=int, default=100, help="per list")
+    parser.add_argument("--keep", type=Path, metavar="DIRECTORY", help="where to keep the data")
     options = parser.parse_args()
     agents = max(1, options.conversations // 10 // CAPACITY)
     settings = {"HOLDFAST_CREATE__PER_ADDRESS": "0", "HOLDFAST_CREATE__PER_NODE": "0"}
     if os.environ.get("HOLDFAST_CASSANDRA"):
         settings |= launcher.cassandra(options.binary, "inbox")
-    with tempfile.TemporaryDirectory() as directory:
-        Path(directory, "center.toml").write_text(center(agents))
+    with tempfile.TemporaryDirectory() as temporary:
+        directory = options.keep or Path(temporary)
+        directory.mkdir(parents=True, exist_ok=True)
+        (directory / "center.toml").write_text(center(agents))
         with Node([options.binary], directory, settings) as node:
-            sys.exit(0 if run(node, options, agents) else 1)
+            if os.environ.get("HOLDFAST_CASSANDRA") or not (directory / "filled").exists():
+                fill(node, options, agents)
+                (directory / "filled").touch()
+            passed = run(node, options)
+            node.stop()
+    sys.exit(0 if passed else 1)
 
 
 main()
