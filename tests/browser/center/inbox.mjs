@@ -1,4 +1,5 @@
 // The inbox, the contacts page, availability in Transfer, reply notifications and survey comments, in Chromium.
+// With INSPECT_ALL=1, every view is checked with axe and photographed on a laptop and a phone.
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
@@ -49,6 +50,8 @@ async function lookAtBothSizes(page, name) {
   }
 }
 
+const inspect = (page, name) => process.env.INSPECT_ALL && lookAtBothSizes(page, name);
+
 /** Uses only the keyboard. */
 class InboxUser extends DeskUser {
   go(name) {
@@ -76,6 +79,7 @@ class InboxUser extends DeskUser {
     await this.act("Assign", name);
     await this.dialog().getByRole("combobox").fill(target);
     await this.page.keyboard.press("Enter");
+    await inspect(this.page, `inbox-assign-${target}`);
     await this.press("Assign", this.dialog());
   }
 
@@ -92,6 +96,8 @@ const STEPS = {
     }
     await sue.lists([...NAMES.slice(0, 4), "Yuki Sato"]);
     await ann.lists(NAMES.slice(0, 4));
+    await sue.list().getByText("Do you ship to Japan?").waitFor();
+    await sue.list().getByLabel("Select Hannah Weber").press("Space");
     await ann.press("Mei Chen");
     await ann.page.getByText("Take this conversation to read it.").waitFor();
     await ann.press("Back to the inbox", ann.page);
@@ -101,6 +107,10 @@ const STEPS = {
     await ann.results("Hannah Weber: Take this conversation first.");
     await ann.act("Take", "Diego Álvarez");
     await ann.results("Hannah Weber: Taken", "Diego Álvarez: Taken");
+    await sue.press("Close");
+    await inspect(sue.page, "inbox-close");
+    await sue.press("Close", sue.dialog());
+    await sue.results(/Hannah Weber: \W?Ann\W? has taken/);
     await ann.go("Mine");
     await ann.lists(NAMES.slice(0, 2));
   },
@@ -129,6 +139,7 @@ const STEPS = {
     await ann.go("Needs follow-up");
     await ann.press("Omar Haddad");
     await ann.page.getByLabel("Your reply").waitFor();
+    await inspect(ann.page, "inbox-follow-up");
     await ann.press("Close", ann.page.locator(".follow-up"));
     await ann.act("Close", "Omar Haddad");
     await ann.press("Close", ann.dialog());
@@ -136,7 +147,7 @@ const STEPS = {
     await ann.go("Parked");
     await ann.press("Priya Nair");
     await ann.page.locator(".inbox-reader").getByText("Where is my order?").waitFor();
-    await look(ann.page, "inbox-reader");
+    await inspect(ann.page, "inbox-reader");
     await ann.press("Resume", ann.page.locator(".inbox-reader"));
     await ann.phase("open");
   },
@@ -180,10 +191,10 @@ const STEPS = {
     await api.call("POST", `sessions/${first.session}/conclude`, {});
     await ann.go("Inbox");
     await ann.go("All");
-    await ann.list().getByRole("row", { name: "Closed" }).getByRole("button").press("Enter");
+    await ann.list().getByRole("row", { name: /Lena.*Closed/ }).getByRole("button").press("Enter");
     await ann.press("Reopen", ann.page);
-    await ann.dialog().getByLabel("Message", { exact: true }).fill("Did it arrive?");
-    await ann.press("Send", ann.dialog());
+    await ann.page.getByLabel("Your reply").fill("Did it arrive?");
+    await ann.press("Send reply", ann.page);
     await ann.sees("Did it arrive?");
     await ann.page.getByText("Earlier in this thread").waitFor();
   },
@@ -205,6 +216,7 @@ const STEPS = {
     await ann.lists(["Sean Murphy"]);
     await sue.press("Sean Murphy");
     await sue.dialog().getByText("Contact history").waitFor();
+    await inspect(sue.page, "contacts-dialog");
   },
 
   async "the satisfaction report shows comments"({ sue, node, api }) {
@@ -216,7 +228,37 @@ const STEPS = {
     const comment = sue.page.locator(".survey-comments li");
     await expect(comment).toContainText(`Score 5${COMMENT}Ann`);
     await comment.scrollIntoViewIfNeeded();
-    await look(sue.page, "reports-comments");
+    await (inspect(sue.page, "reports-comments") || look(sue.page, "reports-comments"));
+  },
+
+  async "a closed web chat is reopened from the history, in the same tab"({ sue, api, customers }) {
+    await api.call("POST", `sessions/${customers[3].session}/park`, {});
+    await sue.page.locator(".survey-comments a").press("Enter");
+    await sue.page.getByRole("link", { name: "Open in inbox" }).waitFor();
+    await inspect(sue.page, "inbox-history");
+    await sue.go("Open in inbox");
+    await sue.press("Reopen", sue.page);
+    await expect(sue.page.getByLabel("Your reply")).toBeFocused();
+    await expect(sue.page.getByRole("link", { name: "Monitor" })).not.toHaveAttribute("target");
+    await sue.page.keyboard.insertText("Glad to hear it.");
+    await inspect(sue.page, "inbox-reopen");
+    await sue.press("Send reply", sue.page);
+    await sue.phase("open");
+    await expect(sue.page.getByRole("link", { name: "Monitor" })).toHaveAttribute("target");
+    await inspect(sue.page, "inbox-desk");
+  },
+
+  async "a conversation that is assigned to an absent agent waits in their workbin"({ sue, node }) {
+    await sue.go("Inbox");
+    await sue.go("All");
+    await sue.assign("Diego Álvarez", "Ben");
+    await sue.results(/Moved to the workbin of \W?Ben/);
+    await sue.assign("Yuki Sato", "Ben");
+    await sue.results(/Queued for \W?Ben/);
+    if (!process.env.INSPECT_ALL) return;
+    await sue.page.goto(`${node.staff}/watch`);
+    await sue.page.getByText("Yuki Sato").waitFor();
+    await inspect(sue.page, "inbox-monitor");
   },
 };
 

@@ -89,6 +89,7 @@ function Work({ desk }: { desk: Desk }) {
       page={view}
       socket={desk.socket}
       status={<Status desk={desk} />}
+      isServing={desk.own.value?.state !== "not_ready" || desk.own.value.busy > 0 || desk.wanted.value === "ready"}
       onKeys={page.showKeys}
       class={view || isList.value ? "desk" : "desk full-width"}
     >

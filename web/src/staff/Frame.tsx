@@ -29,7 +29,7 @@ export type StaffPage = "" | "inbox" | "contacts" | "watch" | "history" | "repor
 /** The inbox and the contacts are views of the desk, so offers keep arriving there. */
 const isOnDesk = (page: StaffPage): boolean => page === "" || page === "inbox" || page === "contacts";
 
-const servesCustomers = () => isSupervisor.value || !!me.value?.roles?.includes("agent");
+export const servesCustomers = () => isSupervisor.value || !!me.value?.roles?.includes("agent");
 
 const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; isShown?: () => boolean }[] = [
   { page: "", icon: DeskIcon, word: "page.desk" },
@@ -48,14 +48,24 @@ export const pageAddress = (page: string): string => (import.meta.env.DEV ? `/${
 const DESK = "holdfast-desk";
 const BESIDE = "holdfast-beside";
 
+function isBesideDesk(): boolean {
+  try {
+    return window.opener?.name === DESK;
+  } catch {
+    // A page of another site opened this one.
+    return false;
+  }
+}
+
 /**
- * The attributes of a link from one page to another. The desk keeps its tab: who left it to look something up would be offered nobody.
- * So its links open beside it, and others lead back to it without loading it again (the "#").
+ * The attributes of a link between pages. A desk that is serving customers keeps its tab, so its links open a
+ * second one, whose links lead back without a reload (the "#").
  */
-export const way = (from: StaffPage, to: StaffPage) => ({
-  href: isOnDesk(to) ? `${isOnDesk(from) ? "" : pageAddress("")}#${to}` : pageAddress(to),
-  target: isOnDesk(from) === isOnDesk(to) ? undefined : isOnDesk(to) ? DESK : BESIDE,
-});
+export function way(from: StaffPage, to: StaffPage, isServing = true) {
+  if (!isOnDesk(to)) return { href: pageAddress(to), target: isOnDesk(from) && isServing ? BESIDE : undefined };
+  if (isOnDesk(from)) return { href: `#${to}`, target: undefined };
+  return { href: `${pageAddress("")}#${to}`, target: isServing || isBesideDesk() ? DESK : undefined };
+}
 
 interface FrameProps {
   page: StaffPage;
@@ -64,12 +74,14 @@ interface FrameProps {
   status?: ComponentChildren;
   /** Opens the list of keys, if the page has one. */
   onKeys?: () => void;
+  /** Whether leaving this page would miss offers or messages. */
+  isServing?: boolean;
   class?: string;
   /** The work: a `main`. */
   children: ComponentChildren;
 }
 
-export function Frame({ page, socket, status, onKeys, class: more, children }: FrameProps) {
+export function Frame({ page, socket, status, onKeys, isServing = false, class: more, children }: FrameProps) {
   useEffect(() => keepTime(() => socket.lastReceivedAt), [socket]);
   useEffect(() => {
     if (isOnDesk(page)) window.name = DESK;
@@ -79,7 +91,7 @@ export function Frame({ page, socket, status, onKeys, class: more, children }: F
       <nav class="rail" aria-label={tStaff("page.all")}>
         <LogoIcon class="mark" />
         {PAGES.filter(({ isShown }) => isShown?.() ?? true).map(({ page: one, icon: IconComponent, word }) => (
-          <a key={one} {...way(page, one)} aria-current={one === page ? "page" : undefined}>
+          <a key={one} {...way(page, one, isServing)} aria-current={one === page ? "page" : undefined}>
             <IconComponent size="large" />
             <span>{tStaff(word)}</span>
           </a>

@@ -79,17 +79,19 @@ interface ReplyProps {
   /** Absent while it is loading, and once the entry is resolved. */
   reach: FollowUpReach | undefined;
   status: string;
+  /** Whether the conversation is closed without being listed. */
+  isReopening?: boolean;
   onClose: () => void;
 }
 
-function Reply({ desk, session, reach, status, onClose }: ReplyProps) {
+export function Reply({ desk, session, reach, status, isReopening, onClose }: ReplyProps) {
   const { busy, error, run } = useAction(explain);
   const text = draft(desk.store, `session.${session}.follow-up`);
   /** A request whose outcome is unknown keeps its key, so that sending it again cannot reply twice. */
   const attempt = useRef({ body: "", key: "" });
   const resolved = () => {
     text.value = "";
-    desk.followUps.remove(session);
+    if (!isReopening) desk.followUps.remove(session);
   };
   const send = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -98,7 +100,8 @@ function Reply({ desk, session, reach, status, onClose }: ReplyProps) {
     if (attempt.current.body !== JSON.stringify(body)) attempt.current = { body: JSON.stringify(body), key: uid() };
     const header = { "Idempotency-Key": attempt.current.key };
     void run(async () => {
-      const reply = await callStaff("POST /v1/follow-ups/{session}/reply", { path: { session }, header, body });
+      const route = isReopening ? "POST /v1/records/{session}/reopen" : "POST /v1/follow-ups/{session}/reply";
+      const reply = await callStaff(route, { path: { session }, header, body });
       resolved();
       desk.showAssigned(reply.session);
     });
@@ -134,7 +137,7 @@ function Reply({ desk, session, reach, status, onClose }: ReplyProps) {
             {tDesk("followUp.send")}
           </Button>
         )}
-        {reach && (
+        {reach && !isReopening && (
           <Button disabled={busy.value} onClick={() => void run(dismiss)}>
             {tDesk("followUp.dismiss")}
           </Button>

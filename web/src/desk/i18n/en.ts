@@ -264,7 +264,7 @@ const en = {
   "followUp.no_mail_server": "Email is not set up. The customer sees your reply only if they return to the chat.",
   "followUp.email_bounced": "The email address was rejected. The customer sees your reply only if they return to the chat.",
   "followUp.email_failed": "The last email could not be sent. If your reply fails too, the conversation is listed again.",
-  "followUp.session_open": "A later conversation with this customer is open. A reply there resolves this entry.",
+  "followUp.session_open": "A later conversation with this customer is open. Reply there.",
   "followUp.unconfigured": "The customer cannot be reached: the channel no longer exists, or the unit has no service.",
   "followUp.opted_out": "The customer cannot be reached: they have opted out of messages on this channel.",
   "followUp.blocked": "The customer cannot be reached while they are blocked.",

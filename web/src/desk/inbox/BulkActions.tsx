@@ -20,6 +20,9 @@ interface ActionProps {
 
 type DialogProps = ActionProps & { onClose: () => void };
 
+const KEEP_HOURS = [1, 4, 24];
+const HOUR_MS = 3_600_000;
+
 const DIALOGS = { assign: AssignDialog, tag: TagDialog, close: CloseDialog };
 
 export function BulkActions({ entries, isBusy, onRun }: ActionProps & { isBusy: boolean }) {
@@ -57,16 +60,19 @@ function AssignDialog({ entries, onRun, onClose }: DialogProps) {
   const text = useSignal("");
   const targets = transferTargets(choices.value);
   const target = meant(targets, text.value);
-  const staysParked = target && "agent" in target.target && entries.every(({ status }) => status === "parked");
+  const agent = choices.value?.agents.find((one) => target && "agent" in target.target && one.agent === target.target.agent);
+  const count = entries.filter(({ status }) => status !== "parked").length;
+  const chosen = useSignal<number | null>(null);
+  const acceptsAll = agent?.state === "ready" && agent.load + count <= agent.capacity;
+  const hours = agent && count > 0 ? (chosen.value ?? (acceptsAll ? 0 : 4)) : 0;
   return (
     <FormDialog
       title={t("assign.title", { count: entries.length })}
       action={t("assign")}
       disabled={!target}
-      onSubmit={() => target && onRun(assign(target))}
+      onSubmit={() => target && onRun(assign(target, hours * HOUR_MS))}
       onClose={onClose}
     >
-      <p class="soft">{t("assign.hint")}</p>
       <Choose
         name="target"
         label={tDesk("transfer.to")}
@@ -74,8 +80,21 @@ function AssignDialog({ entries, onRun, onClose }: DialogProps) {
         text={text.value}
         onText={(next) => (text.value = next)}
       />
+      {agent && count > 0 && (
+        <Field
+          label={t("assign.how")}
+          value={String(hours)}
+          choices={[0, ...KEEP_HOURS].map((count) => ({
+            value: String(count),
+            label: t(count ? "assign.keep" : "assign.offer", { count }),
+          }))}
+          onChange={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}
+        />
+      )}
+      {hours > 0 && <p class="soft">{t("assign.kept")}</p>}
+      {agent && count < entries.length && <p class="soft">{t("assign.hint")}</p>}
       <p class="availability" role="status">
-        {!staysParked && target?.warning}
+        {(!agent || (count > 0 && hours === 0)) && target?.warning}
       </p>
     </FormDialog>
   );

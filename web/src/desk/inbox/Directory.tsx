@@ -1,6 +1,7 @@
 /** The contacts page. Supervisors browse and search; agents only search. */
 
 import { type Signal, useSignal } from "@preact/signals";
+import { useRef } from "preact/hooks";
 import type { ContactSummary } from "../../api/index.ts";
 import { contactName, tContact, useContactSearch } from "../../contacts/index.ts";
 import { MIN_CHARS } from "../../contacts/search.ts";
@@ -9,10 +10,12 @@ import { tStaff } from "../../i18n/staff.ts";
 import { callStaff, isSupervisor } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText, useResource } from "../../staff/requests.ts";
+import { readContacts } from "./browse.ts";
 import { tInbox as t } from "./i18n.ts";
 import { Pager } from "./Pager.tsx";
 
-const PAGE_CONTACTS = 250;
+const PER_REQUEST = 250;
+const PAGE_CONTACTS = 100;
 /** The server's limit for a search. */
 const FOUND_MAX = 50;
 const KINDS = ["email", "phone", "customer"] as const;
@@ -58,8 +61,10 @@ function Found({ text, opened }: Opened & { text: string }) {
   return <Contacts contacts={contacts} status={t(isDone ? found : "loading", { count })} opened={opened} />;
 }
 
-async function readPage(cursor: string) {
-  const page = await callStaff("GET /v1/contacts/directory", { query: { cursor, limit: PAGE_CONTACTS } });
+async function readPage(from: string) {
+  const page = await readContacts(from, PAGE_CONTACTS, (cursor) =>
+    callStaff("GET /v1/contacts/directory", { query: { cursor, limit: PER_REQUEST } }),
+  );
   const { compare } = new Intl.Collator(language.peek(), { numeric: true });
   page.contacts.sort((a, b) => compare(nameOf(a), nameOf(b)));
   return page;
@@ -70,20 +75,28 @@ const nameOf = (contact: ContactSummary): string => contact.attributes?.["name"]
 function All({ opened }: Opened) {
   const cursors = useSignal<string[]>([]);
   const cursor = cursors.value.at(-1) ?? "";
-  const { data, problem } = useResource(() => readPage(cursor), cursor, opened.value);
+  /** The starts of the pages of a directory that was read as a whole. */
+  const offsets = useSignal<string[]>([]);
+  const dialogs = useRef({ isOpen: false, closed: 0 }).current;
+  if (dialogs.isOpen && !opened.value) dialogs.closed += 1;
+  dialogs.isOpen = !!opened.value;
+  const { data, problem } = useResource(() => readPage(cursor), cursor, dialogs.closed);
   if (problem.value) return <ErrorLine text={problemText(problem.value)} />;
   const { value: page } = data;
   const count = page?.contacts.length ?? 0;
-  const [some, none] =
-    cursor || page?.cursor ? (["contacts.paged", "page.empty"] as const) : (["contacts.count", "contacts.empty"] as const);
+  const isPartial = !!(cursor || page?.cursor);
+  const start = isPartial ? 0 : Number(offsets.value.at(-1) ?? 0);
+  const end = isPartial ? count : start + PAGE_CONTACTS;
+  const [some, none] = isPartial ? (["contacts.paged", "page.empty"] as const) : (["contacts.count", "contacts.empty"] as const);
   return (
     <>
       <Contacts
-        contacts={page?.contacts ?? []}
+        key={start}
+        contacts={page?.contacts.slice(start, end) ?? []}
         status={page ? t(count ? some : none, { count }) : t("loading")}
         opened={opened}
       />
-      <Pager cursors={cursors} next={page?.cursor} />
+      <Pager cursors={isPartial ? cursors : offsets} next={end < count ? String(end) : page?.cursor} />
     </>
   );
 }

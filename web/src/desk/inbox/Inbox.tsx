@@ -3,19 +3,20 @@
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Board, InboxEntry } from "../../api/index.ts";
+import { loadOpening } from "../../channels/timeline/opening.ts";
 import { tStaff } from "../../i18n/staff.ts";
 import { choices } from "../../staff/choices.ts";
 import { callStaff, isSupervisor } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
-import { problemText, useResource } from "../../staff/requests.ts";
+import { problemText, useAction, useResource } from "../../staff/requests.ts";
 import type { Desk } from "../state/desk.ts";
 import { pollWhileActive } from "../state/polling.ts";
-import { deskTab } from "../state/view.ts";
+import { deskTab, linkedSession } from "../state/view.ts";
 import { type Action, Bulk } from "./actions.ts";
 import { BulkActions, Results } from "./BulkActions.tsx";
 import { Entries } from "./Entries.tsx";
 import { tInbox as t } from "./i18n.ts";
-import { Pager } from "./Pager.tsx";
+import { nextFilled, Pager } from "./Pager.tsx";
 import { Reader } from "./Reader.tsx";
 
 const VIEWS = ["mine", "waiting", "parked", "follow_up", "all"] as const;
@@ -33,7 +34,7 @@ function counts(board: Board | null): Partial<Record<View, number>> {
 }
 
 export function Inbox({ desk }: { desk: Desk }) {
-  const view = VIEWS.find((name) => name === deskTab.value) ?? "mine";
+  const view = VIEWS.find((name) => name === deskTab.value) ?? (isSupervisor.value ? "waiting" : "mine");
   const opened = useSignal<InboxEntry | null>(null);
   const lastOpened = useRef("");
   const { value: entry } = opened;
@@ -44,6 +45,21 @@ export function Inbox({ desk }: { desk: Desk }) {
   useLayoutEffect(() => {
     opened.value = null;
   }, [deskTab.value]);
+  const open = (chosen: InboxEntry) => {
+    if (desk.isActive(chosen.session)) desk.choose(chosen.session);
+    else opened.value = chosen;
+  };
+  const link = useAction();
+  useEffect(() => {
+    const { value: session } = linkedSession;
+    if (!session) return;
+    // The same link must work again, and Back must not return to it.
+    location.replace(`#inbox/${view}`);
+    void link.run(async () => {
+      const found = await callStaff("GET /v1/inbox/{session}", { path: { session } });
+      open({ ...found, nick: found.nick || ((await loadOpening(session, () => true))?.nick ?? "") });
+    });
+  }, [linkedSession.value]);
   const numbers = counts(desk.board.value);
   return (
     <>
@@ -59,7 +75,8 @@ export function Inbox({ desk }: { desk: Desk }) {
             ))}
           </nav>
         </header>
-        <List key={view} desk={desk} view={view} opened={opened} hasAny={!!numbers[view]} />
+        <ErrorLine text={link.error.value} />
+        <List key={view} desk={desk} view={view} opened={opened} onOpen={open} hasAny={!!numbers[view]} />
       </section>
     </>
   );
@@ -69,15 +86,21 @@ interface ListProps {
   desk: Desk;
   view: View;
   opened: Signal<InboxEntry | null>;
+  onOpen: (entry: InboxEntry) => void;
   /** Whether the board counts any entries. */
   hasAny: boolean;
 }
 
-function List({ desk, view, opened, hasAny }: ListProps) {
+function List({ desk, view, opened, onOpen, hasAny }: ListProps) {
   const agent = useSignal("");
   const cursors = useSignal<string[]>([]);
   const query = { view, agent: agent.value, cursor: cursors.value.at(-1) ?? "" };
-  const resource = useResource(() => callStaff("GET /v1/inbox", { query }), JSON.stringify(query), `${hasAny} ${!opened.value}`);
+  const read = (cursor: string) => callStaff("GET /v1/inbox", { query: { ...query, cursor } });
+  const resource = useResource(
+    () => nextFilled(query.cursor, read, ({ entries }) => entries.length > 0),
+    JSON.stringify(query),
+    `${hasAny} ${!opened.value}`,
+  );
   const bulk = useMemo(() => new Bulk(), [resource]);
   const selection = () => resource.data.value?.entries.filter(({ session }) => bulk.selected.value.includes(session)) ?? [];
   // No row moves while the user is selecting.
@@ -86,10 +109,6 @@ function List({ desk, view, opened, hasAny }: ListProps) {
     await bulk.run(selection(), action);
     desk.workbins.refresh();
     for (const delay of [0, LAG_MS]) setTimeout(() => void resource.load(), delay);
-  };
-  const open = (entry: InboxEntry) => {
-    if (desk.isActive(entry.session)) desk.choose(entry.session);
-    else opened.value = entry;
   };
   const showAgent = (name: string) => {
     agent.value = name;
@@ -106,11 +125,13 @@ function List({ desk, view, opened, hasAny }: ListProps) {
             {t("agent")}
             <select class="field" value={agent.value} onChange={({ currentTarget }) => showAgent(currentTarget.value)}>
               <option value="">{t(`agent.${view}`)}</option>
-              {choices.value?.agents.map((one) => (
-                <option key={one.agent} value={one.agent}>
-                  {one.nick || one.agent}
-                </option>
-              ))}
+              {choices.value?.agents
+                .filter((one) => view === "all" || one.agent !== desk.agent)
+                .map((one) => (
+                  <option key={one.agent} value={one.agent}>
+                    {one.nick || one.agent}
+                  </option>
+                ))}
             </select>
           </label>
         )}
@@ -119,7 +140,7 @@ function List({ desk, view, opened, hasAny }: ListProps) {
       <ErrorLine text={problem ? problemText(problem) : ""} />
       <div class="list-rows">
         {page?.entries.length ? (
-          <Entries entries={page.entries} bulk={bulk} onOpen={open} />
+          <Entries entries={page.entries} bulk={bulk} onOpen={onOpen} />
         ) : (
           <p role="status">{page ? t(page.cursor || query.cursor ? "page.empty" : `empty.${view}`) : !problem && t("loading")}</p>
         )}

@@ -1,14 +1,16 @@
 /** A conversation that was opened from the inbox and is not on the desk. Reading it does not take it. */
 
-import type { InboxEntry } from "../../api/index.ts";
-import { ChannelBadge, readChannel } from "../../channels/index.ts";
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import type { FollowUpReach, InboxEntry } from "../../api/index.ts";
+import { ChannelBadge } from "../../channels/index.ts";
 import { serviceTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { callStaff, isSupervisor } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button, RightIcon } from "../../ui/index.tsx";
-import { FollowUpSheet } from "../deferred.ts";
+import { FollowUpSheet, Reply } from "../followUps/FollowUpSheet.tsx";
 import { tDesk } from "../i18n.ts";
 import { Transcript } from "../sheet/Past.tsx";
 import type { Desk } from "../state/desk.ts";
@@ -53,31 +55,30 @@ export function Reader({ desk, entry, onClose }: ReaderProps) {
           <p role="status">{notice}</p>
         </div>
       )}
-      {!isListed && <NextStep desk={desk} entry={entry} />}
+      {!isListed && <NextStep desk={desk} entry={entry} onClose={onClose} />}
     </section>
   );
 }
 
-function NextStep({ desk, entry }: Omit<ReaderProps, "onClose">) {
+function NextStep({ desk, entry, onClose }: ReaderProps) {
   const { busy, error, run } = useAction(explain);
-  const { session, status, channel, nick } = entry;
+  const { session, status } = entry;
+  const reach = useSignal<FollowUpReach | null>(null);
   const pull = () => take(entry).then(() => desk.showAssigned(session));
-  // A message to the same address continues the thread.
-  const reopen = async (scope: string) => {
-    const { address } = await readChannel(session);
-    desk.newMessage.value = {
-      name: nick,
-      channel: scope,
-      identifiers: [{ kind: "channel", scope, value: address, verified: false }],
-    };
+  const reopen = async () => {
+    reach.value = await callStaff("GET /v1/records/{session}/reach", { path: { session } });
   };
+  useEffect(() => {
+    if (reach.value) document.querySelector<HTMLElement>(".inbox-reader form :is(textarea, select, button)")?.focus();
+  }, [reach.value]);
+  if (reach.value) return <Reply desk={desk} session={session} reach={reach.value} status="" isReopening onClose={onClose} />;
   const canTake =
     status === "waiting" || status === "parked" || (isSupervisor.value && ["active", "unassigned"].includes(status));
   const summary = [t(`status.${status}`), ownerOf(entry)].filter(Boolean).join(" · ");
   return (
     <div class="done row">
       <div class="grow">
-        {status === "closed" && !channel ? t("closed.web") : summary}
+        {summary}
         <ErrorLine text={error.value} />
       </div>
       {canTake && (
@@ -85,8 +86,8 @@ function NextStep({ desk, entry }: Omit<ReaderProps, "onClose">) {
           {status === "parked" ? tDesk("workbin.resume") : t(status === "active" ? "takeOver" : "take")}
         </Button>
       )}
-      {status === "closed" && channel && (
-        <Button primary onClick={() => void run(() => reopen(channel))}>
+      {status === "closed" && (
+        <Button primary onClick={() => void run(reopen)}>
           {t("reopen")}
         </Button>
       )}

@@ -4,10 +4,10 @@ import { signal } from "@preact/signals";
 import type { InboxEntry, ProblemDetails } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { tagTitle } from "../../staff/choices.ts";
+import { agentName, tagTitle } from "../../staff/choices.ts";
 import { callStaff, retryStaff } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
-import { clock, uid } from "../../transport/index.ts";
+import { clock, Problem, uid } from "../../transport/index.ts";
 import type { Invitee } from "../collaboration/invitees.ts";
 import { tInbox as t } from "./i18n.ts";
 
@@ -21,17 +21,40 @@ export const take: Action = async (entry) => {
   return t("done.taken");
 };
 
+/** The list does not reload during a selection, so a colleague may have accepted the conversation since. */
+async function requireUnchanged({ session, status, agent, readable }: InboxEntry): Promise<void> {
+  if (!readable || status === "follow_up") return;
+  const current = await callStaff("GET /v1/inbox/{session}", { path: { session } });
+  const isTaken = current.status === "active" && current.agent !== agent;
+  if (isTaken) throw new Outdated(t("failed.taken", { name: isolate(agentName(current.agent ?? "")) }));
+  if (status === "parked" && current.status === "waiting") throw new Outdated(t("failed.woken"));
+}
+
+class Outdated extends Error {}
+
+/** Resolves to false for a live chat, which cannot be parked. */
+async function moveToWorkbin(entry: InboxEntry, agent: string, keepMs: number): Promise<boolean> {
+  const kept = keepMs ? { due: new Date(clock.now() + keepMs).toISOString() } : null;
+  const parking = entry.status === "parked" ? await parkingOf(entry) : kept;
+  if (!parking) return false;
+  try {
+    await retryStaff("POST /v1/sessions/{session}/park", request(entry, { ...parking, workbin: `agent:${agent}` }));
+    return true;
+  } catch (problem) {
+    if (problem instanceof Problem && problem.code === "not_async") return false;
+    throw problem;
+  }
+}
+
+/** With `keepMs`, a conversation waits that long in the agent's workbin. Otherwise any agent may get it. */
 export const assign =
-  ({ target, label }: Invitee): Action =>
+  ({ target, label }: Invitee, keepMs: number): Action =>
   async (entry) => {
     const name = isolate(label);
-    const parking = "agent" in target && entry.status === "parked" ? await parkingOf(entry) : null;
-    if ("agent" in target && parking) {
-      await retryStaff("POST /v1/sessions/{session}/park", request(entry, { ...parking, workbin: `agent:${target.agent}` }));
-      return t("done.moved", { name });
-    }
+    await requireUnchanged(entry);
+    if ("agent" in target && (await moveToWorkbin(entry, target.agent, keepMs))) return t("done.moved", { name });
     await retryStaff("POST /v1/sessions/{session}/transfer", request(entry, target));
-    return t("done.transferred", { name });
+    return t("agent" in target ? "done.offered" : "done.transferred", { name });
   };
 
 export const addTag =
@@ -48,6 +71,7 @@ export const close =
       await retryStaff("POST /v1/follow-ups/{session}/dismiss", { path: { session: entry.session } });
       return t("done.dismissed");
     }
+    await requireUnchanged(entry);
     await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, disposition ? { disposition } : {}));
     const state = await stateOf(entry).catch(() => null);
     return t(state?.state === "online" ? "done.left" : "done.closed");
@@ -98,7 +122,11 @@ export class Bulk {
     for (const entry of entries) {
       const result = await action(entry).then(
         (text) => ({ entry, isDone: true, text }),
-        (problem) => ({ entry, isDone: false, text: problemText(problem, explain) }),
+        (problem) => ({
+          entry,
+          isDone: false,
+          text: problem instanceof Outdated ? problem.message : problemText(problem, explain),
+        }),
       );
       this.results.value = [...this.results.value, result];
       if (result.isDone) this.select([entry.session], false);

@@ -9,6 +9,8 @@ export const deskView = computed(
   () => (["inbox", "contacts"] as const).find((name) => hash.value.split("/")[0] === `#${name}`) ?? "",
 );
 export const deskTab = computed(() => hash.value.split("/")[1] ?? "");
+/** The conversation that a link such as `#inbox/all/SESSION` opens. */
+export const linkedSession = computed(() => hash.value.split("/")[2] ?? "");
 
 export function showConversations(): void {
   if (!deskView.peek()) return;

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { isSampleShown } from "../../channels/timeline/sample.ts";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { hasLevel3 } from "../../staff/choices.ts";
@@ -10,7 +11,6 @@ import { Button } from "../../ui/index.tsx";
 import { shareText } from "../contribution.ts";
 import type { Finds } from "../finds.ts";
 import { tHistory } from "../i18n.ts";
-import { isSampleShown } from "../sample.ts";
 import { FILTERS, filterValues, isBackwards, viewOf } from "../search.ts";
 import { Chips } from "./Chips.tsx";
 import { Contacts } from "./Contacts.tsx";

@@ -4,11 +4,11 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
 import { ChannelBadge, redactionCount } from "../../channels/index.ts";
+import { loadOpening, type Opening } from "../../channels/timeline/opening.ts";
+import { isSampleShown } from "../../channels/timeline/sample.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { tHistory } from "../i18n.ts";
-import { loadOpening, type Opening } from "../opening.ts";
-import { isSampleShown } from "../sample.ts";
 import { ResultLink } from "./ResultLink.tsx";
 import { Snippets } from "./Snippets.tsx";
 

@@ -59,6 +59,7 @@ const en = {
   "sheet.erased": "This conversation was erased. Its messages and files no longer exist.",
   "sheet.silent": "The server is not responding. Try again in a moment.",
   "sheet.again": "Retry",
+  "sheet.inbox": "Open in inbox",
   "sheet.back": "Back to list",
   "sheet.open": "This conversation is still active. Transcript as of {time}.",
   "sheet.reread": "Refresh",

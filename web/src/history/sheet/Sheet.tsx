@@ -4,19 +4,20 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { RecordHead } from "../../api/index.ts";
 import { ChannelBadge, RedactDataMenu, redactionCount, StaffTimeline } from "../../channels/index.ts";
+import { isSample } from "../../channels/timeline/sample.ts";
 import { PrivacyMenu } from "../../contacts/index.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, hasLevel3, queueTitle, resultName, serviceTitle, tagTitle } from "../../staff/choices.ts";
+import { servesCustomers, way } from "../../staff/Frame.tsx";
 import { callStaff, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { readRecord } from "../../staff/record.ts";
 import { Problem } from "../../transport/index.ts";
-import { Button, DownloadIcon, RightIcon } from "../../ui/index.tsx";
+import { Button, DownloadIcon, RightIcon, TrayIcon } from "../../ui/index.tsx";
 import { nameOf } from "../finder/Hit.tsx";
 import { tHistory } from "../i18n.ts";
-import { isSample } from "../sample.ts";
 import { saveTranscript } from "../save.ts";
 import { ContactButton } from "./ContactButton.tsx";
 import { MatchSteps, useMatches } from "./Matches.tsx";
@@ -80,6 +81,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
   const { session, started, queue, service, state } = head;
   const all = sum(model.events.value);
   const name = nameOf(head, all.nick);
+  const inbox = way("history", "inbox", false);
   const steps = useMatches(model, asked.value["q"] ?? "");
   const place = queue ? queueTitle(queue) : serviceTitle(service);
   return (
@@ -95,6 +97,12 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
         <span class="soft cut grow">{[place, day(started), time(started)].join(", ")}</span>
         {isSample(model.events.value) && <span class="chip sample">{tHistory("sample")}</span>}
         {hasLevel3() && isSupervisor.value && <ContactButton head={head} name={name} />}
+        {servesCustomers() && (
+          <a class="button bare small" {...inbox} href={`${inbox.href}/all/${session}`} aria-label={tHistory("sheet.inbox")}>
+            <TrayIcon />
+            <span class="word">{tHistory("sheet.inbox")}</span>
+          </a>
+        )}
         <RedactDataMenu model={model} />
         <PrivacyMenu of={{ session }} />
         <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>

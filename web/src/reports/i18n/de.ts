@@ -98,6 +98,7 @@ const de: ReportTexts = {
   "chart.cumulative": "Kumulierter Anteil",
   "comments.title": "Kommentare aus der Umfrage",
   "comments.score": "Bewertung {score}",
+  "comments.loading": "Kommentare werden geladen…",
   "comments.none": "Diese Bewertungen enthalten keine Kommentare.",
   "comments.read": { one: "Aus der neuesten Bewertung", other: "Aus den neuesten {count} Bewertungen" },
   "comments.more": "Ältere Bewertungen lesen",

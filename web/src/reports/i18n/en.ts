@@ -97,6 +97,7 @@ const en = {
   "chart.cumulative": "Cumulative share",
   "comments.title": "Survey comments",
   "comments.score": "Score {score}",
+  "comments.loading": "Loading comments…",
   "comments.none": "No comments in these ratings.",
   "comments.read": { one: "From the newest rating", other: "From the newest {count} ratings" },
   "comments.more": "Read older ratings",

@@ -41,6 +41,7 @@ export function Comments({ selection }: { selection: Selection }) {
           </li>
         ))}
       </ul>
+      {busy.value && <p role="status">{t("comments.loading")}</p>}
       {cursor.value !== "" && commented.length === 0 && <p>{t("comments.none")}</p>}
       {error.value && <p role="alert">{error.value}</p>}
       {(cursor.value || error.value) && (

@@ -1,13 +1,13 @@
 /**
- * The customer's name and first message, for the history list. Record heads hold neither, so they are read
+ * The customer's name and first message, for the history and the inbox. Record heads hold neither, so they are read
  * from the first events of each listed conversation. This works for records of every release.
  */
 
-import type { Event } from "../api/index.ts";
-import { amend } from "../channels/timeline/amendments.ts";
-import { messageText } from "../conversation/index.ts";
-import { callStaff } from "../staff/index.ts";
-import { withRetry } from "../transport/index.ts";
+import type { Event } from "../../api/index.ts";
+import { messageText } from "../../conversation/index.ts";
+import { callStaff } from "../../staff/index.ts";
+import { withRetry } from "../../transport/index.ts";
+import { amend } from "./amendments.ts";
 import { isSample } from "./sample.ts";
 
 export interface Opening {

@@ -1,7 +1,7 @@
 /** Recognizes the conversations that `holdfast serve --sample-data` generates. */
 
 import { signal } from "@preact/signals";
-import type { Event } from "../api/index.ts";
+import type { Event } from "../../api/index.ts";
 
 const KEY = "system.sample";
 

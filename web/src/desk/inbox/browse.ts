@@ -1,0 +1,25 @@
+/** Reads the contacts for browsing. The server orders them by id, because its keys hold no names. */
+
+import type { ContactPage, ContactSummary } from "../../api/index.ts";
+
+/** A directory of about this many pages is read as a whole. A step reads at most twice as many. */
+const WHOLE_PAGES = 20;
+
+/** Ids are spread evenly, so a cursor shows the share of the directory that precedes it. */
+const share = (cursor: string): number => Number.parseInt(cursor.slice(0, 4), 16) / 0x10000;
+
+/** All contacts if they are few enough. Otherwise the next `wanted` or more, and a cursor. */
+export async function readContacts(
+  from: string,
+  wanted: number,
+  read: (cursor: string) => Promise<ContactPage>,
+): Promise<ContactPage> {
+  let page = await read(from);
+  const contacts: ContactSummary[] = [...page.contacts];
+  const isWhole = !from && share(page.cursor ?? "ffff") * WHOLE_PAGES >= 1;
+  for (let count = 1; page.cursor && count < 2 * WHOLE_PAGES && (isWhole || contacts.length < wanted); count += 1) {
+    page = await read(page.cursor);
+    contacts.push(...page.contacts);
+  }
+  return { contacts, cursor: page.cursor };
+}
