@@ -132,6 +132,12 @@ impl Article {
         self.units.is_empty() || self.units.iter().any(|own| own == unit)
     }
 
+    /// Whether no other unit may use it.
+    #[must_use]
+    pub fn belongs_only_to(&self, units: &[String]) -> bool {
+        !self.units.is_empty() && self.units.iter().all(|unit| units.contains(unit))
+    }
+
     /// A short name of letters, which fits any channel's button and which no mask takes for a number.
     #[must_use]
     pub fn handle(&self) -> String {

@@ -7,6 +7,8 @@ use htmd::options::{BulletListMarker, Options};
 use htmd::{Element, HtmlToMarkdown};
 use url::Url;
 
+use crate::tables;
+
 /// The largest document.
 pub const BYTES_MAX: usize = 2 << 20;
 /// The deepest nesting of elements.
@@ -195,5 +197,5 @@ fn convert(node: &Node<'_>, skip_tags: &[&str], base: Option<&Url>) -> Result<St
     let skipped = skip_tags.iter().copied().chain(NEVER_TEXT.split(' ')).collect();
     let converter =
         HtmlToMarkdown::builder().options(options).add_handler(vec!["a"], link).skip_tags(skipped);
-    converter.build().convert(node).map_err(|_| HtmlError::Invalid)
+    converter.build().convert(node).map(|text| tables::as_lists(&text)).map_err(|_| HtmlError::Invalid)
 }

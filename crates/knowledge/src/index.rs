@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use holdfast_tokens::Tokens;
 use tantivy::directory::RamDirectory;
-use tantivy::query::{BooleanQuery, EnableScoring, Query as _};
+use tantivy::query::{EnableScoring, Query as _, TermQuery};
 use tantivy::schema::{Field, IndexRecordOption, Schema, TextFieldIndexing, TextOptions};
 use tantivy::{IndexSettings, ReloadPolicy, Searcher, TantivyDocument, TantivyError, Term};
 
@@ -13,12 +12,15 @@ use crate::Article;
 use crate::article::is_same_language;
 use crate::catalog::{Catalog, Entry};
 use crate::passages::without_link_targets;
+use crate::terms::{is_stop_word, terms};
 use crate::vectors::{Vector, Vectors};
 
 /// The part of a question that is searched for, in bytes.
 const QUERY_BYTES: usize = 2_000;
 /// BM25's `k1 + 1`: what a word can contribute, as a multiple of its idf.
 const SATURATION: f32 = 2.2;
+/// The highest weight of a stop word. Among a few short articles, "how" is as rare as "refund".
+const STOP_WORD_WEIGHT: f32 = 0.5;
 /// The share of keywords in a hybrid score.
 const KEYWORD_WEIGHT: f32 = 0.3;
 /// Brings the keyword score of an article without vectors to the hybrid scale: the ratio of the default thresholds.
@@ -111,12 +113,10 @@ impl Index {
             IndexSettings { docstore_compress_dedicated_thread: false, ..IndexSettings::default() };
         let builder = tantivy::Index::builder().schema(schema.build()).settings(settings);
         let mut writer = builder.single_segment_index_writer(RamDirectory::create(), WRITER_BYTES)?;
-        let mut tokens = Tokens::default();
         for Article { title, text, questions, .. } in catalog.articles() {
             let mut document = TantivyDocument::new();
             for part in [title, title, &without_link_targets(text)].into_iter().chain(questions) {
-                tokens.read(part);
-                document.add_text(TEXT, words(&tokens).collect::<Vec<_>>().join(" "));
+                document.add_text(TEXT, terms(part));
             }
             writer.add_document(document)?;
         }
@@ -132,12 +132,12 @@ impl Index {
 
     /// The best articles within the query's scope.
     pub fn search(&self, query: &Query<'_>) -> Result<Vec<Hit>, IndexError> {
-        let tokens = Tokens::of(&query.text[..query.text.floor_char_boundary(QUERY_BYTES)]);
-        let distinct: BTreeSet<&str> = words(&tokens).collect();
+        let asked = terms(&query.text[..query.text.floor_char_boundary(QUERY_BYTES)]);
+        let distinct: BTreeSet<&str> = asked.split_whitespace().collect();
         let weighted: Result<Vec<_>, IndexError> =
-            distinct.into_iter().map(|it| Ok((it, self.idf(it)?))).collect();
+            distinct.into_iter().map(|it| Ok((it, self.weight(it)?))).collect();
         let weighted = weighted?;
-        let mut found: Vec<_> = self.catalog.entries().zip(self.keyword_scores(&weighted)?).collect();
+        let mut found: Vec<_> = self.catalog.entries().zip(self.keyword_scores(&asked, &weighted)?).collect();
         found.retain(|(entry, _)| self.is_visible(&entry.article, query));
         let language = &query.scope.language;
         let is_readable = |(entry, _): &(&Arc<Entry>, f32)| {
@@ -172,22 +172,34 @@ impl Index {
         Ok(((self.searcher.num_docs() as f32 - with + 0.5) / (with + 0.5)).ln_1p())
     }
 
-    /// Each article's BM25, as a share of the highest score that these words allow.
-    fn keyword_scores(&self, words: &[(&str, f32)]) -> Result<Vec<f32>, IndexError> {
-        let highest = SATURATION * words.iter().map(|(_, idf)| idf).sum::<f32>();
-        let terms = words.iter().map(|(word, _)| Term::from_field_text(TEXT, word)).collect();
-        let scoring = EnableScoring::enabled_from_searcher(&self.searcher);
-        let weight = BooleanQuery::new_multiterms_query(terms).weight(scoring)?;
-        let mut scores = vec![0.0; self.searcher.num_docs() as usize];
-        for segment in self.searcher.segment_readers() {
-            weight.for_each(segment, &mut |document, score| scores[document as usize] = score / highest)?;
-        }
-        Ok(scores)
+    fn weight(&self, word: &str) -> Result<f32, IndexError> {
+        self.idf(word).map(|idf| if is_stop_word(word) { idf.min(STOP_WORD_WEIGHT) } else { idf })
     }
-}
 
-fn words(tokens: &Tokens) -> impl Iterator<Item = &str> {
-    tokens.list().iter().map(|token| tokens.text(token))
+    /// Each article's BM25, as a share of the highest score that these words allow. Stop words alone find only an
+    /// article with that very title or example question.
+    fn keyword_scores(&self, asked: &str, words: &[(&str, f32)]) -> Result<Vec<f32>, IndexError> {
+        let highest = SATURATION * words.iter().map(|(_, weight)| weight).sum::<f32>();
+        let mut scores = vec![(0.0, false); self.searcher.num_docs() as usize];
+        for (word, weight) in words {
+            let (scale, is_topic) = (weight / self.idf(word)? / highest, !is_stop_word(word));
+            let query = TermQuery::new(Term::from_field_text(TEXT, word), IndexRecordOption::WithFreqs);
+            let scorer = query.weight(EnableScoring::enabled_from_searcher(&self.searcher))?;
+            for segment in self.searcher.segment_readers() {
+                scorer.for_each(segment, &mut |document, score| {
+                    let (sum, has_topic) = &mut scores[document as usize];
+                    *sum += score * scale;
+                    *has_topic |= is_topic;
+                })?;
+            }
+        }
+        let lacks_topic = words.iter().all(|(word, _)| is_stop_word(word));
+        let is_listed = |it: &Article| it.questions.iter().chain([&it.title]).any(|own| terms(own) == asked);
+        let score = |((sum, has_topic), article): ((f32, bool), &Article)| {
+            if has_topic || (lacks_topic && sum > 0.0 && is_listed(article)) { sum } else { 0.0 }
+        };
+        Ok(scores.into_iter().zip(self.catalog.articles()).map(score).collect())
+    }
 }
 
 fn hybrid(keywords: f32, cosine: Option<f32>) -> f32 {
@@ -200,8 +212,8 @@ fn rank_passages(entry: &Entry, weighted: &[(&str, f32)], query: &Query<'_>) -> 
     let highest = SATURATION * weighted.iter().map(|(_, idf)| idf).sum::<f32>().max(f32::EPSILON);
     let mut cosines = query.embedding.into_iter().flat_map(|(vector, all)| all.cosines(entry.hash, vector));
     let score = |passage: &str| {
-        let tokens = Tokens::of(passage);
-        let present: BTreeSet<&str> = words(&tokens).collect();
+        let all = terms(passage);
+        let present: BTreeSet<&str> = all.split_whitespace().collect();
         let matched: f32 =
             weighted.iter().filter(|(word, _)| present.contains(word)).map(|(_, idf)| idf).sum();
         hybrid(matched / highest, cosines.next().flatten())

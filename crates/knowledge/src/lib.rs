@@ -5,8 +5,8 @@
 //! |---|---|
 //! | `article`, `passages` | An article, its limits and its parts |
 //! | [`catalog`] | One version of all articles, and the changes that lead to the next |
-//! | [`html`], [`import`] | Read files |
-//! | [`index`], [`vectors`] | Rank articles by keywords and embeddings |
+//! | [`html`], [`import`], `tables` | Read files |
+//! | [`index`], `terms`, [`vectors`] | Rank articles by keywords and embeddings |
 //! | [`answer`], [`placeholders`] | Check what a chat model wrote |
 //! | [`texts`] | The bot's built-in messages |
 //! | [`eval`] | Measures retrieval and answers against labelled questions |
@@ -20,6 +20,8 @@ pub mod import;
 pub mod index;
 mod passages;
 pub mod placeholders;
+mod tables;
+mod terms;
 pub mod texts;
 pub mod vectors;
 

@@ -7,7 +7,7 @@ use url::Url;
 
 use super::records::{Record, decode};
 use super::{COLUMNS, Cause, article_of};
-use crate::{Article, html, language_tag};
+use crate::{Article, html, language_tag, tables};
 
 /// The largest Markdown file: an article of 64 KiB in UTF-16, and its front matter.
 const MARKDOWN_BYTES: usize = 256 << 10;
@@ -22,6 +22,7 @@ pub(super) fn markdown(path: &str, bytes: &[u8], location: Option<&Url>) -> Resu
     let (fields, body) = front_matter(text.trim_start())?;
     let mut article = article_of(&Record::new(&fields.into(), COLUMNS))?;
     let url = article.url.take().filter(|url| !url.is_empty()).and_then(|url| html::resolve(&url, location));
+    let body = &without_comments(body);
     let (heading, rest) = split_title(body);
     let has_own_title = !article.title.is_empty() && heading.as_ref() != Some(&article.title);
     article.text = for_chat(if has_own_title { body } else { &rest }, location.or(url.as_ref()));
@@ -54,7 +55,7 @@ fn declared_encoding(bytes: &[u8]) -> Option<Encoding> {
     Encoding::named(name).ok()
 }
 
-fn stem(path: &str) -> &str {
+pub(super) fn stem(path: &str) -> &str {
     path.rsplit_once('.').map_or(path, |(stem, _)| stem)
 }
 
@@ -81,26 +82,34 @@ fn split_title(markdown: &str) -> (Option<String>, String) {
     (None, markdown.to_owned())
 }
 
-/// Resolves relative links, and removes comments, which a site hides but a chat would show.
+/// A site hides comments, but a chat would show them. One may span paragraphs; those in code are kept.
+fn without_comments(markdown: &str) -> String {
+    let events = Parser::new(markdown).into_offset_iter();
+    let code = events.filter(|(event, _)| matches!(event, Event::Code(_) | Event::Start(Tag::CodeBlock(_))));
+    let (mut code, mut text, mut done) = (code.map(|(_, range)| range).peekable(), String::new(), 0);
+    for (at, _) in markdown.match_indices("<!--") {
+        while code.next_if(|range| range.end <= at).is_some() {}
+        if at >= done && code.peek().is_none_or(|range| at < range.start) {
+            text += &markdown[done..at];
+            done = markdown[at..].find("-->").map_or(markdown.len(), |end| at + end + "-->".len());
+        }
+    }
+    text + &markdown[done..]
+}
+
+/// Resolves relative links, and turns tables into lists.
 fn for_chat(markdown: &str, base: Option<&Url>) -> String {
     let mut edits = Vec::new();
     for (event, range) in Parser::new(markdown).into_offset_iter() {
         let source = &markdown[range.clone()];
-        match event {
-            Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_)
-                if source.trim_start().starts_with("<!--") =>
-            {
-                edits.push((range, source.split_once("-->").map_or("", |(_, rest)| rest).to_owned()));
-            }
-            Event::Start(
-                Tag::Link { link_type: LinkType::Inline, dest_url, .. } | Tag::Image { dest_url, .. },
-            ) => {
-                let url = html::resolve(&dest_url, base).filter(|_| Url::parse(&dest_url).is_err());
-                edits.extend(source.rfind("](").zip(url).map(|(at, url)| {
-                    (range.start + at..range.end, format!("]({})", html::destination(url.as_str())))
-                }));
-            }
-            _ => {}
+        if let Event::Start(
+            Tag::Link { link_type: LinkType::Inline, dest_url, .. } | Tag::Image { dest_url, .. },
+        ) = event
+        {
+            let url = html::resolve(&dest_url, base).filter(|_| Url::parse(&dest_url).is_err());
+            edits.extend(source.rfind("](").zip(url).map(|(at, url)| {
+                (range.start + at..range.end, format!("]({})", html::destination(url.as_str())))
+            }));
         }
     }
     edits.sort_by_key(|(range, _)| range.start);
@@ -111,7 +120,7 @@ fn for_chat(markdown: &str, base: Option<&Url>) -> String {
             done = range.end;
         }
     }
-    text + &markdown[done..]
+    tables::as_lists(&(text + &markdown[done..]))
 }
 
 /// Reads the texts and lists at the top level of YAML or TOML front matter.

@@ -2,6 +2,7 @@
 
 mod documents;
 mod help_centers;
+mod names;
 pub(crate) mod records;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,9 +28,10 @@ const COLUMNS: &Columns = &[
     "url link htmlurl publicurl",
     "units unit bereich bereiche",
     "questions examplequestions examples beispielfragen fragen",
-    "internal intern private",
-    "public offentlich",
-    "visibility audience sichtbarkeit",
+    "internal intern private isinternal internalonly internaluse internaluseonly staffonly agentonly agentsonly \
+     confidential restricted hidden nurintern vertraulich interne interno",
+    "public ispublic offentlich",
+    "visibility audience visibleto sichtbarkeit",
     "draft entwurf",
     "published",
     "status state",
@@ -117,6 +119,8 @@ pub struct Imported {
 pub struct Importer {
     base: Option<Url>,
     units: Vec<String>,
+    /// The name of the folder whose files are being added.
+    folder: String,
     imported: Imported,
     /// Where each id was found.
     sources: BTreeMap<String, String>,
@@ -151,6 +155,11 @@ impl Importer {
             |url| folder(url).filter(|url| url.scheme().starts_with("http")).ok_or(ImportError::BaseUrl);
         let base = base_url.filter(|url| !url.trim().is_empty()).map(parse).transpose()?;
         Ok(Self { base, units, ..Self::default() })
+    }
+
+    /// Names the folder that the following paths are relative to. It may mark them as internal or as drafts.
+    pub fn set_folder(&mut self, name: &str) {
+        name.clone_into(&mut self.folder);
     }
 
     /// Adds a file by its path within the imported folder. `read` is called only for a supported format.
@@ -201,6 +210,11 @@ impl Importer {
         if bytes.len() > BYTES_MAX {
             return Err(Cause::TooLarge);
         }
+        let name = format!("{}/{}", self.folder, documents::stem(path));
+        if names::is_draft(&name) {
+            return Err(Cause::Draft);
+        }
+        let first = self.imported.articles.len();
         let location = self.base.as_ref().and_then(|base| base.join(&format!("./{path}")).ok());
         match format {
             Format::Markdown => {
@@ -208,6 +222,9 @@ impl Importer {
             }
             Format::Html => self.accept(path.to_owned(), documents::html(path, bytes, location.as_ref())),
             Format::Records => self.add_records(path, bytes)?,
+        }
+        if names::is_internal(&name) {
+            self.imported.articles[first..].iter_mut().for_each(|article| article.internal = true);
         }
         Ok(())
     }

@@ -110,3 +110,35 @@ fn whatever_is_skipped_is_named_with_its_cause() {
         assert!(articles == json!([]) && skipped.contains(cause), "{cause}: {skipped}");
     }
 }
+
+#[test]
+fn names_and_columns_mark_what_customers_must_not_read() {
+    for (path, text, is_internal) in [
+        ("Internal notes/a.html", "Text", true),
+        ("Refunds (internal).md", "Text", true),
+        ("INTERNAL refunds.csv", "Title;Text\nA;B", true),
+        ("a.csv", "Title;Text;Internal only?\nA;B;x", true),
+        ("private-customers/save-a-draft.md", "Text", false),
+        ("international/internal-server-error.md", "Text", false),
+    ] {
+        assert_eq!(read(&[(path, text.as_bytes())]).articles[0].internal, is_internal, "{path}");
+    }
+    assert!(imported("_drafts/sale.md", "Text").1.contains("it is a draft"));
+}
+
+#[test]
+fn comments_are_removed_and_tables_become_lists() {
+    let table = "<table><tr><th>To<th>Price<tr><td>France<td>9 €</table>";
+    for (path, text, expected) in [
+        ("a.md", "<!-- a --><!-- b -->\n\nC<!-- d\n\ne --> `<!-- f -->`", "C `<!-- f -->`"),
+        ("a.md", "<div>\n<!-- a -->B</div>", "<div>\nB</div>"),
+        (
+            "a.md",
+            "A\n\n| To | Price |\n|-|-|\n| France | 9 € |\n| Spain |\n\nB",
+            "A\n\n- To: France; Price: 9 €\n- To: Spain\n\nB",
+        ),
+        ("a.html", table, "- To: France; Price: 9 €"),
+    ] {
+        assert_eq!(imported(path, text).0[0]["text"], expected);
+    }
+}

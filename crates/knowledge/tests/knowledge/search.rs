@@ -41,6 +41,28 @@ fn the_scope_applies_before_the_limit_and_a_stale_index_hides_what_is_gone() {
 }
 
 #[test]
+fn a_few_articles_are_found_by_their_subject_in_any_form() {
+    let articles = json!([
+        {"id": "returns", "title": "Returns and refunds", "text": "You can return any item within 30 days."},
+        {"id": "password", "title": "How do I reset my password?", "text": "Choose Forgot password."},
+        {"id": "de", "title": "Bestellungen stornieren", "text": "Das geht bis zum Versand."},
+        {"id": "us", "title": "Company", "text": "A family shop.", "questions": ["Who are you?"]},
+    ]);
+    let all = catalog(&articles.to_string());
+    for (text, expected) in [
+        ("How do I return an item?", "returns"),
+        ("Wie kann ich meine Bestellung stornieren?", "de"),
+        ("who are you", "us"),
+        ("How do I fly?", ""),
+        ("How do I?", ""),
+    ] {
+        let hits = find(&all, &Scope::default(), text);
+        assert!(ids(&hits) == expected && hits.iter().all(|hit| hit.percent() >= 25), "{text}: {hits:?}");
+    }
+    assert_eq!(ids(&find(&all, &Scope::default(), "refunded")), "returns");
+}
+
+#[test]
 fn a_long_article_is_sent_as_its_best_passage_and_link() {
     let text = format!("{}\n\n## Abroad\nCustoms may apply.", "We ship daily. ".repeat(130));
     let all =
