@@ -19,7 +19,7 @@ use crate::session::lookup::{self, Lookup, Outcome};
 use crate::session::outbound::{EntryKind, TranscriptEntry, Turn};
 use crate::shard::api::outbound::Answer;
 use crate::text::courtesy::{is_courtesy, is_greeting};
-use crate::text::matching::{Match, contains_phrase, match_choice};
+use crate::text::matching::{Match, contains_phrase, match_choice, search_key};
 use crate::types::Role;
 
 // The ids of choices. That of an article is its handle and the position of a passage, joined by a dot.
@@ -29,6 +29,11 @@ const PERSON_AFTER_MISS: &str = "person-after-miss";
 const NONE: &str = "none";
 const YES: &str = "yes";
 const NO: &str = "no";
+
+/// Typed answers that confirm, besides the title of the choice.
+const CONFIRMATIONS: [&str; 5] = ["yes", "yep", "yeah", "yes it did", "yes it does"];
+/// The messages before the bot's invitation that may hold the question.
+const OPENING_MESSAGES: usize = 4;
 
 struct Dialog<'a> {
     context: &'a Context<'a>,
@@ -118,6 +123,13 @@ pub fn last_questions(transcript: &[TranscriptEntry]) -> [Option<&TranscriptEntr
     [questions.next(), questions.next()]
 }
 
+/// The customer's latest questions since an agent or a bot wrote, newest first.
+fn unanswered_questions(transcript: &[TranscriptEntry]) -> Vec<&TranscriptEntry> {
+    let entries = transcript.iter().rev();
+    let unanswered = entries.take_while(|it| matches!(it.role, Role::Customer | Role::Flow | Role::System));
+    unanswered.filter(|entry| is_question(entry)).take(OPENING_MESSAGES).collect()
+}
+
 fn is_question(entry: &TranscriptEntry) -> bool {
     entry.role == Role::Customer
         && entry.is_message()
@@ -156,36 +168,80 @@ impl Dialog<'_> {
     async fn respond(&self) -> Result<Answer, Failure> {
         let Reply(acts, done) = match self.turn.message() {
             None if self.turn.waiting == 0 => self.welcome(),
-            Some(message) if message.role == Role::Customer => match self.without_lookup(message) {
-                Some(reply) => reply,
-                None => self.look_up(message).await?,
-            },
+            Some(message) if message.role == Role::Customer => {
+                let message = self.opening_question(message).await?.unwrap_or(message);
+                match self.without_lookup(message) {
+                    Some(reply) => reply,
+                    None => self.look_up(message).await?,
+                }
+            }
             None | Some(_) => Reply(Vec::new(), None),
         };
         Ok(Answer::Turn(acts, done.map(str::to_owned)))
     }
 
+    /// At the invitation, the last message may answer a question of the flow, such as for an email address. This
+    /// finds the newest unanswered message for which there is an article.
+    async fn opening_question(&self, last: &TranscriptEntry) -> Result<Option<&TranscriptEntry>, Failure> {
+        if last.seq == self.turn.seq || self.wants_agent(&last.text) {
+            return Ok(None);
+        }
+        let questions = unanswered_questions(&self.turn.transcript);
+        if questions.iter().all(|question| question.seq == last.seq) {
+            return Ok(None);
+        }
+        let mut search = Search::new(Feature::Lookup, self.scope.clone());
+        search.within = search.within.min(self.context.request.within / 16);
+        for question in questions {
+            if self.library.find(&search, &question.text).await.map_err(unavailable)?.passes() {
+                return Ok(Some(question));
+            }
+        }
+        Ok(None)
+    }
+
+    fn wants_agent(&self, text: &str) -> bool {
+        self.bot
+            .words
+            .iter()
+            .map(String::as_str)
+            .chain([self.texts.person])
+            .any(|it| contains_phrase(text, it))
+    }
+
+    /// Whether the bot's last message offered titles or an answer.
+    fn has_offered(&self) -> bool {
+        self.has_asked(NO) || self.has_asked(NONE)
+    }
+
+    /// The choice that a typed yes or no stands for. Yes accepts the answer, or the first title.
+    fn implied_choice(&self, text: &str) -> Option<&str> {
+        let says = |phrases: &[&str]| !matches!(match_choice(text, phrases), Match::None);
+        let (first, _) = self.asked.choices.first().filter(|_| self.has_offered())?;
+        if text.contains('👎') || says(&[self.texts.no, "none", "nope", "not really"]) {
+            Some(NO)
+        } else {
+            (says(&[self.texts.yes]) || says(&CONFIRMATIONS)).then_some(first.as_str())
+        }
+    }
+
     fn without_lookup(&self, message: &TranscriptEntry) -> Option<Reply> {
-        let (Self { bot, turn, texts, .. }, text) = (self, message.text.as_str());
+        let (Self { bot, turn, .. }, text) = (self, message.text.as_str());
         let answer = message.answer().cloned().or_else(|| self.asked.understand(text));
         let picked = answer.as_ref().and_then(|answer| answer.picked.first()).map(String::as_str);
         let is_own_question =
             |it: &&TranscriptEntry| it.party == Some(turn.party) && choices_of(it).is_some();
         let is_exhausted = turn.transcript.iter().filter(is_own_question).count() >= bot.turns as usize;
-        let wants_agent =
-            bot.words.iter().map(String::as_str).chain([texts.person]).any(|it| contains_phrase(text, it));
-        let says_no = text.contains('👎') || !matches!(match_choice(text, &[texts.no, "none"]), Match::None);
-        let rejects = says_no && (self.has_asked(NO) || self.has_asked(NONE));
         // Any emoji counts as a courtesy, but most of them do not confirm an answer.
         let thanks = is_courtesy(text) && text.contains(|c: char| c.is_alphabetic() || c == '👍');
-        Some(match picked.or(rejects.then_some(NO)) {
+        Some(match picked.or_else(|| self.implied_choice(text)) {
             Some(YES) => self.solved(),
             Some(NO | NONE) => self.hand_over().recording(self.verdict(Outcome::Rejected)),
             Some(PERSON | PERSON_AFTER_MISS) => self.hand_over(),
             // Otherwise it answers a question of the flow, which precedes the bot.
             Some(id) if message.seq == turn.seq => self.article(id).unwrap_or_else(|| self.miss()),
             Some(_) => self.welcome(),
-            None if wants_agent || is_exhausted => self.hand_over(),
+            None if self.wants_agent(text) || is_exhausted => self.hand_over(),
             None if is_question(message) => return None,
             None if self.has_asked(YES) && message.is_message() && thanks => self.solved(),
             None if self.asked.choices.is_empty() && turn.waiting == 0 => self.welcome(),
@@ -197,17 +253,25 @@ impl Dialog<'_> {
         let Self { context, library, turn, texts, .. } = *self;
         let mut search = Search::new(Feature::Lookup, self.scope.clone());
         search.within = search.within.min(context.request.within / 4);
-        let previous = last_questions(&turn.transcript)[1].map(|entry| entry.text.as_str());
-        let found = library.look_up(&search, &question.text, previous).await.map_err(unavailable)?;
         let service = library.center.services.get(&context.request.service);
         let model =
             self.bot.answer_model.as_ref().or(service.and_then(|service| service.answer_model.as_ref()));
+        let transcript = &turn.transcript[..turn.transcript.partition_point(|it| it.seq <= question.seq)];
+        let denies =
+            self.has_offered() && search_key(&question.text).starts_with(&(search_key(texts.no) + " "));
+        // Without a model, the previous message would only find the same titles again.
+        let needs_context = !denies && (model.is_some() || !self.has_offered());
+        let previous = last_questions(transcript)[1].filter(|_| needs_context).map(|it| it.text.as_str());
+        let found = library.look_up(&search, &question.text, previous).await.map_err(unavailable)?;
+        if denies && !found.passes() {
+            return Ok(self.hand_over().recording(self.verdict(Outcome::Rejected)));
+        }
         let (outcome, reply) = match library.outbound.model(&library.center, model, Feature::Answer) {
             _ if !found.passes() => (Outcome::NotFound, self.miss()),
             None => (Outcome::Offered, self.offer(&found.hits)),
             Some(mut client) => {
                 client.within = self.deadline.saturating_sub(context.shared.clock());
-                let history = chat::recent_history(&turn.transcript, client.model.context_chars as usize);
+                let history = chat::recent_history(transcript, client.model.context_chars as usize);
                 match generate(&client, &found.hits, history).await {
                     Ok(Generated::Reply(reply)) => {
                         (Outcome::Answered, self.answer(reply.with_sources(texts.source)))
@@ -241,11 +305,13 @@ impl Dialog<'_> {
         Reply(vec![ask(self.texts.welcome, &[(PERSON, self.texts.person)])], None)
     }
 
-    /// Asks once for more detail, unless the customer's next message is already waiting.
+    /// Asks once for more detail, unless the customer's next message is already waiting or there are no articles.
     fn miss(&self) -> Reply {
         if self.turn.waiting > 0 {
             Reply(Vec::new(), None)
-        } else if self.has_asked(PERSON_AFTER_MISS) {
+        } else if self.has_asked(PERSON_AFTER_MISS)
+            || !self.library.catalog.articles().any(|it| self.scope.admits(it))
+        {
             self.hand_over()
         } else {
             Reply(vec![ask(self.texts.clarify, &[(PERSON_AFTER_MISS, self.texts.person)])], None)

@@ -33,6 +33,9 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
         (QUESTION, OFFER, "None of these"),
         (QUESTION, OFFER, "no"),
         (QUESTION, OFFER, "👎"),
+        (QUESTION, OFFER, "No, that is useless"),
+        (QUESTION, OFFER, "Can I talk to someone about this item?"),
+        (QUESTION, OFFER, "Ich will einen Mitarbeiter"),
         (QUESTION, OFFER, "I want a human"),
         ("zebra", "more detail", "giraffe"),
         ("zebra", "more detail", "Talk to a person"),
@@ -55,6 +58,27 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
     put(&node, "returns", json!({"title": "Returns", "text": RETURNS, "internal": true})).await;
     customer.send("m", "1").await.good();
     hears(&customer, "more detail").await;
+}
+
+#[tokio::test]
+async fn in_a_flow_it_answers_the_opening_question_and_understands_typed_replies() {
+    let node = start(
+        "flow = 'ask'\n[bot.answers]\nkind = 'knowledge'\n[[flow.ask]]\nstep = 'email'\nask = 'Your email?'\n\
+         [[flow.ask]]\nstep = 'bot'\nbot = 'answers'\n[[flow.ask]]\nstep = 'queue'\nqueue = 'support'",
+    )
+    .await;
+    for (last, expected) in [("Yes, it did", "Goodbye"), ("what", "more detail")] {
+        let customer = chat(&node, QUESTION).await;
+        for (heard, text) in [("Your email?", "cleo@example.com"), (OFFER, "yes"), ("Did this answer", last)]
+        {
+            hears(&customer, heard).await;
+            customer.send(&format!("m{}", text.len()), text).await.good();
+        }
+        hears(&customer, expected).await;
+    }
+    import(&node, &files(&[("internal/a.md", "Text")], true)).await.good();
+    reconfigure(&node, "").await;
+    hears(&chat(&node, QUESTION).await, QUEUED).await;
 }
 
 #[tokio::test]

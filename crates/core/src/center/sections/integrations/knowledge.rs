@@ -114,5 +114,8 @@ fn message() -> impl Format<Value = Label> {
 }
 
 fn handover_words() -> Vec<String> {
-    ["agent", "human", "real person", "to a person", "representative"].map(String::from).into()
+    let words = "agent,human,real person,to a person,with a person,representative,operator,talk to someone,\
+                 speak to someone,speak with someone,Mitarbeiter,Mensch,conseiller,humain,agente,humano,operatore,\
+                 atendente,medewerker,konsultant,temsilci,موظف,オペレーター,人工客服";
+    words.split(',').map(String::from).collect()
 }
