@@ -34,7 +34,7 @@ impl ArticleEditor {
     }
 
     /// Whether it belongs only to the caller's units.
-    pub fn may_change(&self, Article { units, .. }: &Article) -> bool {
-        self.units.as_ref().is_none_or(|own| !units.is_empty() && units.iter().all(|unit| own.contains(unit)))
+    pub fn may_change(&self, article: &Article) -> bool {
+        self.units.as_ref().is_none_or(|own| article.belongs_only_to(own))
     }
 }

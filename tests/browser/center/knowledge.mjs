@@ -15,7 +15,7 @@ const SUMMARY = `Uta asks about gift wrapping. ${MARKUP}`;
 const QUESTION = "Gibt es Geschenkpapier?";
 const FILES = {
   "returns.md": `---\nquestions: [How do I return an item?]\n---\n# Returns\nYou have **30 days**. ${MARKUP}`,
-  "faq.csv": "Title;Text;Internal\nShipping;Two days.;no\nLate returns;Accept an item for 45 days.;yes\n",
+  "faq.csv": "Title;Text;Internal\nShipping;Pay to DE89 3704 0044 0532 0130 00.;no\nLate returns;Accept an item for 45 days.;yes\n",
   "broken.json": "[{",
 };
 const TRANSLATIONS = { [QUESTION]: "Is there gift wrap?", "Yes, write to {{1}}": "Ja, schreiben Sie an {{1}}" };
@@ -44,7 +44,7 @@ async function setUp(admin, staff) {
   await shows(page.getByRole("alert"), /Nothing was changed.*broken.json: invalid JSON/s);
   await page.getByLabel("Remove all articles").uncheck();
   await press(page, "Show changes");
-  await shows(page, "1 skipped");
+  for (const text of ["1 skipped", "Late returns Internal", "a part of the text masked"]) await shows(page, text);
   await look(page, "articles-import");
   await press(page, "Apply 3 changes");
   await shows(page, "3 changes are active as version 1");

@@ -3,7 +3,8 @@
 use super::*;
 use crate::admin::support::{account, audit_entries};
 use crate::reports::support::column;
-use crate::support::Agent;
+use crate::support::node::KEY;
+use crate::support::{Agent, Desk};
 
 async fn ids(node: &Node) -> Value {
     column(&list(node).await["articles"], "/id")
@@ -96,4 +97,40 @@ async fn a_killed_node_keeps_a_whole_import_or_none() {
 async fn nothing_is_stored_below_level_4() {
     let node = Plan::new().at_level_3().start().await;
     assert_eq!(import(&node, &files(&[("a.md", "Text")], false)).await.code(), "level_too_low");
+}
+
+#[tokio::test]
+async fn an_import_keeps_restrictions_example_questions_and_other_units() {
+    let node = start("").await;
+    let read = |id: &str| admin(&node, "GET", &format!("/v1/knowledge/articles/{id}"));
+    let mut body =
+        files(&[("a.csv", "id,title,text\ninternal,A,New\nforeign,B,DE89 3704 0044 0532 0130 00")], false);
+    let result = import(&node, &body).await.good();
+    assert_eq!(result["kept_internal"], json!(["A"]));
+    assert_eq!(column(&result["changes"], "/fields"), json!([["title", "text"], ["title", "text"]]));
+    body["units"] = json!(["demo"]);
+    assert!(import(&node, &body).await.text.contains("another unit has an article `foreign`"));
+    body["overwrite"] = json!(true);
+    assert_eq!(column(&import(&node, &body).await.good()["changes"], "/masked"), json!([true, false]));
+    assert_eq!(read("internal").send().await.good()["internal"], false);
+
+    put(&node, "old", json!({"title": "A", "text": "B", "units": ["other"]})).await;
+    let folder = node.scratch().join("Internal");
+    std::fs::create_dir(&folder).unwrap();
+    std::fs::write(folder.join("new.md"), "Text").unwrap();
+    node.command_line(&["knowledge", "import", folder.to_str().unwrap(), "--unit", "other", "--prune"]).await;
+    assert_eq!(ids(&node).await, json!(["foreign", "internal", "new", "returns", "shipping"]));
+    assert_eq!(read("new").send().await.good()["internal"], true);
+}
+
+#[tokio::test]
+async fn the_commands_of_the_guide_work() {
+    let (node, guide) = (start("").await, include_str!("../../../docs/guides/knowledge.md"));
+    let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY);
+    let questions = guide.split("```").find_map(|block| block.strip_prefix("csv\n")).unwrap();
+    std::fs::write(desk.folder().join("questions.csv"), questions).unwrap();
+    std::fs::create_dir(desk.folder().join("help")).unwrap();
+    std::fs::write(desk.folder().join("help/returns.md"), "Send it back within 30 days.").unwrap();
+    desk.follows(guide, &[]).await;
+    assert_eq!(ids(&node).await, json!(["returns"]));
 }

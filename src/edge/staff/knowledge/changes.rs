@@ -1,5 +1,6 @@
 //! Changes articles. Each request makes one new version, or none.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use axum::Json;
@@ -17,6 +18,7 @@ use utoipa::ToSchema;
 
 use super::articles::{ArticleContent, catalog, readable};
 use super::problem;
+use crate::center::Center;
 use crate::edge::ApiState;
 use crate::edge::http::Body;
 use crate::edge::policy::{ArticleEditor, Caller};
@@ -45,6 +47,8 @@ struct ArticleChanges {
     version: u64,
     changes: Vec<ArticleChange>,
     skipped: Vec<SkippedArticle>,
+    /// The titles of the articles that stay internal, although their files do not say so.
+    kept_internal: Vec<String>,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -54,6 +58,10 @@ struct ArticleChange {
     change: ArticleChangeKind,
     /// The fields that differ in a changed article.
     fields: Vec<String>,
+    /// Whether only staff may read it.
+    internal: bool,
+    /// Whether a service's `masks` hide a part of it from customers, such as an IBAN.
+    masked: bool,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -112,6 +120,8 @@ enum Removal {
     One(String),
     /// All that the caller may change and the request lacks.
     Others,
+    /// Of those, the ones that belong only to these units.
+    OthersOf(Vec<String>),
 }
 
 impl Edit {
@@ -121,14 +131,17 @@ impl Edit {
             Removal::Nothing => false,
             Removal::One(id) => article.id == *id,
             Removal::Others => editor.may_change(article),
+            Removal::OthersOf(units) => editor.may_change(article) && article.belongs_only_to(units),
         };
-        let next = self.shared.blocking(move || base.with(articles, removes)).await?;
+        let center = self.shared.center();
+        let prepare = move || (masked_ids(&center, &base, &articles), base.with(articles, removes));
+        let (masked, next) = self.shared.blocking(prepare).await?;
         let next = next.map_err(|error| unchanged(Code::TooLarge, "articles", &error))?;
         let changes: Vec<ArticleChange> = self
             .base
             .changes(&next)
             .into_iter()
-            .map(|change| self.check(change))
+            .map(|change| self.check(change, &masked))
             .collect::<Result<_, _>>()?;
         let mut version = self.base.version;
         if !self.is_dry_run && !changes.is_empty() {
@@ -137,10 +150,35 @@ impl Edit {
             self.shared.audit_change(event, async { commit.await.map_err(problem) }).await?;
             version += 1;
         }
-        Ok(ArticleChanges { version, changes, skipped: Vec::new() })
+        Ok(ArticleChanges { version, changes, skipped: Vec::new(), kept_internal: Vec::new() })
     }
 
-    fn check(&self, change: Change<'_>) -> Result<ArticleChange, Problem> {
+    /// Keeps what was set in the editor and the files omit, so that an import never widens an article's audience.
+    /// Returns the titles of the articles that stay internal for that reason.
+    fn keep_settings(&self, articles: &mut [Article]) -> Result<Vec<String>, Problem> {
+        let mut kept_internal = Vec::new();
+        for new in articles {
+            let Some(old) = self.base.get(&new.id).filter(|old| self.editor.may_change(old)) else {
+                continue;
+            };
+            if new.units.is_empty() {
+                new.units.clone_from(&old.units);
+            } else if !new.units.iter().any(|unit| old.is_for(unit)) {
+                let why = format!("another unit has an article `{}`; use another file name or `id`", new.id);
+                return Err(unchanged(Code::Malformed, "files", &why));
+            }
+            if new.questions.is_empty() {
+                new.questions.clone_from(&old.questions);
+            }
+            if old.internal && !new.internal {
+                new.internal = true;
+                kept_internal.push(new.title.clone());
+            }
+        }
+        Ok(kept_internal)
+    }
+
+    fn check(&self, change: Change<'_>, masked: &BTreeSet<String>) -> Result<ArticleChange, Problem> {
         let ([old, new], center) = (change.sides(), self.shared.center());
         let (id, title) = (new.id.clone(), new.title.clone());
         if !self.editor.may_change(old) || !self.editor.may_change(new) {
@@ -162,9 +200,27 @@ impl Edit {
             id,
             title,
             change: kind,
+            internal: new.internal,
+            masked: masked.contains(&new.id),
             fields: change.fields().into_iter().map(String::from).collect(),
         })
     }
+}
+
+/// The new and changed public articles that a service would not send as they are written.
+fn masked_ids(center: &Center, base: &Catalog, articles: &[Article]) -> BTreeSet<String> {
+    let mut by_rules = BTreeMap::new();
+    for service in center.services.values() {
+        by_rules.entry(&service.masks).or_insert((service, BTreeSet::new())).1.insert(service.unit.as_str());
+    }
+    let mut ids = BTreeSet::new();
+    for (service, units) in by_rules.into_values() {
+        let masks = center.masks_of(service);
+        let changed = articles.iter().filter(|it| !it.internal && base.get(&it.id) != Some(*it));
+        let sent = changed.filter(|it| units.iter().any(|unit| it.is_for(unit)));
+        ids.extend(sent.filter(|it| !masks.matches(&it.text).is_empty()).map(|it| it.id.clone()));
+    }
+    ids
 }
 
 fn unchanged(code: Code, field: &'static str, why: &dyn std::fmt::Display) -> Problem {
@@ -234,14 +290,22 @@ async fn restore_articles(
 #[serde(deny_unknown_fields)]
 struct ArticleImport {
     files: Vec<ArticleFile>,
+    /// The name of the imported folder. A name such as `internal` makes its articles internal.
+    #[serde(default)]
+    folder: String,
     /// Where the files are published. It resolves relative links.
     base_url: Option<String>,
     /// The units of the articles that name none.
     #[serde(default)]
     units: Vec<String>,
-    /// Removes the articles that the files lack. The request fails if anything in them is unreadable.
+    /// Removes the articles that the files lack; with `units`, only those of these units. The request fails if
+    /// anything in the files is unreadable.
     #[serde(default)]
     prune: bool,
+    /// Takes the files as they are. By default an article stays internal, and keeps its units and example
+    /// questions if its file has none.
+    #[serde(default)]
+    overwrite: bool,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -254,8 +318,19 @@ struct ArticleFile {
 }
 
 impl ArticleImport {
+    fn removal(&self, center: &Center) -> Removal {
+        if !self.prune {
+            Removal::Nothing
+        } else if self.units.is_empty() || center.units.keys().all(|unit| self.units.contains(unit)) {
+            Removal::Others
+        } else {
+            Removal::OthersOf(self.units.clone())
+        }
+    }
+
     fn read(self) -> Result<Imported, ImportError> {
         let mut importer = Importer::new(self.base_url.as_deref(), self.units)?;
+        importer.set_folder(&self.folder);
         for ArticleFile { name, content } in self.files {
             let invalid = |_| std::io::Error::other("`content` must be Base64");
             importer.add(&name, || STANDARD.decode(content).map_err(invalid));
@@ -277,22 +352,27 @@ async fn import_articles(
     LargeBody(body): LargeBody<ArticleImport, IMPORT_BYTES>,
 ) -> Result<Json<ArticleChanges>, Problem> {
     let permit = IMPORTS.try_acquire().map_err(|_| Code::Busy)?;
-    let removal = if body.prune { Removal::Others } else { Removal::Nothing };
+    let (removal, overwrites) = (body.removal(&edit.shared.center()), body.overwrite);
     let (read, _permit) = edit.shared.blocking(move || (body.read(), permit)).await?;
-    let Imported { articles, skipped } = read.map_err(|error| match error {
+    let Imported { mut articles, skipped } = read.map_err(|error| match error {
         ImportError::BaseUrl => unchanged(Code::Malformed, "base_url", &error),
         ImportError::TooLarge => unchanged(Code::TooLarge, "files", &error),
         ImportError::Empty(_) | ImportError::Unreadable(_) | ImportError::Incomplete(_) => {
             unchanged(Code::Malformed, "files", &error)
         }
     })?;
+    let kept_internal = if overwrites { Vec::new() } else { edit.keep_settings(&mut articles)? };
     let changes = edit.apply(articles, removal).await?;
     let describe = |it: Skipped| SkippedArticle {
         error: it.is_error(),
         cause: it.cause.to_string(),
         source: it.source_name,
     };
-    Ok(Json(ArticleChanges { skipped: skipped.into_iter().map(describe).collect(), ..changes }))
+    Ok(Json(ArticleChanges {
+        skipped: skipped.into_iter().map(describe).collect(),
+        kept_internal,
+        ..changes
+    }))
 }
 
 /// Import articles for any unit

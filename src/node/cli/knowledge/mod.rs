@@ -48,9 +48,12 @@ pub struct Import {
     /// A unit for the articles that name none; may be repeated [default: all units]
     #[arg(long, value_name = "NAME")]
     unit: Vec<String>,
-    /// Remove the articles of all units that the files lack; fails if anything is unreadable
+    /// Remove the articles that the files lack, with --unit only that unit's; fails if anything is unreadable
     #[arg(long)]
     prune: bool,
+    /// Take the files as they are, even if that publishes an internal article or clears its units or questions
+    #[arg(long)]
+    overwrite: bool,
     /// List the changes without applying them
     #[arg(long)]
     dry_run: bool,
@@ -72,6 +75,7 @@ pub struct Export {
 struct Changes {
     version: u64,
     changes: Vec<Change>,
+    kept_internal: Vec<String>,
 }
 
 #[derive(Deserialize)]
@@ -80,6 +84,8 @@ struct Change {
     title: String,
     change: String,
     fields: Vec<String>,
+    internal: bool,
+    masked: bool,
 }
 
 /// Runs the subcommand.
@@ -113,16 +119,28 @@ async fn import(options: &Import) -> anyhow::Result<Exit> {
         importer.finish(options.prune).map_err(|error| Wrong(format!("nothing was changed: {error}")))?;
     imported.skipped.iter().for_each(|skipped| eprintln!("skipped {skipped}"));
     let lines: String = imported.articles.iter().map(|article| article.to_json() + "\n").collect();
-    let body =
-        json!({ "files": [{ "name": LINES, "content": STANDARD.encode(lines) }], "prune": options.prune });
+    let body = json!({
+        "files": [{ "name": LINES, "content": STANDARD.encode(lines) }],
+        "units": options.unit,
+        "prune": options.prune,
+        "overwrite": options.overwrite,
+    });
     let node = Node::for_downloads(&options.node.ops, options.node.key_file.as_deref())?;
     let query = [("dry_run", if options.dry_run { "true" } else { "false" })];
     let request = node.request(reqwest::Method::POST, "/v1/admin/knowledge/import", &query);
-    let Changes { version, changes } =
+    let Changes { version, changes, kept_internal } =
         node.send(request.header("if-match", "*").json(&body)).await?.json().await?;
-    for Change { id, title, change, fields } in &changes {
+    for Change { id, title, change, fields, internal, masked } in &changes {
         let fields = if fields.is_empty() { String::new() } else { format!(" ({})", fields.join(", ")) };
-        println!("{change:<8}{id}: {title}{fields}");
+        println!("{change:<8}{id}: {title}{fields} [{}]", if *internal { "internal" } else { "public" });
+        if *masked {
+            eprintln!(
+                "warning: {id}: a mask hides a part of it from customers; add a mask with `keep = true`"
+            );
+        }
+    }
+    for title in kept_internal {
+        eprintln!("note: \"{title}\" stays internal; --overwrite would publish it");
     }
     match (changes.is_empty(), options.dry_run) {
         (true, _) => println!("no differences to version {version}"),
@@ -140,6 +158,9 @@ fn read(path: &Path) -> std::io::Result<Vec<u8>> {
 }
 
 fn add(importer: &mut Importer, path: &Path) {
+    let resolved = path.canonicalize().unwrap_or_default();
+    let folder = if resolved.is_dir() { Some(resolved.as_path()) } else { resolved.parent() };
+    importer.set_folder(&folder.and_then(Path::file_name).unwrap_or_default().to_string_lossy());
     match path.metadata() {
         Ok(found) if found.is_dir() => add_folder(importer, path, ""),
         Ok(_) => importer.add(&path.file_name().unwrap_or_default().to_string_lossy(), || read(path)),

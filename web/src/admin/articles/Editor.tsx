@@ -22,8 +22,8 @@ interface Draft {
 interface EditorProps extends ViewProps {
   /** Empty for a new article. */
   id: string;
-  /** The id of the article that was saved last. */
-  saved: Signal<string>;
+  /** What was saved last. */
+  saved: Signal<{ id: string; isMasked: boolean } | null>;
 }
 
 export function Editor(props: EditorProps) {
@@ -45,7 +45,7 @@ function Form({ id, list, reload, saved, stored }: EditorProps & { stored: Artic
   const isSure = useSignal(false);
   const isForeign = list.articles.find((entry) => entry.id === id)?.editable === false;
   const keep = (draft: Draft | null) => {
-    [typed.value, saved.value] = [draft, ""];
+    [typed.value, saved.value] = [draft, null];
     store.set(id, draft);
   };
   const change = (fields: Partial<ArticleContent>) => keep({ from, content: { ...content, ...fields } });
@@ -65,11 +65,12 @@ function Form({ id, list, reload, saved, stored }: EditorProps & { stored: Artic
     }
     const article = id || freeId(content.title, ids);
     const options = { path: { article }, header: basedOn(version), timeoutMs };
-    if (body) await callStaff("PUT /v1/knowledge/articles/{article}", { ...options, body });
-    else await callStaff("DELETE /v1/knowledge/articles/{article}", options);
+    const { changes } = body
+      ? await callStaff("PUT /v1/knowledge/articles/{article}", { ...options, body })
+      : await callStaff("DELETE /v1/knowledge/articles/{article}", options);
     await reload();
     keep(null);
-    saved.value = article;
+    saved.value = { id: article, isMasked: changes.some(({ masked }) => masked) };
     if (!body || !id) show(body ? { article } : {});
   };
   const remove = () => {
@@ -101,7 +102,7 @@ function Form({ id, list, reload, saved, stored }: EditorProps & { stored: Artic
           </Button>
         )}
         <span class="grow soft" role="status">
-          {id && saved.value === id && t("saved")}
+          {saved.value?.id === id && `${t("saved")} ${saved.value.isMasked ? t("masked") : ""}`}
         </span>
         {id && (
           <Button bare={!isSure.value} onClick={remove}>

@@ -31,7 +31,7 @@ export function Import({ list, reload }: ViewProps) {
   const preview = useSignal<ArticleChanges | null>(null);
   const done = useSignal("");
   const { busy, error, run } = useAction(explain);
-  const { files, prune, units = [], base_url } = request.value;
+  const { files, prune, overwrite, units = [], base_url } = request.value;
   const change = (fields: Partial<ArticleImport>) => {
     [request.value, preview.value, done.value] = [{ ...request.value, ...fields }, null, ""];
   };
@@ -45,7 +45,7 @@ export function Import({ list, reload }: ViewProps) {
       error.value = t("import.tooLarge");
       return;
     }
-    change({ files: await Promise.all(visible.map(encode)) });
+    change({ files: await Promise.all(visible.map(encode)), folder: all[0]?.webkitRelativePath.split("/")[0] ?? "" });
     await check();
   };
   const apply = async ({ version }: ArticleChanges) => {
@@ -82,7 +82,12 @@ export function Import({ list, reload }: ViewProps) {
           onInput={({ currentTarget }) => change({ base_url: currentTarget.value })}
         />
         <Units list={list} units={units} onChange={(next) => change({ units: next })} />
-        <Check label={t("import.prune")} checked={prune === true} onChange={(next) => change({ prune: next })} />
+        <Check label={t("import.overwrite")} checked={overwrite === true} onChange={(next) => change({ overwrite: next })} />
+        <Check
+          label={t(units.length > 0 && units.length < list.units.length ? "import.pruneUnits" : "import.prune")}
+          checked={prune === true}
+          onChange={(next) => change({ prune: next })}
+        />
       </fieldset>
       <Failure text={error.value} />
       {shown && <Changes result={shown} />}

@@ -87,7 +87,7 @@ function Group({ title, rows, open }: { title: string; rows: [string, string][];
   );
 }
 
-export function Changes({ result: { changes, skipped } }: { result: ArticleChanges }) {
+export function Changes({ result: { changes, skipped, kept_internal } }: { result: ArticleChanges }) {
   const labels = (fields: string[]) => FIELDS.filter((field) => fields.includes(field)).map((field) => t(`field.${field}`));
   return (
     <>
@@ -96,9 +96,14 @@ export function Changes({ result: { changes, skipped } }: { result: ArticleChang
         rows={skipped.map(({ source, cause }) => [source, quoteNames(cause)])}
         open={skipped.some(({ error }) => error)}
       />
+      <Group title={t("import.kept")} rows={kept_internal.map((title) => [title, ""])} open />
+      <Group title={t("masked")} rows={changes.filter(({ masked }) => masked).map(({ title }) => [title, ""])} open />
       {KINDS.map((kind) => {
         const own = changes.filter(({ change }) => change === kind);
-        const rows = own.map(({ title, fields }): [string, string] => [title, labels(fields).join(", ")]);
+        const rows = own.map(({ title, fields, internal }): [string, string] => [
+          title,
+          [t(internal ? "field.internal" : "public"), labels(fields).join(", ")].filter(Boolean).join(" · "),
+        ]);
         return <Group key={kind} title={t(kind, { count: own.length })} rows={rows} open={own.length <= 20} />;
       })}
       {changes.length === 0 && <p>{t("same")}</p>}
