@@ -2,7 +2,6 @@
 // contact directory killed during every step. It uses three nodes if HOLDFAST_CASSANDRA is set, and otherwise
 // restarts a single node.
 
-import { xxhash3 } from "hash-wasm";
 import { withBrowser } from "../support/browser.mjs";
 import { Cluster } from "../support/cluster.mjs";
 import { center, DeskUser } from "./setup.mjs";
@@ -10,17 +9,9 @@ import { story } from "./story.mjs";
 
 const rounds = Number(process.argv[3] ?? 2);
 
-/** Places a session id, or the word "contacts", as `crates/core/src/shard/api/place.rs` does. */
-async function ownerOf(cluster, key) {
-  if (cluster.nodes.length === 1) return cluster.nodes[0];
-  const bytes = key === "contacts" ? Buffer.from(key) : Buffer.from(key.replaceAll("-", ""), "hex");
-  const { shards } = await cluster.report();
-  return cluster.owner(Number(BigInt(`0x${await xxhash3(bytes)}`) % BigInt(shards.length)));
-}
-
 /** Even rounds kill the owner just after the request has left, and odd rounds just before. */
 const killing = (cluster, round) => async (name, key, act, verify) => {
-  const owner = await ownerOf(cluster, key);
+  const owner = await cluster.ownerOf(key);
   if (round % 2 === 0) await act();
   await cluster.kill(owner, async () => {
     if (round % 2 === 1) await act();

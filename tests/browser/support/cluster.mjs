@@ -10,6 +10,7 @@ import net from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
+import { xxhash3 } from "hash-wasm";
 import { Node, until } from "./node.mjs";
 
 export const KEY = `hk_${"0123456789abcdef".repeat(4)}`;
@@ -140,6 +141,14 @@ export class Cluster {
     if (this.nodes.length === 1) return this.nodes[0];
     const { owner } = (await this.report()).shards[shard];
     return this.nodes.find(({ name }) => name === owner);
+  }
+
+  /** Places a session id, or the word "contacts", as `crates/core/src/shard/api/place.rs` does. */
+  async ownerOf(key) {
+    if (this.nodes.length === 1) return this.nodes[0];
+    const bytes = key === "contacts" ? Buffer.from(key) : Buffer.from(key.replaceAll("-", ""), "hex");
+    const { shards } = await this.report();
+    return this.owner(Number(BigInt(`0x${await xxhash3(bytes)}`) % BigInt(shards.length)));
   }
 
   /** SIGKILL, and a new start. `meanwhile` runs while the others stand in; where there are none, after the start. */

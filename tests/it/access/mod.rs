@@ -67,9 +67,9 @@ impl Run {
     }
 }
 
-async fn try_everything(caller: &'static str, plan: Plan) {
+async fn try_everything(caller: &'static str, plan: Plan, has_assist: bool) {
     let (api, permissions) = (Api::read(), Permissions::read());
-    let mut scene = Scene::start(plan, &permissions).await;
+    let mut scene = Scene::start(plan, has_assist, &permissions).await;
     scene.prepare(&format!("let token {{{caller}}}"));
     let (lines, visible) = (script::lines("operations.txt", &permissions), permissions.visible_to(caller));
     let mut run = Run { caller, permissions, scene, visible, seen: BTreeSet::new(), failures: Vec::new() };
@@ -96,7 +96,7 @@ macro_rules! callers {
         mod $caller {
             #[tokio::test]
             async fn gets_exactly_what_the_permission_table_grants() {
-                super::try_everything(stringify!($caller), super::Plan::new()).await;
+                super::try_everything(stringify!($caller), super::Plan::new(), true).await;
             }
         }
     )+};
@@ -107,5 +107,5 @@ callers!(agent_key, supervisor_key, admin_key);
 
 #[tokio::test]
 async fn the_permissions_also_hold_on_an_upgraded_store() {
-    try_everything("south_supervisor", Plan::new().at_level_3()).await;
+    try_everything("south_supervisor", Plan::new().at_level_3(), false).await;
 }

@@ -28,14 +28,18 @@ pub struct Scene {
 }
 
 impl Scene {
-    pub async fn start(plan: Plan, permissions: &Permissions) -> Self {
-        let center = script::read("center.toml").replace("{receiver}", &start_receiver().await);
+    pub async fn start(plan: Plan, has_assist: bool, permissions: &Permissions) -> Self {
+        let center = script::read("center.toml");
+        let lines: Vec<_> = center.lines().filter(|line| has_assist || !line.ends_with("# assist")).collect();
+        let center = lines.join("\n").replace("{receiver}", &start_receiver().await);
         let now = Timestamp::now();
         let [from, to] =
             [-24, 24].map(|hours| (now + SignedDuration::from_hours(hours)).strftime("%F").to_string());
         let period = format!("from={from}&to={to}");
         let times = [("started", now.to_string()), ("yesterday", from), ("tomorrow", to), ("period", period)];
-        let variables = times.map(|(name, value)| (name.to_owned(), value)).into();
+        let mut variables: Variables = times.map(|(name, value)| (name.to_owned(), value)).into();
+        variables
+            .insert("assist_error".to_owned(), if has_assist { "no_error" } else { "assist_off" }.to_owned());
         let mut scene = Self { node: plan.center(&center).start().await, variables };
         for (line, _) in script::lines("scene.txt", permissions) {
             let Some(request) = scene.prepare(&line) else { continue };
@@ -100,7 +104,12 @@ impl Scene {
 async fn start_receiver() -> String {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let url = format!("http://{}/", listener.local_addr().expect("an address"));
-    let routes = axum::Router::new().fallback(|_body: axum::body::Bytes| async {});
+    // The model repeats its prompt, so a canary that it receives reaches the caller.
+    let model = axum::routing::post(|prompt: String| async move {
+        axum::Json(serde_json::json!({"choices": [{"message": {"content": prompt}}]}))
+    });
+    let routes =
+        axum::Router::new().route("/chat/completions", model).fallback(|_body: axum::body::Bytes| async {});
     tokio::spawn(axum::serve(listener, routes).into_future());
     url
 }

@@ -241,7 +241,7 @@ impl On {
         }
         browser::install()?;
         let mut comet = browser::playwright();
-        comet.args(["genesys/comet.mjs", "accounts/"]).envs(cluster.variables()?);
+        comet.args(["genesys/comet.mjs", "accounts/", "flows/answers.mjs"]).envs(cluster.variables()?);
         step::run_within("CometD clients and staff accounts", &mut comet, self.limit)?;
         for file in ["genesys/pollers.mjs", "flows/kills.mjs", "flows/contacts.mjs", "edge.mjs"] {
             step::run_within(file, browser::script(file).envs(cluster.variables()?), self.limit)?;
