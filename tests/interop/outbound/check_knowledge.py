@@ -1,5 +1,5 @@
 """The answer bot, agent assist and the evaluation on two llama-servers: one embeds, and one chats. The chat model
-is too small to follow instructions, so this checks the protocol and the fallbacks, not the quality of its text."""
+is too small to follow instructions, so a grammar makes it cite. This checks the path, not the quality of its text."""
 
 import contextlib
 import hashlib
@@ -48,7 +48,7 @@ def converse(addresses):
     events = request(f"{session}/events", token=KEY)["events"]
     (lookup,) = (event["set"]["system.knowledge"] for event in events if event["type"] == "data")
     outcome, _, _, best, *_ = lookup.split(";")
-    assert outcome in ("answered", "fallback", "declined") and best.startswith("shipping="), lookup
+    assert outcome == "answered" and best.startswith("shipping="), lookup
     translation = {"text": "Good morning", "language": "de"}
     for feature, body in [("draft", {}), ("summary", {}), ("translation", translation)]:
         try:
@@ -60,6 +60,7 @@ def converse(addresses):
 
 
 CHAT_OPTIONS = ["--chat-template", "chatml", "--ctx-size", "2048", "--parallel", "1", "--temp", "0"]
+CHAT_OPTIONS += ["--grammar", 'root ::= [A-Za-z ,]{20,120} " [1]."']
 with (
     server(sys.argv[1], *CHAT_OPTIONS, "--repeat-penalty", "1.1", "--predict", "200") as chat,
     server(sys.argv[2], "--embeddings") as search,
