@@ -28,7 +28,7 @@ pub struct Mailbox {
     /// The text below every reply. `{{ agent }}` stands for the name of the agent who wrote it.
     #[key(Text(limits::SAID_MAX), group = Basics)]
     pub signature: Option<String>,
-    /// The name with which your mail server starts its `Authentication-Results` header, such as `mx.google.com`.
+    /// The name in your mail server's `Authentication-Results` header, such as `mx.google.com`.
     /// Without it or `microsoft_authentication`, all senders are unverified.
     #[key(token(limits::URL_BYTES), group = Basics)]
     pub authentication_server: Option<String>,

@@ -22,8 +22,8 @@ pub struct AccountRules {
     /// not apply to bots, API keys and single sign-on.
     #[key(Choice(&SECOND_FACTOR))]
     pub second_factor: SecondFactorRule,
-    /// Where staff open Holdfast, such as `https://desk.example.com`. Links in emails start with it. With this
-    /// and a mail server, staff can reset a forgotten password themselves.
+    /// Where staff open Holdfast, such as `https://desk.example.com`. Links in emails start with it. Staff
+    /// need it and a mail server to reset their passwords.
     #[key(base_url())]
     pub staff_url: Option<String>,
 }
