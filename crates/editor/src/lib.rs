@@ -14,7 +14,7 @@
 //! | `changes`, `diff` | The differences between versions, by key and by line |
 //! | `edit`, `restore`, `access` | Edits; rollbacks and overwritten changes; who gains or loses access |
 //! | `flow` | Converts between the text of a flow and its steps |
-//! | `review` | Validates a proposal |
+//! | `review`, `staffing` | Validates a proposal; finds the queues that it leaves without agents |
 
 mod access;
 mod changes;
@@ -29,6 +29,7 @@ mod restore;
 mod review;
 mod schema;
 mod snapshot;
+mod staffing;
 mod values;
 
 pub use access::{Caller, RegainedAccess};

@@ -17,7 +17,7 @@ use crate::graph::Graph;
 use crate::outline::{Outline, scrubber};
 use crate::restore::{Overwrite, roll_back};
 use crate::snapshot::{Snapshot, read};
-use crate::values;
+use crate::{staffing, values};
 
 /// What an admin wants to change.
 #[derive(Clone)]
@@ -129,6 +129,7 @@ impl Proposal {
                 Some(Finding { path: change.path.clone(), ..Finding::new(change.warning()?) })
             },
         ));
+        warnings.extend(self.findings(staffing::new_warnings(old, new).into_iter()));
         warnings.splice(0..0, retention_delay_warning(old, new));
         warnings.truncate(PROBLEMS_MAX);
         let flows = self.edits().iter().filter(|edit| edit.toml.is_some());

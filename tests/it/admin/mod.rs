@@ -18,4 +18,5 @@ mod provenance;
 mod records;
 mod redacted_copies;
 mod redaction;
+mod staffing;
 pub mod support;
