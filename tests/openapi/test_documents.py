@@ -90,7 +90,6 @@ class Tour:
     def conversation(self):
         staff, path, session = self.staff, self.path, self.session
         self.public.request("GET /v1/services/form")
-        self.public.request("GET /v1/services/form/launcher.js")
         until("the queue", lambda: staff.request("GET /v1/board", KEY).json()["waiting"])
         with (
             self.public.socket(f"{path}/ws", self.customer, "Customer") as customer,

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use utoipa::openapi::{ObjectBuilder, Type};
 
 use super::sessions::no_service;
-use crate::center::{Appearance, FIELD_KINDS, FormField, Side};
+use crate::center::{Appearance, FIELD_KINDS, FormField};
 use crate::edge::http::Params;
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
@@ -17,7 +17,7 @@ use crate::json::time::Moment;
 use crate::outbound::push::vapid_key;
 
 pub(super) fn routes() -> Routes {
-    handlers![show, get_launcher_style]
+    handlers![show]
 }
 
 /// A service as customers see it.
@@ -141,29 +141,6 @@ async fn show(
         vapid_key: center.public_push(vapid_key).vapid_key,
     };
     Ok(Json(body).into_response())
-}
-
-/// Get the color and position of a service's chat button
-///
-/// It is a JavaScript module, so that `chat.js` can load it on a site whose content security policy allows
-/// only scripts and frames from this server. Browsers cache it for a minute.
-#[utoipa::path(get, path = "/v1/services/{service}/launcher.js", tag = "services", security(()),
-    responses((status = 200, body = String, content_type = "text/javascript"),
-        (status = 404, description = "no_service")))]
-async fn get_launcher_style(shared: SharedState, Path(name): Path<String>) -> Result<Response, Problem> {
-    let center = shared.center();
-    let appearance = center.services.get(&name).ok_or_else(no_service)?.appearance.as_ref();
-    let accent = appearance.and_then(|appearance| appearance.accent.as_deref()).unwrap_or_default();
-    let side = match appearance.map(|appearance| appearance.side).unwrap_or_default() {
-        Side::Start => "start",
-        Side::End => "end",
-    };
-    let style = serde_json::json!({ "accent": accent, "side": side });
-    let headers = [
-        (header::CONTENT_TYPE, "text/javascript; charset=utf-8"),
-        (header::CACHE_CONTROL, "public, max-age=60"),
-    ];
-    Ok((headers, format!("export default {style};\n")).into_response())
 }
 
 /// The languages of an `Accept-Language` header, which browsers list in order of preference.

@@ -104,6 +104,19 @@ impl File {
         response
     }
 
+    /// A copy of a text file with one part replaced.
+    pub(super) fn replacing(&self, from: &str, to: &str) -> Self {
+        let text = String::from_utf8_lossy(&self.plain).replace(from, to);
+        let tag = format!("\"{:.32}\"", crate::center::version::text_hash(&text));
+        Self {
+            path: self.path.clone(),
+            kind: self.kind,
+            plain: Bytes::from(text),
+            packed: OnceLock::new(),
+            tag: HeaderValue::try_from(tag).expect("a hash has only hex digits"),
+        }
+    }
+
     fn pack(&self) -> Bytes {
         let pack = || {
             let mut packer = GzEncoder::new(Vec::new(), Compression::best());

@@ -1,7 +1,8 @@
 //! The pages of a listener: what `cargo xtask web` has built into `web/dist`, compiled in, with the headers that say who may
-//! frame them. Never a template: what a page shows it fetches from the API.
+//! frame them. Pages fetch their data from the API; only `chat.js` is a template.
 
 mod files;
+mod loader;
 
 #[cfg(test)]
 mod tests;
@@ -15,6 +16,7 @@ use axum::response::Response;
 use axum::routing::get;
 
 use self::files::File;
+use self::loader::Loader;
 use super::ApiState;
 use super::staff::admin::config::public_url;
 
@@ -45,10 +47,12 @@ fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<
     files::of(folder).fold(Router::new(), |router, (address, file)| {
         let policy = policy(&address);
         let shows_widget = address == "/admin";
+        let loader = (address == "/chat.js").then(|| Arc::new(Loader::default()));
         let handler = move |State(shared): State<Arc<ApiState>>, uri: Uri, headers: HeaderMap| async move {
             let widget = shows_widget.then(|| public_url(&shared, &uri, &headers)).flatten();
             let policy = widget.and_then(|url| allow_frame(&policy, &url)).unwrap_or(policy);
-            answer(file, &headers, policy)
+            let script = loader.map(|loader| loader.script(file, &shared.center()));
+            answer(script.as_deref().unwrap_or(file), &headers, policy)
         };
         router.route(&address, get(handler))
     })
@@ -63,7 +67,7 @@ fn allow_frame(policy: &HeaderValue, url: &str) -> Option<HeaderValue> {
     HeaderValue::try_from(format!("{}; frame-src {}://{host}", policy.to_str().ok()?, url.scheme_str()?)).ok()
 }
 
-fn answer(file: &'static File, asked: &HeaderMap, policy: HeaderValue) -> Response {
+fn answer(file: &File, asked: &HeaderMap, policy: HeaderValue) -> Response {
     let mut response = file.answer(asked);
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
     response

@@ -19,11 +19,17 @@ async fn the_widget_and_its_button_get_the_stored_appearance() {
     assert_eq!(get("support?language=de-AT").await.good()["appearance"], expected);
     assert!(get("sales").await.good().get("appearance").is_none());
 
-    let module = get("support/launcher.js").await;
-    assert!(module.kind.starts_with("text/javascript"), "{}", module.kind);
-    assert_eq!(module.text, "export default {\"accent\":\"#7a1fa2\",\"side\":\"start\"};\n");
-    assert_eq!(get("sales/launcher.js").await.text, "export default {\"accent\":\"\",\"side\":\"end\"};\n");
-    assert_eq!(get("unknown/launcher.js").await.status, 404);
+    let script = || ask("GET", &format!("{}/chat.js", node.public()));
+    let first = script().send().await;
+    assert!(first.text.contains("[\"#7a1fa2\",\"start\"]"), "{}", first.text);
+    let again = || script().header("if-none-match", &format!("\"{}\"", first.tag)).send();
+    assert_eq!(again().await.status, 304);
+
+    let edit = json!({"section": "service", "name": "sales", "set": {"appearance.accent": "#ffcc00"}});
+    let change = admin(&node, "POST", "/v1/admin/config/changes").header("if-match", "1");
+    change.header("idempotency-key", "color").json(&json!({"edits": [edit]})).send().await.good();
+    let changed = again().await.text;
+    assert!(changed.contains("#ffcc00") && !changed.contains("sales"), "{changed}");
 }
 
 #[tokio::test]

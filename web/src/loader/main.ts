@@ -25,8 +25,6 @@ function widget(settings: Settings) {
   let isOpen = false;
   let hasPeek = false;
   let unread = 0;
-  /** The service's own color and side, once they are known. */
-  let stored: Partial<Settings> | undefined;
   let tries = 0;
   let tracking: ReturnType<typeof setInterval> | undefined;
 
@@ -63,13 +61,12 @@ function widget(settings: Settings) {
 
   const show = () => {
     const label = settings.label || "Chat with us";
-    const look = { ...settings, accent: settings.accent || stored?.accent || "", side: settings.side || stored?.side || "" };
     if (frame) {
       frame.title = label;
-      placeFrame(frame, isOpen ? "open" : hasPeek ? "peek" : "closed", look);
+      placeFrame(frame, isOpen ? "open" : hasPeek ? "peek" : "closed", settings);
     }
     // The page has a button of its own to close it; until it is there, ours does it.
-    paintButton(button, look, !!stored && !(isOpen && isReady));
+    paintButton(button, settings, !isOpen || !isReady);
     button.ariaExpanded = `${isOpen}`;
     button.ariaLabel = label + (unread ? ` (${unread})` : "");
     words.textContent = `${settings.label}${unread ? ` (${unread})` : ""}`.trim();
@@ -98,14 +95,6 @@ function widget(settings: Settings) {
     emit(open ? "open" : "close");
   };
   const begin = () => {
-    const own = settings;
-    const paint = (module?: { default?: Partial<Settings> }) => {
-      if (own === settings) stored = module?.default ?? stored ?? {};
-      show();
-    };
-    // A strict site allows scripts from the chat's origin, but no requests. The button waits briefly, so that it does not jump.
-    import(/* @vite-ignore */ new URL(`v1/services/${own.service}/launcher.js`, own.origin).href).then(paint, paint);
-    setTimeout(paint, 1000);
     isOpen = recall("open");
     // Who is in a conversation is there on the next page, too: agents see nobody vanish, and the count goes on.
     if (isOpen || recall("talking")) load();

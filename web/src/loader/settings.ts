@@ -14,18 +14,26 @@ export interface Settings {
   side: string;
 }
 
+/** The server replaces this expression with the stored style of each service, by the hash of its name. */
+const STYLES = (window as { HOLDFAST_BUTTON_STYLES?: Record<number, [accent: string, side: string]> }).HOLDFAST_BUTTON_STYLES;
+
+const fnv1a = (name: string): number =>
+  [...name].reduce((hash, char) => Math.imul(hash ^ char.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5);
+
 export function read(script: HTMLScriptElement): Settings {
   const origin = new URL(script.src);
   const ask = (name: string) => script.dataset[name] ?? origin.searchParams.get(name) ?? "";
+  const service = ask("service") || "support";
+  const [accent = "", side = ""] = STYLES?.[fnv1a(service)] ?? [];
   return {
     origin,
-    service: ask("service") || "support",
+    service,
     label: ask("label"),
     title: ask("title"),
     language: ask("language"),
-    accent: ask("accent"),
+    accent: ask("accent") || accent,
     theme: ask("theme"),
-    side: ask("side"),
+    side: ask("side") || side,
   };
 }
 
