@@ -18,3 +18,8 @@ test.each(["#8a3f22", "#ffff00", "#000", "#fff", "#67c5da", "#ff0066"])("%s is r
 test("an invalid color sets no variables", () => {
   expect(accentTokens("red;background:url(x)", false)).toBeNull();
 });
+
+test("a light brand color fills buttons and bubbles unchanged", () => {
+  const expected = { "--fill": "#ffcc00", "--on-fill": "#000", "--call": "#ffcc00", "--on-call": "#000" };
+  expect(accentTokens("#ffcc00", false)).toMatchObject(expected);
+});

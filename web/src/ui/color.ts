@@ -50,13 +50,16 @@ export function accentTokens(color: string, isDark: boolean): Record<string, str
   if (!given) return null;
   const surface: Rgb = isDark ? [31, 41, 44] : WHITE;
   const accent = readable(given, surface);
-  const call = readable(given, WHITE);
+  // Darkening turns yellow into brown, so a light color stays as a fill with black text, unless it is nearly white.
+  const isLight = contrast(given, WHITE) > 1.2 && contrast(given, WHITE) < 3;
+  const call = isLight ? given : readable(given, WHITE);
   const on = contrast(accent, WHITE) >= 4.5 ? WHITE : BLACK;
   return {
     "--accent": toHex(accent),
     "--on-accent": toHex(on),
     "--call": toHex(call),
-    "--on-call": toHex(WHITE),
+    "--on-call": textColorOn(call),
+    ...(isLight && { "--fill": toHex(given), "--on-fill": textColorOn(given) }),
     "--mine": toHex(mix(given, surface, 0.84)),
   };
 }
