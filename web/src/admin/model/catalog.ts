@@ -4,7 +4,7 @@ import { displayTitle } from "../../i18n/names.ts";
 import { useResource } from "../../staff/requests.ts";
 import { activeVersion, listEntries } from "./center.ts";
 import { useDraft } from "./draft.ts";
-import type { StoredEntry } from "./edits.ts";
+import type { EntryDraft, StoredEntry } from "./edits.ts";
 import type { Values } from "./values.ts";
 
 export interface Listed extends StoredEntry {
@@ -15,15 +15,20 @@ export interface Listed extends StoredEntry {
 /** The first page of a section's entries. */
 export type Catalog = (section: string) => Listed[];
 
+export async function listStored(section: string, query?: Parameters<typeof listEntries>[1]): Promise<StoredEntry[]> {
+  const { version, entries } = await listEntries(section, query);
+  return entries.map(({ name, values }) => ({ section, name, version, base: values as Values }));
+}
+
 /** Undefined until the sections are loaded. */
 export function useCatalog(...sections: string[]): Catalog | undefined {
   const drafts = useDraft().entries.value;
-  const read = async (section: string): Promise<StoredEntry[]> => {
-    const { version, entries } = await listEntries(section);
-    return entries.map(({ name, values }) => ({ section, name, version, base: values as Values }));
-  };
-  const stored = useResource(async () => (await Promise.all(sections.map(read))).flat(), "", activeVersion.value).data.value;
-  if (!stored) return undefined;
+  const read = async () => (await Promise.all(sections.map((section) => listStored(section)))).flat();
+  const stored = useResource(read, "", activeVersion.value).data.value;
+  return stored ? catalogOf(stored, drafts) : undefined;
+}
+
+export function catalogOf(stored: StoredEntry[], drafts: EntryDraft[]): Catalog {
   return (section) => {
     const all = [...stored.map((entry) => ({ ...entry, values: entry.base })), ...drafts].filter(
       (one) => one.section === section,

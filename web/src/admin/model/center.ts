@@ -81,9 +81,9 @@ export const hasOneUnit = computed(() => countOf("unit") === 1 && !addsUnit.valu
 export const countOf = (section: string): number =>
   overview.data.value?.sections.find(({ name }) => name === section)?.count ?? 0;
 
-/** The titles of the first page of services and queues by `SECTION NAME`, for texts that have only the name. */
+/** The titles of the first page of services, queues and units by `SECTION NAME`, for texts that have only the name. */
 export const titles = new Resource(async () => {
   const read = async (section: string) =>
     (await listEntries(section)).entries.map(({ name, values }) => [`${section} ${name}`, (values as Values)["title"]] as const);
-  return new Map((await Promise.all(["service", "queue"].map(read))).flat());
+  return new Map((await Promise.all(["service", "queue", "unit"].map(read))).flat());
 });

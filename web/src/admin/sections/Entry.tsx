@@ -19,6 +19,7 @@ import { ConversationRetention } from "./Retention.tsx";
 
 const FlowEditor = lazy(() => import("./flow/FlowEditor.tsx"));
 const ChannelSetup = lazy(() => import("./channel/ChannelSetup.tsx"));
+const Members = lazy(() => import("./Members.tsx"));
 const ServicePage = lazy(() => import("../service/ServicePage.tsx"));
 
 export function Entry({ section, name }: EntryId) {
@@ -32,7 +33,8 @@ export function Entry({ section, name }: EntryId) {
     if (entry) draft.put(entry, undefined);
     if (name && !entry?.base) go({ section });
   };
-  const actions = exists && !(section === "unit" && hasOneUnit.value) && (
+  // With one unit, the retention form hides `separate_units`, which must not be removed unseen.
+  const actions = exists && !(["unit", "privacy"].includes(section) && hasOneUnit.value) && (
     <>
       {section === "agent" && entry?.base && <AgentActions agent={name} />}
       <Button small bare onClick={remove}>
@@ -78,6 +80,7 @@ function Content({ stored }: { stored: StoredEntry }) {
   return (
     <>
       {status}
+      {(section === "queue" || (section === "unit" && !hasOneUnit.value)) && <Members section={section} name={name} />}
       {section === "service" ? <ServicePage stored={stored} values={values} /> : <EntryForm stored={stored} />}
     </>
   );

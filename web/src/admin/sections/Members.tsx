@@ -1,0 +1,73 @@
+/** The agents of a queue or a unit. The configuration stores this in each agent's entry. */
+
+import { useSignal } from "@preact/signals";
+import { useId } from "preact/hooks";
+import { useResource } from "../../staff/requests.ts";
+import { WarningIcon } from "../../ui/index.tsx";
+import { Checkbox, toggled } from "../form/Collections.tsx";
+import { tAdmin as t } from "../i18n.ts";
+import { catalogOf, type Listed, listStored } from "../model/catalog.ts";
+import { activeVersion, countOf } from "../model/center.ts";
+import { useDraft } from "../model/draft.ts";
+import { asList } from "../model/values.ts";
+import { Loaded } from "../parts/Loaded.tsx";
+import { Prose } from "../parts/Prose.tsx";
+import { SearchField } from "../parts/SearchField.tsx";
+
+const SHOWN = 30;
+
+export default function Members({ section, name }: { section: "queue" | "unit"; name: string }) {
+  const draft = useDraft();
+  const id = useId();
+  const query = useSignal("");
+  const isLong = countOf("agent") > SHOWN;
+  // In a large team, searching for the entry's own name finds its current agents.
+  const read = () => listStored("agent", { q: query.peek() || (countOf("agent") > SHOWN ? name : ""), limit: SHOWN });
+  const page = useResource(read, name, `${activeVersion} ${query}`);
+  const listOf = ({ values }: Listed, key = `${section}s`) => asList(values[key]).map(String);
+  const takesChats = (agent: Listed) => listOf(agent, "roles").some((role) => /^(agent|bot)$/i.test(role));
+  const all = catalogOf(page.data.value ?? [], draft.entries.value)("agent");
+  const agents = section === "queue" ? all.filter(takesChats) : all;
+  const isMember = (agent: Listed) => listOf(agent).includes(name);
+  const toggle = (agent: Listed) => draft.put(agent, { ...agent.values, [`${section}s`]: toggled(listOf(agent), name) });
+  // Sign-in groups can provide agents too.
+  const hasNone = page.data.value && !isLong && countOf("sign_in") === 0 && !agents.some(isMember);
+  const label = t(`members.${section}`);
+  return (
+    <div class="admin-fields">
+      <div class="admin-field" role="group" aria-labelledby={id} aria-describedby={`${id}-notes`}>
+        <span class="name" id={id}>
+          {label}
+        </span>
+        <div>
+          <div class="control admin-rows">
+            {isLong && <SearchField label={t("members.search")} onSearch={(text) => (query.value = text)} />}
+            <Loaded resource={page}>
+              {() => (
+                <div class="admin-checks">
+                  {agents.map((agent) => (
+                    <Checkbox key={agent.name} checked={isMember(agent)} onToggle={() => toggle(agent)}>
+                      {agent.title}
+                      {agents.some((other) => other !== agent && other.title === agent.title) && ` (${agent.name})`}
+                    </Checkbox>
+                  ))}
+                </div>
+              )}
+            </Loaded>
+          </div>
+          <div class="admin-notes" id={`${id}-notes`}>
+            {hasNone && (
+              <p class="warning">
+                <WarningIcon size="small" /> {t("members.none")}
+              </p>
+            )}
+            <p>
+              <Prose text={t(`members.${section}.about`)} lang={document.documentElement.lang} />{" "}
+              {isLong && t("members.more", { count: SHOWN })}
+            </p>
+          </div>
+        </div>
+      </div>
+    </div>
+  );
+}
