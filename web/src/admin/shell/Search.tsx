@@ -9,6 +9,7 @@ import { choiceLabel, groupTitle, isImplied, keyLabel, pathLabel, sectionTitle }
 import { Link } from "../parts/Link.tsx";
 import { addressOf, localHelp } from "../parts/Prose.tsx";
 import { areas, type Place } from "./areas.ts";
+import { SYNONYMS } from "./synonyms.ts";
 
 const SHOWN = 12;
 
@@ -57,9 +58,9 @@ function search(query: string): Candidate[] {
     const text = fold(texts.join(" "));
     return wanted.split(/\s+/).every((word) => text.includes(word));
   };
-  const rank = ({ title, context }: Candidate) => [fold(title) === wanted, has(title), has(title, context), true].indexOf(true);
+  const rank = ({ id, title, context }: Candidate) => [fold(title) === wanted, has(title), has(title, context, SYNONYMS[id]), true].indexOf(true);
   return candidates()
-    .filter(({ title, context, words }) => has(title, context, ...words))
+    .filter(({ id, title, context, words }) => has(title, context, SYNONYMS[id], ...words))
     .sort((one, other) => rank(one) - rank(other));
 }
 
