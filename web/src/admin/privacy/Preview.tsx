@@ -5,6 +5,7 @@ import type { ErasureCandidate, ErasurePreview } from "../../api/index.ts";
 import { callStaff } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import { hasOneUnit } from "../model/center.ts";
+import { entryName } from "../model/words.ts";
 import { Notice } from "../parts/Notice.tsx";
 import { tPrivacy as t } from "./i18n.ts";
 import { dateTime, ReadError, SessionLink, Table } from "./parts.tsx";
@@ -68,8 +69,8 @@ export function Preview({ preview: { resource, excluded, toggle } }: { preview: 
                   <SessionLink session={session}>{dateTime(started)}</SessionLink>
                 </td>
                 <td dir="auto">{conversation.supplied?.join(", ")}</td>
-                <td>{service}</td>
-                {!hasOneUnit.value && <td>{unit}</td>}
+                <td>{entryName({ section: "service", name: service })}</td>
+                {!hasOneUnit.value && <td>{entryName({ section: "unit", name: unit })}</td>}
                 <td>{marks(conversation)}</td>
               </tr>
             );

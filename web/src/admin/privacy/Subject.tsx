@@ -4,16 +4,19 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { contactDetail, contactName } from "../../contacts/labels.ts";
 import { ask, asked } from "../../staff/address.ts";
-import { callStaff } from "../../staff/me.ts";
+import { pageAddress } from "../../staff/Frame.tsx";
+import { callStaff, isSupervisor } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
+import { entryName } from "../model/words.ts";
 import { tPrivacy as t } from "./i18n.ts";
-import { Named, ReadError } from "./parts.tsx";
+import { dateTime, Named, ReadError } from "./parts.tsx";
 
 type Kind = "contact" | "session" | "service";
 export type Subject = { contact_id: string } | { session: string } | { service: string };
 
 export const PERSON: Kind[] = ["contact", "session"];
+const SEARCH_LIMIT = 20;
 const ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 export function subjectOf(kinds: Kind[]): Subject | null {
@@ -113,6 +116,30 @@ function Finder({ kinds }: { kinds: Kind[] }) {
           <b dir="auto">{contactName(contact)}</b> <span class="soft cut">{contactDetail(contact)}</span>
         </Button>
       ))}
+      {contacts && <Conversations query={query.value} />}
     </form>
+  );
+}
+
+/** A customer who gave only a name has no contact, and is found through the full-text search. */
+function Conversations({ query }: { query: string }) {
+  const q = `"${query.replaceAll('"', " ")}"`;
+  const read = async () => (isSupervisor.peek() ? callStaff("GET /v1/records", { query: { q, limit: SEARCH_LIMIT } }) : null);
+  const found = useResource(read, q).data.value?.records.filter(({ contact_id }) => !contact_id) ?? [];
+  return (
+    <>
+      {found.length > 0 && <p class="soft">{t("find.conversations")}</p>}
+      {found.map(({ session, nick, service, started }) => (
+        <Button key={session} class="privacy-hit" onClick={() => choose({ session })}>
+          <b dir="auto">{nick}</b>{" "}
+          <span class="soft cut">
+            {dateTime(started)} · {entryName({ section: "service", name: service })}
+          </span>
+        </Button>
+      ))}
+      <p class="soft">
+        {t("find.noContact")} <a href={`${pageAddress("history")}?${new URLSearchParams({ q })}`}>{t("find.history")}</a>
+      </p>
+    </>
   );
 }
