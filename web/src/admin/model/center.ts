@@ -16,7 +16,15 @@ const POLL_MS = 5000;
 /** A node needs seconds to parse and validate a configuration with thousands of agents. */
 export const TIMEOUT_MS = 60_000;
 
-export const overview = new Resource(() => callStaff("GET /v1/admin/config", { timeoutMs: TIMEOUT_MS }));
+let firstPublicUrl: string | undefined;
+
+export const overview = new Resource(async () => {
+  const read = await callStaff("GET /v1/admin/config", { timeoutMs: TIMEOUT_MS });
+  firstPublicUrl ??= read.public_url ?? "";
+  return read;
+});
+/** The page's security policy allows frames only from the public URL that applied when it was loaded. */
+export const canFrameWidget = computed(() => overview.data.value?.public_url === firstPublicUrl);
 export const schema = new Resource(async () => (await callStaff("GET /v1/admin/config/schema", {})) as Schema);
 
 const appliedHere = signal(0);

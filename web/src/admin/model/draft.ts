@@ -58,6 +58,11 @@ export class Draft {
   readonly isChecked = computed(() => this.check.value?.input === this.input.value);
   readonly hasConflicts = computed(() => this.entries.value.some(({ conflicts }) => conflicts.length > 0));
 
+  /** Whether a reload would drop something that was typed. */
+  readonly hasSecrets = computed(() =>
+    this.entries.value.some((entry) => withoutSecrets(entry, entrySchema(entry.section)) !== entry),
+  );
+
   /** Whether fields that were never filled in show their errors. An attempt to apply sets it. */
   readonly showsMissing = signal(false);
   /** The errors of the last dry run that the page shows. */
@@ -89,7 +94,7 @@ export class Draft {
       const entries = this.entries.value.map((entry) => withoutSecrets(entry, entrySchema(entry.section)));
       addsUnit.value = entries.some(({ section, base }) => section === "unit" && !base);
       const isStillMissing = this.lostSecrets.value && entries.length > 0;
-      const hadSecrets = isStillMissing || entries.some((entry, index) => entry !== this.entries.value[index]);
+      const hadSecrets = isStillMissing || this.hasSecrets.value;
       const changed = entries.filter(({ base, values }) => !same(base, values));
       this.store.set("draft", { entries: changed, note: this.note.value, hadSecrets } satisfies Saved);
     });

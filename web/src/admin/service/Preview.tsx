@@ -7,7 +7,8 @@ import { parseColor, textColorOn } from "../../ui/color.ts";
 import { BubbleIcon } from "../../ui/index.tsx";
 import { PREVIEW_SERVICE } from "../../ui/preview.ts";
 import { Checkbox } from "../form/Collections.tsx";
-import { countOf, overview } from "../model/center.ts";
+import { canFrameWidget, countOf, overview } from "../model/center.ts";
+import { useDraft } from "../model/draft.ts";
 import { type Values, valueAt } from "../model/values.ts";
 import { Copyable } from "../parts/Copy.tsx";
 import { Link } from "../parts/Link.tsx";
@@ -16,6 +17,8 @@ import { tService as t } from "./i18n.ts";
 import { serviceShown } from "./shown.ts";
 
 import "./service.css";
+
+const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])([:/]|$)/;
 
 /** The customer's page of a service, if the public URL is known. */
 export function chatAddress(service: string): string | undefined {
@@ -41,6 +44,11 @@ export function Snippet({ service }: { service: string }) {
         </a>
       </p>
       <Copyable label={t("snippet")} text={`<script src="${publicUrl}/chat.js" data-service="${service}" async></script>`} />
+      {LOOPBACK.test(publicUrl) && (
+        <Notice>
+          {t("snippet.local")} <Link to={{ section: "messaging", field: "public_url" }}>{t("snippet.setUrl")}</Link>
+        </Notice>
+      )}
     </div>
   );
 }
@@ -59,6 +67,13 @@ export function WidgetFrame({ title, address, message }: { title: string; addres
   useEffect(() => {
     if (loads.value > 0) frame.current?.contentWindow?.postMessage(message, address);
   }, [loads.value, JSON.stringify(message)]);
+  const { hasSecrets, applied } = useDraft();
+  // A reload keeps the draft, but not its secrets or a new API key that is being shown.
+  const reloads = !canFrameWidget.value && !hasSecrets.value && !applied.value?.keys.length;
+  useEffect(() => {
+    if (reloads) location.reload();
+  }, [reloads]);
+  if (!canFrameWidget.value) return <div class="service-frame">{!reloads && <p class="soft">{t("preview.applyFirst")}</p>}</div>;
   return (
     <div class="service-frame">
       {loads.value === 0 && <p class="soft">{t("preview.loading", { url: overview.data.value?.public_url ?? "" })}</p>}
