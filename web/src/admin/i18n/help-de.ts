@@ -40,7 +40,6 @@ export default {
   "hours.closed": "Feiertage und andere Tage, an denen ganztägig geschlossen ist.",
   "queue.unit": "Die Einheit, der die Warteschlange gehört.",
   "queue.offer_timeout": "So lange hat ein Agent Zeit, ein Angebot anzunehmen.",
-  "queue.limit": "Höchstzahl wartender Gespräche. Darüber hinaus werden neue Chats mit einem Hinweis beendet.",
   "queue.priority": "Wer mehrere Warteschlangen bedient, erhält zuerst Kunden aus der mit der höchsten Priorität.",
   "queue.skills": "Die Skills, die ein Agent braucht, jeweils mit der niedrigsten Stufe.",
   "queue.relax_every":
@@ -207,8 +206,6 @@ export default {
   "tag.units": "Die Einheiten, die das Tag vergeben dürfen. Standardmäßig alle.",
   "crm_link.units": "Die Einheiten, deren Gespräche den Link zeigen. Standardmäßig alle.",
   "crm_link.url": "Die URL als Vorlage, deren Werte kodiert werden. Schema und Host müssen fest sein.",
-  "messaging.public_url":
-    "Hier erreichen Anbieter und Kunden Holdfast, etwa `https://chat.example.com`. Webhook-URLs und Links beginnen damit.",
   "channel.kind": "Der Anbieter. Jede Art hat weitere Einstellungen.",
   "channel.service": "Der Service, zu dem die Gespräche gehören. Er sollte asynchron sein.",
   "channel.media_hosts": "Nur von diesen Hosts werden Dateien geladen, etwa `*.example.com`. Standardmäßig die des Anbieters.",
@@ -246,8 +243,6 @@ export default {
   "reports.zone": "Die IANA-Zeitzone für Berichte ohne eigene Angabe, die Summen des Wallboards und den nächtlichen Export.",
   "privacy.retention_delay":
     "So lange wartet eine neue oder kürzere Frist, bis sie gilt, damit sich ein Fehler korrigieren lässt.",
-  "privacy.separate_units":
-    "Ein Kunde hat in jeder Einheit einen eigenen Kontakt, außer mit `reads` oder gemeinsamem `identity_realm`.",
   "privacy.contacts_keep": "Gilt für Kontakte ohne Gespräche, ab ihrer letzten Änderung. Standardmäßig unbegrenzt.",
   "privacy.agent_days_keep": "Gilt für die Journale der Arbeitstage von Agenten. Standardmäßig unbegrenzt.",
   "privacy.audit_keep": "Standardmäßig unbegrenzt.",

@@ -85,10 +85,13 @@ export function NewEntry({ section, preset, onClose }: NewEntryProps) {
   const taken = useSignal("");
   const { busy, error, run } = useAction(errorText);
   const name = nameFrom(section, typed.value);
+  // A title in another script gets a generated name.
+  const isValid = name !== "" || (typed.value.trim() !== "" && entrySchema(section)["x-order"]?.includes("title"));
   const create = async () => {
     const title = typed.value.trim();
-    const id = { section, name: nameFrom(section, title) };
-    const stored = await findEntry(id);
+    const own = nameFrom(section, title);
+    const stored = await (own ? findEntry({ section, name: own }) : unusedEntry(draft, section, nameFrom(section, section)));
+    const id = { section, name: stored.name };
     if (stored.base || draft.find(id)) {
       taken.value = id.name;
       return;
@@ -100,7 +103,7 @@ export function NewEntry({ section, preset, onClose }: NewEntryProps) {
     <FormDialog
       title={t("new.title", { kind: entryKind(section) })}
       action={t("new.continue")}
-      disabled={!name || busy.value}
+      disabled={!isValid || busy.value}
       error={error.value}
       onSubmit={() => void run(create)}
       onClose={onClose}
@@ -112,7 +115,7 @@ export function NewEntry({ section, preset, onClose }: NewEntryProps) {
         error={name && taken.value === name ? t("new.taken", { name }) : undefined}
         onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
       />
-      {typed.value.trim() && !name && <p class="soft">{t("new.rule")}</p>}
+      {typed.value.trim() && !isValid && <p class="soft">{t("new.rule")}</p>}
       {name && (isTechnical.value || section === "agent") && <p class="soft">{t("new.storedAs", { name })}</p>}
     </FormDialog>
   );

@@ -13,6 +13,8 @@ import { exitText, kindText, resultText, summary } from "./words.ts";
 const ANSWERS_MAX = 20;
 const SUMMARY_CHARS = 40;
 
+const shortened = (text: string) => (text.length > SUMMARY_CHARS ? `${text.slice(0, SUMMARY_CHARS)}…` : text);
+
 /** Chooses the step that follows a result, or without one all other results. */
 function Jump({ flow, index, step, result, onChange }: StepProps & { result?: string }) {
   const { steps } = flow;
@@ -34,7 +36,7 @@ function Jump({ flow, index, step, result, onChange }: StepProps & { result?: st
           const other = steps[to] ?? {};
           return (
             <option key={to} value={nameOf(other)}>
-              {[`${to + 1}. ${kindText(other)}`, summary(flow, other).slice(0, SUMMARY_CHARS)].filter(Boolean).join(": ")}
+              {[`${to + 1}. ${kindText(other)}`, shortened(summary(flow, other))].filter(Boolean).join(": ")}
             </option>
           );
         })}

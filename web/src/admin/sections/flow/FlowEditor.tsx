@@ -7,7 +7,7 @@ import { useSignal } from "@preact/signals";
 import { callStaff } from "../../../staff/index.ts";
 import { Menu } from "../../../staff/parts/Menu.tsx";
 import { useResource } from "../../../staff/requests.ts";
-import { Button, DownIcon, ReplyIcon } from "../../../ui/index.tsx";
+import { Button, DownIcon, ReplyIcon, WarningIcon } from "../../../ui/index.tsx";
 import { Checkbox } from "../../form/Collections.tsx";
 import { FormContext, type FormState } from "../../form/context.ts";
 import { tAdmin } from "../../i18n.ts";
@@ -116,7 +116,7 @@ function UsedBy({ name, catalog }: { name: string; catalog: Catalog }) {
   const using = services.filter(({ values }) => values["flow"] === name);
   const label = using.length > 0 ? t("usedBy", { services: using.map(({ title }) => title).join(", ") }) : t("unused");
   return (
-    <Menu label={label} icon={DownIcon} worded form>
+    <div class={using.length > 0 ? undefined : "flow-unused"}><Menu label={label} icon={using.length > 0 ? DownIcon : WarningIcon} worded form>
       <div class="admin-rows flow-services">
         <p class="soft">{t("usedBy.help")}</p>
         {services.map((service) => {
@@ -129,6 +129,6 @@ function UsedBy({ name, catalog }: { name: string; catalog: Catalog }) {
           );
         })}
       </div>
-    </Menu>
+    </Menu></div>
   );
 }

@@ -38,7 +38,9 @@ export function newFlow(template: Template, catalog: Catalog): Step[] | undefine
     { step: "agents", queue },
   ];
   const sorry = { step: "sorry", close: t("sample.sorry") };
-  const [order, invoice] = [t("sample.order"), t("sample.invoice")];
+  const own = catalog("queue").find(({ name }) => name === queue);
+  const other = catalog("queue").find(({ title, values }) => title !== own?.title && values["unit"] === own?.values["unit"]);
+  const [one, two] = own && other ? [own.title, other.title] : [t("sample.order"), t("sample.invoice")];
   switch (template) {
     case "simple":
       return [hello, agents, sorry];
@@ -47,12 +49,12 @@ export function newFlow(template: Template, catalog: Catalog): Step[] | undefine
         {
           step: "topic",
           ask: t("sample.topic"),
-          choices: [order, invoice],
+          choices: [one, two],
           save: "customer.topic",
-          on: { [order]: "order", [invoice]: "invoice" },
+          on: { [one]: "queue", [two]: "queue-2" },
         },
-        { step: "order", queue, next: "sorry" },
-        { step: "invoice", queue: catalog("queue").find(({ name }) => name !== queue)?.name ?? queue },
+        { step: "queue", queue, next: "sorry" },
+        { step: "queue-2", queue: other?.name ?? queue },
         sorry,
       ];
     case "hours":

@@ -1,6 +1,8 @@
 export default {
   add: "Add a channel",
   service: "Messaging",
+  "service.new": "The new service “{name}”",
+  "service.about": "Unlike a website chat, it keeps conversations open for days. Choose a flow to ask your questions here too.",
   steps: "Set-up steps",
   "step.account": "Account",
   "step.connect": "Connect",
