@@ -73,7 +73,9 @@ function FindingText({ finding, entries }: { finding: Finding; entries: EntryId[
   const within = line && isTechnical.value ? t("change.line", { line }) : pathLabel(section, setting.path);
   return (
     <>
-      {section && <Link to={addressOf(setting, name)}>{[...new Set([entryTitle(entry), within])].filter(Boolean).join(" · ")}</Link>}
+      {section && (
+        <Link to={addressOf(setting, name)}>{[...new Set([entryTitle(entry), within])].filter(Boolean).join(" · ")}</Link>
+      )}
       {section && ": "}
       <Prose text={message} name={name} {...setting} />
     </>

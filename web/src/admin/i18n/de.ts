@@ -85,7 +85,8 @@ export default {
   "members.queue": "Agenten",
   "members.unit": "Mitarbeitende",
   "members.queue.about": "Ihnen werden die Kunden dieser Warteschlange angeboten.",
-  "members.unit.about": "Nur sie sehen die Gespräche und Berichte dieser Einheit. Für einen Chat braucht sie außerdem je einen Eintrag unter [queue] und [service].",
+  "members.unit.about":
+    "Nur sie sehen die Gespräche und Berichte dieser Einheit. Für einen Chat braucht sie außerdem je einen Eintrag unter [queue] und [service].",
   "members.none": "Es ist noch niemand ausgewählt.",
   "members.search": "Team durchsuchen",
   "members.more": "Es werden höchstens {count} angezeigt. Weitere finden Sie über die Suche.",

@@ -83,7 +83,8 @@ export default {
   "members.queue": "Agents",
   "members.unit": "Staff",
   "members.queue.about": "They are offered the customers who wait in this queue.",
-  "members.unit.about": "Only they see this unit's conversations and reports. To offer a chat, also add an entry for it under [queue] and [service].",
+  "members.unit.about":
+    "Only they see this unit's conversations and reports. To offer a chat, also add an entry for it under [queue] and [service].",
   "members.none": "Nobody is selected yet.",
   "members.search": "Search the team",
   "members.more": "At most {count} are shown. Search to find others.",

@@ -19,8 +19,10 @@ export default {
   "help.page:versions": "Der Verlauf der Änderungen: rückgängig machen oder zurücksetzen.",
   "help.agent.password_hash": "Erforderlich, sofern der Agent nicht eingeladen wird oder Single Sign-on nutzt.",
   "help.key.key_sha256": "Programme senden ihn als Bearer-Token.",
-  "help.messaging.public_url": "Die Internetadresse Ihres Holdfast, etwa `https://chat.example.com`. Die Person, die es installiert hat, kennt sie.",
-  "help.privacy.separate_units": "Ein Kunde hat in jeder Einheit einen eigenen Kontakt, außer eine liest die Kontakte der anderen oder `identity_realm` ist gleich.",
+  "help.messaging.public_url":
+    "Die Internetadresse Ihres Holdfast, etwa `https://chat.example.com`. Die Person, die es installiert hat, kennt sie.",
+  "help.privacy.separate_units":
+    "Ein Kunde hat in jeder Einheit einen eigenen Kontakt, außer eine liest die Kontakte der anderen oder `identity_realm` ist gleich.",
   "help.queue.limit": "Wenn so viele Kunden warten, erfahren weitere, dass die Warteschlange voll ist.",
   "help.hours.open": "Ein Tag kann mehrere Zeiträume haben. Ein Zeitraum darf über Mitternacht reichen.",
   "help.hours.zone": "Geben Sie eine große Stadt ein, etwa Berlin, und wählen Sie aus der Liste.",

@@ -17,8 +17,10 @@ export default {
   "help.page:versions": "The history of changes: undo or roll back.",
   "help.agent.password_hash": "It is required unless the agent is invited or uses single sign-on.",
   "help.key.key_sha256": "Programs send it as a bearer token.",
-  "help.messaging.public_url": "The internet address of your Holdfast, such as `https://chat.example.com`. The person who installed it can tell you.",
-  "help.privacy.separate_units": "Gives a customer a separate contact in each unit, unless one unit reads the other's contacts or both use the same `identity_realm`.",
+  "help.messaging.public_url":
+    "The internet address of your Holdfast, such as `https://chat.example.com`. The person who installed it can tell you.",
+  "help.privacy.separate_units":
+    "Gives a customer a separate contact in each unit, unless one unit reads the other's contacts or both use the same `identity_realm`.",
   "help.queue.limit": "When this many customers wait, new ones are told that the queue is full.",
   "help.hours.open": "A day may have several time ranges, and a range may end after midnight.",
   "help.hours.zone": "Type a large city, such as Berlin, and choose from the list.",

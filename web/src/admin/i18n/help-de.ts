@@ -34,7 +34,7 @@ export default {
   "*.roles": "Was erlaubt ist. Keine Rolle schließt eine andere ein.",
   "*.retry_for": "Wie lange die Zustellung wiederholt wird, bevor sie als fehlgeschlagen gilt.",
   "*.api_url": "Die Basis-URL der API, für einen Proxy oder Simulator. Standardmäßig die des Anbieters.",
-  "unit.reasons": "Vorschläge für Agenten, die nicht bereit sind, etwa `break`. Agenten können auch andere Gründe eingeben.",
+  "unit.reasons": "Vorschläge für Agenten, die nicht verfügbar sind, etwa `break`. Agenten können auch andere Gründe eingeben.",
   "unit.monitoring": "Bei „Sichtbar“ sehen Agenten, dass ein Supervisor mitliest, aber nicht wer.",
   "unit.reads": "Andere Einheiten, deren Kontakte und Kontaktverlauf diese Einheit lesen darf.",
   "hours.closed": "Feiertage und andere Tage, an denen ganztägig geschlossen ist.",

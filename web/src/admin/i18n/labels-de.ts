@@ -189,7 +189,7 @@ export default {
   queues: "Warteschlangen",
   rate: "Anfragen pro Sekunde",
   reads: "Liest auch Kontakte von",
-  reasons: "Gründe für „nicht bereit“",
+  reasons: "Gründe für „nicht verfügbar“",
   imap: "IMAP-Server",
   since: "E-Mails lesen ab",
   authentication_server: "Server, der Absender prüft",

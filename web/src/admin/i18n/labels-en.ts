@@ -189,7 +189,7 @@ export default {
   queues: "Queues",
   rate: "Requests per second",
   reads: "Also reads contacts of",
-  reasons: "Reasons for not ready",
+  reasons: "Reasons for being unavailable",
   imap: "IMAP server",
   since: "Read email since",
   authentication_server: "Server that authenticates senders",

@@ -125,13 +125,13 @@ function Finder({ kinds }: { kinds: Kind[] }) {
 function Conversations({ query }: { query: string }) {
   const q = `"${query.replaceAll('"', " ")}"`;
   const read = async () => (isSupervisor.peek() ? callStaff("GET /v1/records", { query: { q, limit: SEARCH_LIMIT } }) : null);
-  const found = useResource(read, q).data.value?.records.filter(({ contact_id }) => !contact_id) ?? [];
+  const found = useResource(read, q).data.value?.records.filter(({ contact_id, session }) => contact_id === session) ?? [];
   return (
     <>
       {found.length > 0 && <p class="soft">{t("find.conversations")}</p>}
-      {found.map(({ session, nick, service, started }) => (
+      {found.map(({ session, contact, service, started }) => (
         <Button key={session} class="privacy-hit" onClick={() => choose({ session })}>
-          <b dir="auto">{nick}</b>{" "}
+          <b dir="auto">{contact["name"] ?? t("kind.session")}</b>{" "}
           <span class="soft cut">
             {dateTime(started)} · {entryName({ section: "service", name: service })}
           </span>

@@ -32,7 +32,7 @@ async function newCenter(draft: Draft, company: string, hours: Values, hasHours:
   const unit = String(queue.base?.["unit"] ?? asList(self.base?.["units"])[0] ?? units.entries[0]?.name);
   const own = { title: company, unit, queue: NAME, ...(hasHours && { hours: office.name }) };
   const entries = [
-    changed(queue, queue.base ?? { unit, title: t("company.queue") }),
+    changed(queue, queue.base ?? { ...(await firstValues(draft, "queue", NAME, t("company.queue"))), unit }),
     changed(service, { ...(await firstValues(draft, "service", service.name, company)), ...own }),
   ];
   if (hasHours) entries.push(changed(office, hours));

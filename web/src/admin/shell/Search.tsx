@@ -58,7 +58,8 @@ function search(query: string): Candidate[] {
     const text = fold(texts.join(" "));
     return wanted.split(/\s+/).every((word) => text.includes(word));
   };
-  const rank = ({ id, title, context }: Candidate) => [fold(title) === wanted, has(title), has(title, context, SYNONYMS[id]), true].indexOf(true);
+  const rank = ({ id, title, context }: Candidate) =>
+    [fold(title) === wanted, has(title), has(title, context, SYNONYMS[id]), true].indexOf(true);
   return candidates()
     .filter(({ id, title, context, words }) => has(title, context, SYNONYMS[id], ...words))
     .sort((one, other) => rank(one) - rank(other));

@@ -23,7 +23,8 @@ export default {
   "find.change": "Ändern",
   "find.count": { one: "{count} Kontakt gefunden", other: "{count} Kontakte gefunden" },
   "find.conversations": "Gespräche ohne Kontakt, die diese Wörter enthalten:",
-  "find.noContact": "Kunden, die nur einen Namen angegeben haben, haben keinen Kontakt. Supervisoren können ihre Gespräche finden.",
+  "find.noContact":
+    "Kunden, die nur einen Namen angegeben haben, haben keinen Kontakt. Supervisoren können ihre Gespräche finden.",
   "find.history": "Alle Treffer im Verlauf ansehen",
   "find.notAnId": "Eine Gesprächs-ID hat 36 Zeichen. Sie steht in der Adresse der Verlaufsseite.",
   "preview.title": "Gespräche",

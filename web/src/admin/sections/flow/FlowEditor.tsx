@@ -116,19 +116,21 @@ function UsedBy({ name, catalog }: { name: string; catalog: Catalog }) {
   const using = services.filter(({ values }) => values["flow"] === name);
   const label = using.length > 0 ? t("usedBy", { services: using.map(({ title }) => title).join(", ") }) : t("unused");
   return (
-    <div class={using.length > 0 ? undefined : "flow-unused"}><Menu label={label} icon={using.length > 0 ? DownIcon : WarningIcon} worded form>
-      <div class="admin-rows flow-services">
-        <p class="soft">{t("usedBy.help")}</p>
-        {services.map((service) => {
-          const previous = service.base?.["flow"] === name ? undefined : service.base?.["flow"];
-          const toggle = () => draft.put(service, withKey(service.values, "flow", using.includes(service) ? previous : name));
-          return (
-            <Checkbox key={service.name} checked={using.includes(service)} onToggle={toggle}>
-              {service.title}
-            </Checkbox>
-          );
-        })}
-      </div>
-    </Menu></div>
+    <div class={using.length > 0 ? undefined : "flow-unused"}>
+      <Menu label={label} icon={using.length > 0 ? DownIcon : WarningIcon} worded form>
+        <div class="admin-rows flow-services">
+          <p class="soft">{t("usedBy.help")}</p>
+          {services.map((service) => {
+            const previous = service.base?.["flow"] === name ? undefined : service.base?.["flow"];
+            const toggle = () => draft.put(service, withKey(service.values, "flow", using.includes(service) ? previous : name));
+            return (
+              <Checkbox key={service.name} checked={using.includes(service)} onToggle={toggle}>
+                {service.title}
+              </Checkbox>
+            );
+          })}
+        </div>
+      </Menu>
+    </div>
   );
 }

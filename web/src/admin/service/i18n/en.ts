@@ -2,7 +2,8 @@ export default {
   snippet: "Widget snippet",
   "snippet.explain": "Paste this line into each page that should offer the chat.",
   "snippet.open": "Try it in a new tab",
-  "snippet.local": "This address works only on the computer that runs Holdfast. For your website, ask the person who installed it for a public one.",
+  "snippet.local":
+    "This address works only on the computer that runs Holdfast. For your website, ask the person who installed it for a public one.",
   "snippet.setUrl": "Enter the public URL",
   "preview.applyFirst": "The preview returns when you apply or discard your change.",
   noPublicUrl: "Set the public URL to see the widget and get the snippet for your website",

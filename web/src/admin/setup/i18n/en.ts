@@ -16,7 +16,8 @@ export default {
   "company.change": "Change the name or the hours of {name}",
   team: "Team",
   "team.title": "Who answers chats?",
-  "team.about": "Invite your colleagues now, or start alone and add them later. Customers see these names; select one to change it.",
+  "team.about":
+    "Invite your colleagues now, or start alone and add them later. Customers see these names; select one to change it.",
   "team.import": "Import a spreadsheet",
   widget: "Widget",
   "widget.title": "Make the widget yours",
