@@ -151,7 +151,7 @@ async function openEverySection(ann, cluster) {
     const folded = ann.page.locator('.admin-form .admin-fold > [aria-expanded="false"]');
     while ((await folded.count()) > 0) await folded.first().click();
     assert.ok((await ann.page.locator(".admin-field").count()) > 0, name);
-    await ann.seesNoKeys({ oneUnit: false });
+    await ann.checkpoint(`section-${name}`, { oneUnit: false });
   }
   await ann.press("Discard");
   await ann.press("Discard all edits?");

@@ -1,13 +1,12 @@
-// An admin builds and tries a flow, and connects WhatsApp, without seeing TOML or a key.
+// An admin builds and tries a flow without seeing TOML or a key.
 // With INSPECT_ALL=1, every view is checked with axe and photographed, and not only the editor.
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
 import { Caller } from "../support/caller.mjs";
 import { SHOP } from "../support/cluster.mjs";
-import { BINARY, test } from "../support/fixtures.mjs";
+import { test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
-import { startSimulator } from "../support/simulator.mjs";
 import { Admin, account, LAPTOP } from "./support.mjs";
 
 const CENTER = `${SHOP}${account("ann", "admin")}
@@ -111,56 +110,5 @@ test("a flow with a question and two branches", async ({ startNode, person }) =>
   await enter(ann, "More options");
   await ann.checked();
   await view(ann, "flow-queue");
-  assert.deepEqual(ann.errors, []);
-});
-
-test("WhatsApp from its tile to a received test message", async ({ startNode, person }) => {
-  const [node, { url, control }] = await Promise.all([startNode(CENTER), startSimulator(BINARY)]);
-  await control("nodes", [node.public]);
-  const table = await control("config?service=any&channel=whatsapp");
-  const value = (key) => new RegExp(`^${key} = "(.*)"`, "m").exec(table)[1];
-  const ann = await open(await person(LAPTOP), node);
-  const shows = (text) => ann.page.getByText(text).waitFor();
-  await ann.go("Channels");
-  await shows("Add a channel");
-  await view(ann, "channel-tiles");
-  await enter(ann, "WhatsApp");
-  await enter(ann, "Continue");
-  await ann.form();
-  await view(ann, "channel-account");
-  await enter(ann, /^Advanced/);
-  await ann.field("API URL").fill(value("api_url"));
-  await ann.field("Public URL").fill(url);
-  await ann.field("Business account ID").fill(value("business_account_id"));
-  await ann.field("Phone number ID").fill(value("phone_number_id"));
-  await ann.field("App secret").fill(value("app_secret"));
-  await ann.field("Token").fill("mistyped");
-  await ann.apply(2);
-
-  await shows("Checking the credentials failed");
-  await enter(ann, "Edit the account");
-  await enter(ann, "Replace Token");
-  await ann.field("Token").fill(value("token"));
-  await ann.apply(3);
-  await enter(ann, "Next: Connect");
-  await enter(ann, "Register at the provider");
-  await shows("The channel is registered");
-  const copied = (name) => ann.page.getByRole("group", { name }).locator("code").textContent();
-  const challenge = `hub.mode=subscribe&hub.challenge=42&hub.verify_token=${await copied("Verify token")}`;
-  assert.equal(await (await fetch(`${await copied("Webhook URL")}?${challenge}`)).text(), "42");
-  // No check for keys: the names of Meta's webhook fields look like them.
-  if (process.env.INSPECT_ALL) await collect(ann, ann.inspect("channel-connect"));
-
-  await enter(ann, "Next: Templates");
-  await ann.page.locator(".channel-template").getByRole("checkbox").first().press("Space");
-  await ann.apply(4);
-  await view(ann, "channel-templates");
-  await enter(ann, "Next: Test message");
-  await control("phones/whatsapp/1", { type: "text", text: await copied("Test message") });
-  await shows("The channel works.");
-  assert.ok((await control("phones/whatsapp/1")).messages.some(({ text }) => text.includes("your test message")));
-  await view(ann, "channel-test");
-  await ann.create("Channels", "Mailbox", "Email");
-  await view(ann, "channel-email");
   assert.deepEqual(ann.errors, []);
 });

@@ -13,8 +13,9 @@ import { listen } from "../support/cluster.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
 import { Agent } from "../support/pages.mjs";
+import { startSimulator } from "../support/simulator.mjs";
 import { Admin, LAPTOP } from "./support.mjs";
-import { assertStored, importAndRetention, secondService, servicePage } from "./tasks.mjs";
+import { assertStored, erasure, importAndRetention, menu, secondService, secondUnit, servicePage, whatsApp } from "./tasks.mjs";
 
 const GUIDE = await readFile(new URL("../../../docs/getting-started/first-contact-center.md", import.meta.url), "utf8");
 const PASSWORD = "a long password for Ann";
@@ -70,6 +71,7 @@ async function firstChat(ann, act) {
   await ann.checkpoint("setup-test");
   await widget.getByRole("button", { name: "Menu" }).click();
   await widget.getByRole("button", { name: "End chat" }).click();
+  await widget.getByRole("button", { name: /^5/ }).click();
   await page.getByText("Your first chat has reached an agent.").waitFor();
   await desk.conclude("solved", "");
   assert.deepEqual(desk.errors, []);
@@ -79,6 +81,7 @@ async function firstChat(ann, act) {
 async function widgetSnippet(ann, node) {
   const snippet = await ann.page.getByRole("group", { name: "Widget snippet" }).locator("code").textContent();
   assert.ok(GUIDE.includes(snippet.replace(node.public, "http://127.0.0.1:7080")), snippet);
+  await ann.page.getByText("This address works only on the computer").waitFor();
   const policy = async (page) => (await fetch(node.staff + page)).headers.get("content-security-policy");
   assert.ok((await policy("/admin")).includes(`frame-src ${node.public}`));
   assert.doesNotMatch(await policy("/history"), /frame-src/);
@@ -101,6 +104,9 @@ async function visit(page, node, snippet) {
     ["/own", "rgb(138, 63, 34)", "right"],
   ]) {
     await page.goto(url + address);
+    const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+    assert.ok(await button.isVisible(), "the button waits for nothing but its script");
+    assert.deepEqual(loaded, [`${node.public}/chat.js`]);
     await expect(button).toHaveCSS("background-color", color);
     await expect(button).toHaveCSS(side, "24px");
     await button.click();
@@ -167,6 +173,10 @@ test("the getting-started guide", async ({ folder, startNode, person }) => {
   await visit(await person(), node, snippet);
   await secondService(ann);
   await importAndRetention(ann);
+  await menu(ann);
+  await whatsApp(ann, node, await startSimulator(BINARY));
+  await secondUnit(ann);
+  await erasure(ann);
   const key = (await readFile(file("admin.key"), "utf8")).trim();
   assertStored((await promisify(execFile)(BINARY, ["export", "--ops", node.ops], { env: { HOLDFAST_KEY: key } })).stdout);
   assert.deepEqual(ann.errors, []);

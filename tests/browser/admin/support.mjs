@@ -88,17 +88,13 @@ export class Admin extends Agent {
 
   /** Checks the page on a laptop and on a phone, where nothing may scroll sideways. */
   async inspect(name) {
-    await this.page.setViewportSize({ width: 390, height: 780 });
-    await look(this.page, `${name}-phone`);
-    const overflow = await this.page.locator(".admin-body").evaluate((body) => body.scrollWidth - body.clientWidth);
-    assert.equal(overflow, 0, name);
     await this.page.setViewportSize(LAPTOP);
-    await look(this.page, name);
+    await look(this.page, name, { phone: true });
   }
 
   /** A stop on a manager's way. Inspecting each takes too long for CI, so it needs `INSPECT_ALL=1`. */
-  async checkpoint(name) {
-    await this.seesNoKeys();
+  async checkpoint(name, options) {
+    await this.seesNoKeys(options);
     if (process.env.INSPECT_ALL) await this.inspect(name);
   }
 

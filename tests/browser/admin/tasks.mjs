@@ -100,11 +100,117 @@ export async function importAndRetention(ann) {
   await ann.inspect("admin-team");
 }
 
+/** A question with two branches. One leads to a new queue, which needs an agent. */
+export async function menu(ann) {
+  await ann.create("Queues", "Продажи");
+  await ann.page.getByText("Nobody is selected yet.").waitFor();
+  await ann.find("menu");
+  await ann.page.getByRole("heading", { level: 1, name: "Flows" }).waitFor();
+  await ann.create("Flows", "Menu", "Route by topic");
+  await expect(ann.field("Answer 2")).toHaveValue("Support");
+  await ann.field("Answer 1").fill("Sales");
+  await ann.press(/^2\. Queue/);
+  await ann.field("Queue").selectOption("Продажи");
+  await ann.press("Not used by a service yet");
+  await ann.field("Plum Bikes").check();
+  await ann.change().getByRole("link", { name: "Queue Продажи" }).click();
+  await ann.checkpoint("admin-queue");
+  await ann.select("Agents", "Cy Lee");
+  await ann.change().getByText("it has no agents").waitFor({ state: "detached" });
+  await apply(ann, 10);
+}
+
+/** From the provider's tile to a received test message. */
+export async function whatsApp(ann, node, { url, control }) {
+  await control("nodes", [node.public]);
+  const table = await control("config?service=any&channel=whatsapp");
+  const value = (key) => new RegExp(`^${key} = "(.*)"`, "m").exec(table)[1];
+  const enter = (name) => ann.page.getByRole("button", { name, exact: true }).press("Enter");
+  const shows = (text) => ann.page.getByText(text).waitFor();
+  await ann.go("Channels");
+  await shows("Add a channel");
+  await ann.checkpoint("channel-tiles");
+  await enter("WhatsApp");
+  await enter("Continue");
+  await shows("The new service “Messaging”");
+  await ann.field("Flow").selectOption("Menu");
+  await ann.checkpoint("channel-account");
+  await enter(/^Advanced/);
+  await ann.field("API URL").fill(value("api_url"));
+  await ann.field("Public URL").fill(url);
+  await ann.field("Business account ID").fill(value("business_account_id"));
+  await ann.field("Phone number ID").fill(value("phone_number_id"));
+  await ann.field("App secret").fill(value("app_secret"));
+  await ann.field("Token").fill("mistyped");
+  await ann.apply(11);
+
+  await shows("Checking the credentials failed");
+  await enter("Edit the account");
+  await enter("Replace Token");
+  await ann.field("Token").fill(value("token"));
+  await ann.apply(12);
+  await enter("Next: Connect");
+  await enter("Register at the provider");
+  await shows("The channel is registered");
+  const copied = (name) => ann.page.getByRole("group", { name }).locator("code").textContent();
+  const challenge = `hub.mode=subscribe&hub.challenge=42&hub.verify_token=${await copied("Verify token")}`;
+  assert.equal(await (await fetch(`${await copied("Webhook URL")}?${challenge}`)).text(), "42");
+  // No check for keys: the names of Meta's webhook fields look like them.
+  if (process.env.INSPECT_ALL) await ann.inspect("channel-connect");
+
+  await enter("Next: Templates");
+  await ann.page.locator(".channel-template").getByRole("checkbox").first().press("Space");
+  await ann.apply(13);
+  await ann.checkpoint("channel-templates");
+  await enter("Next: Test message");
+  await control("phones/whatsapp/1", { type: "text", text: await copied("Test message") });
+  await shows("The channel works.");
+  assert.ok((await control("phones/whatsapp/1")).messages.some(({ text }) => text.includes("your test message")));
+  await ann.checkpoint("channel-test");
+  await ann.create("Channels", "Mailbox", "Email");
+  await ann.checkpoint("channel-email");
+  await ann.press("Discard");
+  await ann.press("Discard all edits?");
+
+  // The public URL has changed since the page was loaded.
+  await ann.edit("Services", "support");
+  await ann.page.frameLocator(`iframe[src^="${url}"]`).getByRole("heading", { name: "Ride on!" }).waitFor();
+}
+
+export async function secondUnit(ann) {
+  await ann.find("business unit");
+  await ann.press("New");
+  await ann.page.getByRole("dialog").getByRole("textbox").fill("Rentals");
+  await ann.press("Continue");
+  await ann.select("Staff", "ann");
+  await ann.checkpoint("admin-unit", { oneUnit: false });
+  await ann.apply(14);
+}
+
+/** The customer of the first chat gave only her name, so she has no contact. */
+export async function erasure(ann) {
+  const { page } = ann;
+  await ann.find("erase");
+  await page.getByLabel("Name, email").fill("Maria");
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: /^Maria/ }).waitFor();
+  await ann.checkpoint("admin-erasure-search");
+  await ann.press(/^Maria/);
+  await ann.press("Erase…");
+  await page.getByRole("dialog").getByLabel("Reference").fill("Ticket 7");
+  await page.getByRole("dialog").getByRole("textbox").last().fill("1");
+  await ann.press("Erase permanently");
+  await page.getByRole("table").getByText("Ticket 7").waitFor();
+}
+
 /** Checks the exported configuration. */
 export function assertStored(text) {
   for (const line of [
     /\[agent\.ann]\n(.+\n)*capacity = 3/,
     /\[reports]\nzone = "Europe\/Berlin"/,
+    /\[queue\.support]\n(.+\n)*pull = true/,
+    /units = \["main", "rentals"]/,
+    /queues = \["support", "queue"]/,
     /dispositions = \["solved"/,
     /name = "order-number"/,
     /ask_rating = false/,

@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 
 export const PICTURES = fileURLToPath(new URL("../../../target/browser", import.meta.url));
+const PHONE = { width: 390, height: 780 };
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 const DISABLED_FEATURES = [
@@ -42,8 +43,16 @@ export async function withBrowser(name, story) {
   }
 }
 
-/** What a checker finds on the page as it is, in light and in dark, and a picture of it. */
-export async function look(page, name) {
+/** Checks the page with axe and photographs it, light and dark. `INSPECT_ALL=1` adds the width of a phone. */
+export async function look(page, name, { phone = process.env.INSPECT_ALL } = {}) {
+  const size = page.viewportSize();
+  if (phone && size.width > PHONE.width) {
+    await page.setViewportSize(PHONE);
+    await look(page, `${name}-phone`);
+    const overflows = (boxes) => boxes.some((box) => box.scrollWidth > box.clientWidth);
+    assert.ok(!(await page.locator("html, .admin-body").evaluateAll(overflows)), `${name} scrolls sideways on a phone`);
+    await page.setViewportSize(size);
+  }
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.evaluate(`${AXE};0`);
