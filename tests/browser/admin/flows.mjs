@@ -106,7 +106,7 @@ test("a flow with a question and two branches", async ({ startNode, person }) =>
   await enter(ann, "Condition");
   await addStep(ann, "for “Then” of step 1", "Tags and data");
   await addStep(ann, "after the chat", "Wait");
-  await enter(ann, /Queue Desk/);
+  await enter(ann, /^\d+\. Queue Desk/);
   await enter(ann, "More options");
   await ann.checked();
   await view(ann, "flow-queue");

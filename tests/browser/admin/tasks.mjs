@@ -113,6 +113,10 @@ export async function menu(ann) {
   await ann.field("Queue").selectOption("Продажи");
   await ann.press("Not used by a service yet");
   await ann.field("Plum Bikes").check();
+  await ann.page.keyboard.press("Escape");
+  await ann.press("Start the trial");
+  await ann.press("Let time pass");
+  await ann.page.getByText("Waiting in the queue Продажи").waitFor();
   await ann.change().getByRole("link", { name: "Queue Продажи" }).click();
   await ann.checkpoint("admin-queue");
   await ann.select("Agents", "Cy Lee");
@@ -185,6 +189,8 @@ export async function secondUnit(ann) {
   await ann.select("Staff", "ann");
   await ann.checkpoint("admin-unit", { oneUnit: false });
   await ann.apply(14);
+  await ann.go("Audit log");
+  await ann.page.getByText("Agent ann, Unit Rentals").waitFor();
 }
 
 /** The customer of the first chat gave only her name, so she has no contact. */

@@ -4,7 +4,9 @@ import type { AuditEntry } from "../../api/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
 import { createTranslator } from "../../i18n/translate.ts";
 import { authorText } from "../change/Versions.tsx";
+import { sectionSchema } from "../model/center.ts";
 import { isTechnical } from "../model/view.ts";
+import { entryTitle } from "../model/words.ts";
 import actions from "./i18n/actions-en.ts";
 
 const tAction = createTranslator(actions, { de: () => import("./i18n/actions-de.ts") });
@@ -17,9 +19,14 @@ export function actionText(action: string): string {
   return known ? tAction(known) : displayTitle(action);
 }
 
-/** Drops the prefix of an account, and all but the end of each id. */
+const withTitles = (text: string): string =>
+  text.replace(/\b([a-z_]+):([^\s,]+)/g, (entry, section, name) =>
+    sectionSchema(section)["x-kind"] ? entryTitle({ section, name }) : entry,
+  );
+
+/** Names entries by their titles. Drops the prefix of an account, and all but the end of each id. */
 export const nameText = (text: string): string =>
-  isTechnical.value ? text : authorText(text).replace(/\b[\da-f]{8}(?:-[\da-f]{4}){4}([\da-f]{8})\b/g, "…$1");
+  isTechnical.value ? text : withTitles(authorText(text)).replace(/\b[\da-f]{8}(?:-[\da-f]{4}){4}([\da-f]{8})\b/g, "…$1");
 
 /** Leaves out the announcement of each change whose result is listed too. */
 export function withoutAnnouncements(entries: AuditEntry[]): AuditEntry[] {

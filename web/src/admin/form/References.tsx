@@ -1,7 +1,7 @@
 /** Controls that name entries of another section. Long sections are searched on the server. */
 
 import { useSignal } from "@preact/signals";
-import { useMemo } from "preact/hooks";
+import { useContext, useMemo } from "preact/hooks";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useResource } from "../../staff/requests.ts";
 import { tAdmin as t } from "../i18n.ts";
@@ -13,7 +13,7 @@ import { entryName, errorText, sectionTitle } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { SearchField } from "../parts/SearchField.tsx";
 import { Checkbox, listChange, toggled } from "./Collections.tsx";
-import type { ControlProps } from "./context.ts";
+import { type ControlProps, FormContext } from "./context.ts";
 
 /** The entries that a control offers at once. */
 const SHOWN = 20;
@@ -34,11 +34,13 @@ function useOptions(section: string, selected: string[], label: string) {
   const { entries = [], built_in = [], total = 0 } = page.data.value ?? {};
   const drafts = draft.entries.value.filter((entry) => entry.section === section);
   const option = (name: string, values?: Values): Option => ({ name, label: entryName({ section, name, values }) });
+  const form = useContext(FormContext);
+  const isOpenEntry = (name: string) => form.section === section && form.name === name;
   const offered = [
     ...built_in.map((name) => option(name)),
     ...entries.map(({ name, values }) => option(name, values as Values)),
     ...drafts.map(({ name, values }) => option(name, values)),
-  ].filter(({ name }) => !drafts.some((entry) => entry.name === name && !entry.values));
+  ].filter(({ name }) => !isOpenEntry(name) && !drafts.some((entry) => entry.name === name && !entry.values));
   const known = new Map(offered.map((one) => [one.name, one]));
   const all = [...new Set([...initial, ...known.keys(), ...selected])].map((name) => known.get(name) ?? option(name));
   const isAmbiguous = (one: Option) => all.some((other) => other !== one && other.label === one.label);

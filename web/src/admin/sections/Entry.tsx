@@ -15,11 +15,11 @@ import { Sheet } from "../parts/Sheet.tsx";
 import { lazy } from "../shell/Lazy.tsx";
 import { AgentActions } from "./Agent.tsx";
 import { IntegrationStatus } from "./Integrations.tsx";
+import { Members } from "./Members.tsx";
 import { ConversationRetention } from "./Retention.tsx";
 
 const FlowEditor = lazy(() => import("./flow/FlowEditor.tsx"));
 const ChannelSetup = lazy(() => import("./channel/ChannelSetup.tsx"));
-const Members = lazy(() => import("./Members.tsx"));
 const ServicePage = lazy(() => import("../service/ServicePage.tsx"));
 
 export function Entry({ section, name }: EntryId) {

@@ -16,7 +16,7 @@ import { SearchField } from "../parts/SearchField.tsx";
 
 const SHOWN = 30;
 
-export default function Members({ section, name }: { section: "queue" | "unit"; name: string }) {
+export function Members({ section, name }: { section: "queue" | "unit"; name: string }) {
   const draft = useDraft();
   const id = useId();
   const query = useSignal("");

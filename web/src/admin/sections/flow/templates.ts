@@ -51,7 +51,9 @@ export function newFlow(template: Template, catalog: Catalog): Step[] | undefine
           ask: t("sample.topic"),
           choices: [one, two],
           save: "customer.topic",
-          on: { [one]: "queue", [two]: "queue-2" },
+          // A customer who ignores the menu must still reach an agent.
+          within: "2m",
+          on: { [one]: "queue", [two]: "queue-2", timeout: "queue" },
         },
         { step: "queue", queue, next: "sorry" },
         { step: "queue-2", queue: other?.name ?? queue },
@@ -61,7 +63,7 @@ export function newFlow(template: Template, catalog: Catalog): Step[] | undefine
       return hours ? [{ step: "night", if: `not open('${hours}')`, close: t("sample.closed") }, hello, agents, sorry] : undefined;
     case "email":
       return [
-        { step: "email", if: "not contact.email", ask: t("sample.email"), save: "customer.email", expect: "email" },
+        { step: "email", if: "not contact.email", ask: t("sample.email"), save: "customer.email", expect: "email", within: "2m" },
         agents,
         sorry,
       ];

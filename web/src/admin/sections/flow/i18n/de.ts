@@ -151,7 +151,7 @@ export default {
   "template.topics": "Nach Thema verteilen",
   "template.topics.detail": "Ein Menü, das je nach Antwort die Warteschlange wählt.",
   "template.hours": "Hinweis bei Schließung",
-  "template.hours.detail": "Beendet den Chat außerhalb der Öffnungszeiten mit einer Nachricht.",
+  "template.hours.detail": "Beendet den Chat außerhalb der Öffnungszeiten. Für Services, die keine Nachrichten annehmen.",
   "template.email": "Zuerst die E-Mail-Adresse",
   "template.email.detail": "Fragt vor dem Warten nach einer Adresse.",
   "template.bot": "Zuerst der Bot",

@@ -149,7 +149,7 @@ export default {
   "template.topics": "Route by topic",
   "template.topics.detail": "A menu that chooses a queue by the answer.",
   "template.hours": "Closed notice",
-  "template.hours.detail": "Ends the chat with a message outside your opening hours.",
+  "template.hours.detail": "Ends the chat outside your opening hours. For services that take no messages.",
   "template.email": "Email address first",
   "template.email.detail": "Asks for an address before the customer waits.",
   "template.bot": "Bot first",
