@@ -294,7 +294,7 @@ impl Trial<'_> {
             EventKind::Joined(party) if matches!(party.role, Role::Agent | Role::Bot) => {
                 entry(Kind::Joined, &party.nick, "")
             }
-            EventKind::Data { set, .. } if !set.is_empty() => {
+            EventKind::Data { set, .. } if set.keys().any(|key| key != crate::session::DEFERRED) => {
                 entry(Kind::Saved, "", &set.values().map(String::as_str).collect::<Vec<_>>().join(", "))
             }
             EventKind::TagsChanged(change) if !change.add.is_empty() => {
