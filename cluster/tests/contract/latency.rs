@@ -87,6 +87,27 @@ async fn a_connection_reset_on_a_slow_link_causes_no_election() {
     members.end().await;
 }
 
+/// Without its lease, a leader rejects every proposal and every change of the voters.
+#[tokio::test]
+async fn late_heartbeat_replies_renew_the_lease() {
+    let network = Network::default();
+    let members = three_voters(&network, |config| config).await;
+    let leader = members.cluster(idle_leader(&members).await);
+    tokio::time::pause();
+    for round_trip in [0, 60, 120, 250, 0].map(Duration::from_millis) {
+        network.delay(round_trip / 2);
+        tokio::time::sleep(Duration::from_secs(2)).await;
+        let status = leader.status();
+        assert!(status.quorum_silent_ms.is_some_and(|millis| millis < 200), "{round_trip:?}: {status:?}");
+    }
+    network.delay(Duration::from_secs(60));
+    tokio::time::sleep(Duration::from_secs(2)).await;
+    let status = leader.status();
+    assert!(status.quorum_silent_ms.is_none_or(|millis| millis > 1_000), "no replies: {status:?}");
+    tokio::time::resume();
+    members.end().await;
+}
+
 #[tokio::test]
 async fn a_failover_needs_no_new_connection_even_after_a_reset() {
     let network = Network::default();

@@ -204,7 +204,7 @@ impl RaftNetworkV2<Types> for Client {
     fn stream_append<'s, S>(
         &'s mut self,
         input: S,
-        _option: RPCOption,
+        option: RPCOption,
     ) -> BoxFuture<
         's,
         Result<BoxStream<'s, Result<StreamAppendResult<Types>, RPCError<Types>>>, RPCError<Types>>,
@@ -214,8 +214,12 @@ impl RaftNetworkV2<Types> for Client {
     {
         Box::pin(async move {
             self.ensure_pipe().await?;
-            let replies: BoxStream<'s, _> =
-                Box::pin(stream::unfold(Appending::new(self, input), Appending::next));
+            let appending = if self.lane == Lane::Heartbeat {
+                Appending::heartbeat(self, input, option.soft_ttl())
+            } else {
+                Appending::new(self, input)
+            };
+            let replies: BoxStream<'s, _> = Box::pin(stream::unfold(appending, Appending::next));
             Ok(replies)
         })
     }

@@ -1,10 +1,12 @@
 //! Entries and heartbeats to one member, many under way at once. Never ends with a reply outstanding, unless it is dropped:
 //! openraft drains every stream to its end, and a stream that stays open stops its replication.
 
+use std::time::Duration;
+
 use futures_util::{Stream, StreamExt};
 use openraft::errors::RPCError;
 use openraft::raft::{AppendEntriesRequest, StreamAppendResult};
-use tokio::time::timeout;
+use tokio::time::{Instant, sleep_until, timeout};
 
 use super::network::{Client, lost};
 use super::wire::{decode, encode};
@@ -22,6 +24,10 @@ pub struct Appending<'c, S> {
     ended: bool,
     /// Replies that are still to come.
     waiting: usize,
+    /// For a heartbeat: when it stops waiting for its own reply, if `has_late_reply`.
+    deadline: Option<Instant>,
+    /// Whether the member has accepted an earlier stream's request during this one.
+    has_late_reply: bool,
 }
 
 /// What happened first.
@@ -29,13 +35,28 @@ enum Event {
     Request(Option<AppendEntriesRequest<Types>>),
     Reply(StreamAppendResult<Types>),
     /// A reply to a stream before this one.
-    Stale,
+    Stale {
+        is_accepted: bool,
+    },
+    /// A heartbeat's own reply is overdue, but an earlier one has arrived.
+    Overdue,
 }
 
 impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending<'c, S> {
     /// A stream over the pipe that the client has.
     pub fn new(client: &'c mut Client, input: S) -> Self {
-        Self { client, input, ended: false, waiting: 0 }
+        Self { client, input, ended: false, waiting: 0, deadline: None, has_late_reply: false }
+    }
+
+    /// A stream of one heartbeat. After `patience`, a late reply to an earlier heartbeat counts for it.
+    ///
+    /// openraft cancels a heartbeat when the next one is due. If all replies took longer, the leader would lose its
+    /// lease and reject every write, while its heartbeats kept the others from electing a new one. Counting late
+    /// replies overstates the lease, which is safe as long as no read relies on it: heartbeats commit nothing.
+    pub fn heartbeat(client: &'c mut Client, input: S, patience: Duration) -> Self {
+        let mut stream = Self::new(client, input);
+        stream.deadline = Some(Instant::now() + patience);
+        stream
     }
 
     /// The next reply, in the order of the requests; none once the input has ended and all replies are in.
@@ -67,7 +88,14 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
                 self.waiting -= 1;
                 return Ok(Some(reply));
             }
-            Event::Stale => self.client.owed -= 1,
+            Event::Stale { is_accepted } => {
+                self.client.owed -= 1;
+                self.has_late_reply = is_accepted;
+            }
+            Event::Overdue => {
+                self.client.owed += std::mem::take(&mut self.waiting);
+                return Ok(Some(Ok(None)));
+            }
             Event::Request(None) => self.ended = true,
             Event::Request(Some(request)) => self.send(&request).await?,
         }
@@ -85,16 +113,18 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
 
     async fn first(&mut self) -> Result<Event, Broken> {
         let (owed, waiting, ended) = (self.client.owed, self.waiting, self.ended);
+        let overdue = self.deadline.filter(|_| ended && self.has_late_reply);
         let pipe = self.client.pipe().as_mut().ok_or_else(|| Broken("closed".to_owned()))?;
         tokio::select! {
             biased;
             frame = pipe.recv(), if owed + waiting > 0 => {
-                let reply = decode(&frame?)?;
-                Ok(if owed > 0 { Event::Stale } else { Event::Reply(reply) })
+                let reply: StreamAppendResult<Types> = decode(&frame?)?;
+                Ok(if owed > 0 { Event::Stale { is_accepted: reply.is_ok() } } else { Event::Reply(reply) })
             }
             request = self.input.next(), if !ended && waiting < limits::APPENDS_UNDER_WAY => {
                 Ok(Event::Request(request))
             }
+            () = sleep_until(overdue.unwrap_or_else(Instant::now)), if overdue.is_some() => Ok(Event::Overdue),
         }
     }
 
