@@ -2,6 +2,7 @@
 //! or an agent; what an agent may do is read from the configuration at every request, so that a change counts at once.
 
 pub mod access;
+pub(crate) mod app_secret;
 pub mod attempts;
 pub mod bearer;
 pub mod callers;

@@ -1,9 +1,10 @@
-//! The rules of the second factor: time-based codes (RFC 6238) and recovery codes. Pure; the caller stores the
+//! The rules of the second factor: time-based codes (RFC 6238) and recovery codes. The caller stores the
 //! changed row before it acts on a result.
 
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use totp_rs::{Builder, Secret};
 
+use super::app_secret::SecretCipher;
 use super::password::readable;
 use crate::center::version::text_hash;
 use crate::json::errors::{Code, Problem};
@@ -42,25 +43,37 @@ pub fn time_step(secret: &str, code: &str, now: Time) -> Option<u64> {
 }
 
 /// Whether this is the account's secret.
-pub fn has_secret(row: &AccountSecurity, secret: &str) -> bool {
-    row.secret.as_ref().is_some_and(|own| verify_slices_are_equal(own.as_bytes(), secret.as_bytes()).is_ok())
+pub fn has_secret(row: &AccountSecurity, cipher: &SecretCipher<'_>, secret: &str) -> bool {
+    let own = row.secret.as_deref().and_then(|stored| cipher.decrypt(stored).ok());
+    own.is_some_and(|own| verify_slices_are_equal(own.as_bytes(), secret.as_bytes()).is_ok())
 }
 
 /// Uses up a code from the app or a recovery code, or counts a wrong one. An account without a second factor
-/// needs none.
-pub fn consume(row: &mut AccountSecurity, code: Option<&str>, now: Time) -> Result<(), Problem> {
-    let Some(secret) = &row.secret else { return Ok(()) };
+/// needs none. Recovery codes work without the encryption key.
+pub fn consume(
+    row: &mut AccountSecurity,
+    cipher: &SecretCipher<'_>,
+    code: Option<&str>,
+    now: Time,
+) -> Result<(), Problem> {
+    let Some(stored) = &row.secret else { return Ok(()) };
     let code = code.ok_or(Code::SecondFactorRequired)?;
     let if_wrong = count(row.guesses_until, WRONG_CODES, now)?;
     let hash = recovery_hash(code);
-    if let Some(step) = time_step(secret, code, now).filter(|step| *step > row.last_step) {
-        row.last_step = step;
-    } else if row.recovery_codes.contains(&hash) {
+    if row.recovery_codes.contains(&hash) {
         row.recovery_codes.retain(|unused| *unused != hash);
         row.touch(now);
     } else {
-        row.guesses_until = if_wrong;
-        return Err(Code::WrongCode.into());
+        let secret = cipher.decrypt(stored)?;
+        let Some(step) = time_step(&secret, code, now).filter(|step| *step > row.last_step) else {
+            row.guesses_until = if_wrong;
+            return Err(Code::WrongCode.into());
+        };
+        row.last_step = step;
+        // Moves the secret to the current key.
+        if let Ok(stored) = cipher.encrypt(&secret) {
+            row.secret = Some(stored);
+        }
     }
     row.guesses_until = Time(0);
     Ok(())

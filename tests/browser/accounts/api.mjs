@@ -1,6 +1,8 @@
 // Links and second factors at every node: three if HOLDFAST_CASSANDRA is set, and otherwise one.
 
 import assert from "node:assert/strict";
+import { readdir, readFile, rm, writeFile } from "node:fs/promises";
+import path from "node:path";
 import { PASSWORD } from "../admin/support.mjs";
 import { clockAhead, FAKETIME } from "../support/clock.mjs";
 import { KEY } from "../support/cluster.mjs";
@@ -14,9 +16,9 @@ const ANN = { agent: "ann", password: PASSWORD };
 
 /** One request without retries. `result` is the error's code, or "ok". */
 async function send(node, route, body, token) {
-  const [method, path] = route.includes(" ") ? route.split(" ") : ["POST", `/v1/sign-in${route}`];
+  const [method, url] = route.includes(" ") ? route.split(" ") : ["POST", `/v1/sign-in${route}`];
   const headers = { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) };
-  const response = await fetch(node.staff + path, { method, headers, body: body && JSON.stringify(body) });
+  const response = await fetch(node.staff + url, { method, headers, body: body && JSON.stringify(body) });
   const json = JSON.parse((await response.text()) || "{}");
   return { ...json, result: response.ok ? "ok" : json.code };
 }
@@ -125,7 +127,7 @@ async function guesses(cluster, { ann, app, signed_in: { token } }) {
 
 test("links and codes work once, at any node, and guesses are limited", async ({ startCluster }) => {
   const mail = await mailServer();
-  const cluster = await startCluster(center(mail.url));
+  const cluster = await startCluster(center(mail.url, `encryption_key = "${"k".repeat(32)}"`));
   await invitation(cluster, mail);
   const replaced = await reset(cluster, mail, await secondFactor(cluster));
   await guesses(cluster, replaced);
@@ -148,4 +150,31 @@ test("a link that cannot be emailed can be copied, and expires", async ({ startN
   Object.assign(node.env, clockAhead(3_601));
   await node.start();
   assert.deepEqual(await results(), ["link_invalid", "ok"], "after an hour, only the invitation works");
+});
+
+test("an app's secret is encrypted, follows a new key, and is not bypassed without the key", async ({ folder, startNode }) => {
+  const write = (name, letter) => writeFile(path.join(folder, name), letter.repeat(32));
+  await Promise.all([write("key", "a"), write("previous", "x")]);
+  const rules = 'second_factor = "all"\nencryption_key = "file:key"\nprevious_encryption_key = "file:previous"';
+  const node = await startNode(center((await mailServer()).url, rules), { HOLDFAST_SECRETS__DIRECTORY: folder });
+  const [single, sue] = [{ next: () => node }, { ...ANN, agent: "sue" }];
+  const restart = (...changes) => Promise.all([node.kill(), ...changes]).then(() => node.start());
+  const signIn = async (who, code) => (await send(node, "/second-factor", { ...who, code })).result;
+  const [active, absent] = [await enable(single, ANN), await enable(single, sue)];
+
+  await node.kill();
+  const files = (await readdir(node.data, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
+  const stored = Buffer.concat(await Promise.all(files.map(({ parentPath, name }) => readFile(path.join(parentPath, name)))));
+  assert.deepEqual([stored.includes("aes:"), stored.includes(active.body.secret)], [true, false]);
+
+  await restart(write("key", "b"), write("previous", "a"));
+  assert.equal(await signIn(ANN, active.app(1)), "ok");
+  await restart(rm(path.join(folder, "key")), write("previous", "b"));
+  assert.equal(await signIn(ANN, active.app(10)), "wrong_code", "her secret has moved to the second key");
+  assert.equal(await signIn(sue, absent.app(1)), "internal");
+  assert.equal((await send(node, "", sue)).result, "second_factor_required");
+  assert.equal(await signIn(sue, absent.recovery_codes[0]), "ok");
+  const tim = { ...ANN, agent: "tim" };
+  assert.equal((await send(node, "", tim)).result, "second_factor_setup_required");
+  assert.equal((await enable(single, tim)).result, "internal", "nothing is stored unencrypted");
 });

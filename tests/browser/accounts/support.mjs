@@ -8,11 +8,12 @@ import { until } from "../support/node.mjs";
 export const STAFF_URL = "https://desk.example.com";
 
 /** `sue` is an admin, `ann` has an email address, and `tim` has not chosen a password. */
-export const center = (smtp) => `${SHOP}${account("sue", "admin")}
+export const center = (smtp, rules = "") => `${SHOP}${account("sue", "admin")}
 ${account("ann", "agent", "admin")}email = "Ann@example.com"
 ${account("tim", "agent")}email = "tim@example.com"
 temporary_password = true
 [accounts]
+${rules}
 staff_url = "${STAFF_URL}"
 [mail]
 smtp = "${smtp}"

@@ -2,29 +2,68 @@
 //! `accounts/api.mjs` adds email, an independent authenticator and a cluster.
 
 use holdfast::edge::auth::keys::hex;
+use holdfast::edge::auth::password::temporary;
 use holdfast::shard::account_security::AccountSecurity;
 use holdfast::types::Time;
 use serde_json::{Value, json};
 
-use super::support::{account, admin, start};
+use super::support::{PASSWORD_HASH, account, admin, start};
 use crate::support::agent::PASSWORD;
 use crate::support::http::{Answer, ask};
-use crate::support::node::Plan;
+use crate::support::node::{Plan, center};
 use crate::support::{Agent, Node};
 
 async fn post(node: &Node, path: &str, body: Value) -> Answer {
     ask("POST", &format!("{}/v1/sign-in{path}", node.staff())).json(&body).send().await
 }
 
-/// Gives an agent a second factor, and returns the response.
+/// Gives an agent a second factor, and returns the response with its `request`.
 pub async fn enable_second_factor(node: &Node, agent: &str) -> Value {
     let mut body = json!({"agent": agent, "password": PASSWORD});
     body["secret"] = post(node, "/second-factor/secret", body.clone()).await.good()["secret"].clone();
-    let secret =
-        totp_rs::Secret::try_from_base32(body["secret"].as_str().expect("a secret")).expect("Base32");
+    body["code"] = app_code(&body["secret"], 0);
+    let mut enabled = post(node, "/second-factor/enable", body.clone()).await.good();
+    enabled["request"] = body;
+    enabled
+}
+
+/// The app's code, some time steps from now.
+fn app_code(secret: &Value, steps: u64) -> Value {
+    let secret = totp_rs::Secret::try_from_base32(secret.as_str().expect("a secret")).expect("Base32");
     let app = totp_rs::Builder::new().with_secret(secret).build().expect("a valid secret");
-    body["code"] = json!(app.generate_current().to_string());
-    post(node, "/second-factor/enable", body).await.good()
+    let now = std::time::UNIX_EPOCH.elapsed().expect("a time after 1970").as_secs();
+    json!(app.generate(now + steps * 30).to_string())
+}
+
+#[tokio::test]
+async fn a_repeated_setup_needs_an_unused_code() {
+    let node = start("").await;
+    let mut request = enable_second_factor(&node, "ann").await["request"].clone();
+    assert_eq!(post(&node, "/second-factor/enable", request.clone()).await.code(), "wrong_code");
+    request["code"] = app_code(&request["secret"], 1);
+    post(&node, "/second-factor/enable", request).await.good();
+}
+
+#[tokio::test]
+async fn a_reused_name_starts_without_a_second_factor_but_a_rollback_keeps_it() {
+    let eva = account("eva", "agent", "demo");
+    let with_password = |seed: u128| eva.replace(PASSWORD_HASH, &temporary(seed).hash);
+    let node = start(&eva).await;
+    enable_second_factor(&node, "eva").await;
+    let changes = [
+        ("removal", String::new(), None),
+        ("rollback", eva.clone(), Some(true)),
+        ("password reset", with_password(1), Some(true)),
+        ("removal", String::new(), None),
+        ("new hire", with_password(2), Some(false)),
+    ];
+    for (base, (change, table, expected)) in (1_u64..).zip(changes) {
+        let apply = node.admin("PUT", "/v1/config").header("If-Match", &base.to_string());
+        apply.text(center() + table.as_str()).send().await.good();
+        let state = admin(&node, "GET", "/v1/admin/agents/eva/account").send().await.json();
+        assert_eq!(state["second_factor"].as_bool(), expected, "{change}");
+    }
+    post(&node, "", json!({"agent": "eva", "password": temporary(2).password})).await.good();
 }
 
 #[tokio::test]
@@ -95,8 +134,13 @@ fn the_stored_row_matches_its_golden_line() {
         emails_until: Time(6),
         link_generation: 7,
         language: Some("de".into()),
+        removed_with: None,
     };
     let golden = std::fs::read_to_string("tests/golden/account_security_v1.hex").unwrap();
-    assert_eq!(golden.lines().next(), Some(hex(&row.to_bytes()).as_str()));
-    assert!(AccountSecurity::from_bytes(&row.to_bytes()).is_ok_and(|read| read == row));
+    let rows = [row.clone(), AccountSecurity { removed_with: Some(9), ..row }];
+    assert_eq!(golden.lines().count(), rows.len());
+    for (line, row) in golden.lines().zip(rows) {
+        assert_eq!(line, hex(&row.to_bytes()));
+        assert!(AccountSecurity::from_bytes(&row.to_bytes()).is_ok_and(|read| read == row));
+    }
 }

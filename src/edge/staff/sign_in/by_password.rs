@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::{CREDENTIAL_BYTES, device, issue_token, record_sign_in, sign_in_end, verify_password};
 use crate::edge::ApiState;
+use crate::edge::auth::app_secret::SecretCipher;
 use crate::edge::auth::attempts::{Attempt, Who};
 use crate::edge::auth::callers::{Origin, Renewal, password_mark};
 use crate::edge::auth::second_factor;
@@ -96,9 +97,10 @@ impl Verified {
     ) -> Result<(Time, bool), Problem> {
         // First, so that a second factor that is added after the read below revokes this sign-in.
         let until = sign_in_end(shared, roster, &self.agent, &self.device).await?;
-        let now = shared.runtime.now();
-        let check =
-            |row: &mut AccountSecurity| second_factor::consume(row, code, now).map(|()| row.secret.is_some());
+        let (cipher, now) = (SecretCipher::new(shared, &self.agent), shared.runtime.now());
+        let check = |row: &mut AccountSecurity| {
+            second_factor::consume(row, &cipher, code, now).map(|()| row.secret.is_some())
+        };
         let has_factor = roster.update_security(&self.agent, check).await??;
         if !has_factor && requires_second_factor(shared, &self.agent) {
             return Err(Code::SecondFactorSetupRequired.into());

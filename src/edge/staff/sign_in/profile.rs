@@ -6,6 +6,7 @@ use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::links::can_request_reset;
 use crate::center::{Agent, Center};
 use crate::edge::http::Body;
 use crate::edge::policy::{Caller, Roster};
@@ -71,6 +72,10 @@ struct StaffAccount {
     second_factor_required: bool,
     /// The number of unused recovery codes.
     recovery_codes: usize,
+    /// Whether the agent can request a password reset by email.
+    password_reset: bool,
+    /// Whether the pages use one sign-in for all tabs of a browser.
+    share_sign_in: bool,
 }
 
 /// Show the caller's account
@@ -103,6 +108,8 @@ async fn describe(roster: &Roster, name: &str) -> Result<Json<StaffAccount>, Pro
         second_factor: row.secret.is_some(),
         second_factor_required: center.requires_second_factor(known),
         recovery_codes: row.recovery_codes.len(),
+        password_reset: can_request_reset(&center, agent, known),
+        share_sign_in: center.accounts.as_ref().is_some_and(|rules| rules.share_sign_in),
     }))
 }
 

@@ -10,6 +10,7 @@ use super::by_password::{self, Credentials};
 use super::profile::{find_agent, require_level};
 use super::{revoke, sign_in_end};
 use crate::edge::ApiState;
+use crate::edge::auth::app_secret::SecretCipher;
 use crate::edge::auth::callers::Origin;
 use crate::edge::auth::second_factor as rules;
 use crate::edge::http::Body;
@@ -134,7 +135,8 @@ struct SecondFactorEnabled {
 
 /// Add or replace a second factor, and sign in
 ///
-/// Revokes all earlier tokens of the account. A retry with the same secret returns new recovery codes.
+/// Revokes all earlier tokens of the account. A retry with the same secret and the next code returns new
+/// recovery codes.
 #[utoipa::path(post, path = "/v1/sign-in/second-factor/enable", tag = "agents", security(()),
     request_body = NewSecondFactor,
     responses((status = 200, body = SecondFactorEnabled), (status = 401, description = "sign_in_failed"),
@@ -154,12 +156,13 @@ async fn enable_second_factor(
     let step = rules::time_step(&secret, &code, now)
         .ok_or_else(|| Problem { field: Some("code".into()), ..Code::WrongCode.into() })?;
     let recovery_codes = rules::new_recovery_codes(&*shared.runtime);
+    let cipher = SecretCipher::new(&shared, agent);
+    let stored = cipher.encrypt(&secret)?;
     let enable = |row: &mut AccountSecurity| -> Result<(), Problem> {
-        if !rules::has_secret(row, &secret) {
-            rules::consume(row, current_code.as_deref(), now)?;
-            (row.secret, row.last_step) = (Some(secret.clone()), 0);
-        }
-        row.last_step = row.last_step.max(step);
+        let is_retry = rules::has_secret(row, &cipher, &secret);
+        let proof = if is_retry { Some(code.as_str()) } else { current_code.as_deref() };
+        rules::consume(row, &cipher, proof, now)?;
+        (row.secret, row.last_step) = (Some(stored.clone()), step);
         rules::set_recovery_codes(row, &recovery_codes, now);
         Ok(())
     };
@@ -241,11 +244,12 @@ async fn change_own(
     change: OwnChange<'_>,
 ) -> Result<(), Problem> {
     let ((agent, _), now) = (caller.agent()?, shared.runtime.now());
+    let cipher = SecretCipher::new(shared, agent);
     let apply = |row: &mut AccountSecurity| -> Result<(), Problem> {
         if row.secret.is_none() {
             return Err(Problem::field(Code::WrongCode, "code", "This account has no second factor."));
         }
-        rules::consume(row, Some(code), now)?;
+        rules::consume(row, &cipher, Some(code), now)?;
         match change {
             OwnChange::RecoveryCodes(codes) => rules::set_recovery_codes(row, codes, now),
             OwnChange::Remove => rules::remove(row, now),

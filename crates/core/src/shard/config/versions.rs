@@ -10,6 +10,7 @@ use crate::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::shard::api::{ApplyError, RequestError};
+use crate::shard::config::accounts::security::reset_reused_names;
 use crate::shard::config::centers::Centers;
 use crate::shard::config::former::Wanted;
 use crate::shard::config::levels::{Levels, TooEarly};
@@ -232,7 +233,8 @@ pub async fn apply(
     if !errors.is_empty() {
         return Err(ApplyError::Invalid(errors));
     }
-    let level = level_for(&centers.current(), required, levels).await?;
+    let old = centers.current();
+    let level = level_for(&old, required, levels).await?;
     let is_ours = if level < SPLIT_LEVEL {
         let stored = level::stored(&text, &new, level);
         // The same text under this number is our own earlier attempt, or equivalent to it.
@@ -248,6 +250,9 @@ pub async fn apply(
             .await?
             .is_none_or(|found| VersionRow::read(&found).is_some_and(is_same))
     };
+    if is_ours && let Err(error) = reset_reused_names(rows, (&*old, &new), runtime.now()).await {
+        tracing::warn!(%error, "cannot update added and removed accounts; a reused name may keep its second factor");
+    }
     let current = reload().await?;
     if is_ours { Ok(base + 1) } else { Err(ApplyError::Conflict { current }) }
 }

@@ -52,6 +52,13 @@ pub(super) fn can_email_resets(center: &Center) -> bool {
     center.mail.is_some() && center.staff_url().is_some()
 }
 
+pub(super) fn can_request_reset(center: &Center, agent: &AgentId, account: &Agent) -> bool {
+    can_email_resets(center)
+        && center.takes_password(account)
+        && !account.is_bot
+        && account.email_address(agent).is_some()
+}
+
 /// Options of a new link.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -185,7 +192,8 @@ async fn email_reset(
     body: &ForgottenPassword,
 ) -> Option<()> {
     let cached = shared.center();
-    let (agent, _) = cached.account(&body.agent).filter(|_| can_email_resets(&cached))?;
+    let (agent, _) =
+        cached.account(&body.agent).filter(|(agent, account)| can_request_reset(&cached, agent, account))?;
     let now = shared.runtime.now();
     let admit = |row: &mut AccountSecurity| -> Option<AccountSecurity> {
         row.emails_until = count(row.emails_until, RESET_EMAILS, now).ok()?;
@@ -198,8 +206,7 @@ async fn email_reset(
     // The link depends on the current password, which another node may have just changed.
     roster.look_for_center().await;
     let center = shared.center();
-    let account =
-        center.agents.get(agent).filter(|account| center.takes_password(account) && !account.is_bot)?;
+    let account = center.agents.get(agent).filter(|account| can_request_reset(&center, agent, account))?;
     let expires = now.plus(Purpose::Reset.lifetime());
     let link = Link { agent, account, generation: row.link_generation, expires };
     let (url, language) = (link.url(shared, center.staff_url()?), StaffLanguage::of(&row).or(body.language));

@@ -178,6 +178,10 @@ key_sha256 = "{key_hash}"
 roles = ["admin"]
 units = ["main"]
 
+[accounts]
+# One sign-in serves all tabs of a browser. Set it to false if staff share computers.
+share_sign_in = true
+
 [routing]
 # Offers go to the agent with the lowest share of capacity in use.
 balance_load = true

@@ -1,11 +1,13 @@
-//! `[accounts]`: rules for staff who sign in with a password.
+//! `[accounts]`: how staff sign in.
 
 use super::agent::Agent;
 use super::roles::StaffRole;
 use crate::center::reader::Section;
-use crate::center::reader::formats::Choice;
+use crate::center::reader::formats::{Choice, Flag, secret};
 use crate::center::sections::Center;
 use crate::center::sections::messaging::formats::base_url;
+use crate::center::values::Secret;
+use crate::limits;
 use crate::text::normalize::fold;
 use crate::types::AgentId;
 
@@ -15,7 +17,7 @@ const SECOND_FACTOR: [(&str, SecondFactorRule); 3] = [
     ("all", SecondFactorRule::All),
 ];
 
-/// Rules for staff who sign in with a password.
+/// How staff sign in.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct AccountRules {
     /// Who must use an authenticator app in addition to their password, from their next sign-in on. It does
@@ -26,6 +28,17 @@ pub struct AccountRules {
     /// need it and a mail server to reset their passwords.
     #[key(base_url())]
     pub staff_url: Option<String>,
+    /// One sign-in serves all tabs of a browser until the browser is closed. Otherwise each tab has its own,
+    /// which ends with the tab; that is safer on shared computers.
+    #[key(Flag)]
+    pub share_sign_in: bool,
+    /// Encrypts the stored secrets of authenticator apps. Use at least 32 random characters in a secret file,
+    /// so that backups do not contain the key.
+    #[key(secret(limits::SAID_MAX, check_key), empty_if_unavailable)]
+    pub encryption_key: Option<Secret>,
+    /// The key that is being replaced. An account moves to the new key when it next uses its app.
+    #[key(secret(limits::SAID_MAX, check_key), empty_if_unavailable)]
+    pub previous_encryption_key: Option<Secret>,
 }
 
 /// Who must have a second factor.
@@ -75,6 +88,11 @@ impl Agent {
     pub fn email_address<'a>(&'a self, name: &'a AgentId) -> Option<&'a str> {
         self.email.as_deref().or_else(|| check_email(&name.0).is_ok().then_some(name.0.as_str()))
     }
+}
+
+fn check_key(key: &str) -> Result<(), &'static str> {
+    let expected = "must have at least 32 characters; generate it with `openssl rand -base64 32`";
+    if key.len() >= 32 { Ok(()) } else { Err(expected) }
 }
 
 pub(super) fn check_email(text: &str) -> Result<(), &'static str> {

@@ -1,15 +1,21 @@
 //! An account's second factor, link state and language, in one row. It is never cached and changes only by
 //! compare-and-set, so a code is used once and guesses are counted across all nodes.
 
+use futures_util::future::try_join_all;
+
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
+use crate::center::Center;
 use crate::codec::{Decoded, Fields, Row, Store, Writer};
 use crate::shard::api::RequestError;
+use crate::shard::config::passwords::password_mark;
 use crate::store::rows::Rows;
 use crate::types::{AgentId, Time};
 
 /// The storage level of these rows. Writers check it.
 pub const LEVEL: u32 = 4;
 const VERSION: u8 = 1;
+/// Rows that a configuration change updates at once.
+const CONCURRENT_UPDATES: usize = 32;
 
 /// The row of one account. It has no `Debug`, because it holds a secret.
 #[derive(Clone, Default, PartialEq, Eq, Row)]
@@ -17,7 +23,7 @@ pub struct AccountSecurity {
     /// When the second factor or its recovery codes last changed; 0 if never.
     #[store(1)]
     pub changed_at: Time,
-    /// The authenticator app's secret in Base32, if the account has a second factor.
+    /// The authenticator app's secret, in Base32 or encrypted, if the account has a second factor.
     #[store(2)]
     pub secret: Option<String>,
     /// The time step of the last accepted code.
@@ -38,6 +44,9 @@ pub struct AccountSecurity {
     /// The preferred language of pages and emails.
     #[store(8)]
     pub language: Option<String>,
+    /// While the agent is removed: the fingerprint of the password hash that was last configured.
+    #[store(9)]
+    pub removed_with: Option<u64>,
 }
 
 impl AccountSecurity {
@@ -69,6 +78,27 @@ impl AccountSecurity {
     pub fn touch(&mut self, now: Time) {
         self.changed_at = now.max(self.changed_at.plus(1));
     }
+
+    fn follow(&mut self, change: NameChange, now: Time) {
+        match change {
+            NameChange::Removed(_) if *self == Self::default() => {}
+            NameChange::Removed(mark) => self.removed_with = Some(mark),
+            NameChange::Added(mark) => {
+                if self.removed_with.take().is_some_and(|old| old != mark) {
+                    let (changed_at, link_generation) = (self.changed_at, self.link_generation);
+                    *self = Self { changed_at, link_generation, ..Self::default() };
+                    self.touch(now);
+                }
+            }
+        }
+    }
+}
+
+/// What a new configuration did to a sign-in name, with the fingerprint of its password hash.
+#[derive(Clone, Copy)]
+enum NameChange {
+    Removed(u64),
+    Added(u64),
 }
 
 fn cell(agent: &AgentId) -> Cell {
@@ -117,4 +147,43 @@ pub async fn restore(
     exported: &AccountSecurity,
 ) -> Result<bool, RequestError> {
     update(rows, agent, |row| row.merge(exported)).await
+}
+
+/// A name that is added again with another password hash is a new account, which inherits nothing. With the same
+/// hash, as after a rollback, the old password works again, so the second factor must stay.
+///
+/// Call it after `new` is stored, so that an interruption can only leave a second factor in place.
+pub(in crate::shard) async fn reset_reused_names(
+    rows: &dyn Rows,
+    (old, new): (&Center, &Center),
+    now: Time,
+) -> Result<(), RequestError> {
+    if old.level < LEVEL {
+        return Ok(());
+    }
+    let mut changes = missing_agents(old, new, NameChange::Removed);
+    changes.extend(missing_agents(new, old, NameChange::Added));
+    for chunk in changes.chunks(CONCURRENT_UPDATES) {
+        let mut updates = Vec::new();
+        for (agent, change) in chunk {
+            let change = *change;
+            updates.push(update(rows, agent, move |row: &mut AccountSecurity| row.follow(change, now)));
+        }
+        try_join_all(updates).await?;
+    }
+    Ok(())
+}
+
+/// The agents that have a password in `center`, and that `other` lacks.
+fn missing_agents(
+    center: &Center,
+    other: &Center,
+    change: fn(u64) -> NameChange,
+) -> Vec<(AgentId, NameChange)> {
+    center
+        .agents
+        .iter()
+        .filter(|(name, agent)| !agent.password.is_empty() && !other.agents.contains_key(*name))
+        .map(|(name, agent)| (name.clone(), change(password_mark(&agent.password))))
+        .collect()
 }

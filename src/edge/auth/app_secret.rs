@@ -1,0 +1,88 @@
+//! Encrypts the secret of an authenticator app with `accounts.encryption_key`. The signing keys would not protect
+//! it, because they are in the same store. The cipher and its key derivation are part of the storage format.
+
+use std::sync::Arc;
+
+use aws_lc_rs::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
+use aws_lc_rs::hmac;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+
+use crate::center::Center;
+use crate::edge::ApiState;
+use crate::json::errors::{Code, Problem};
+use crate::runtime::Runtime;
+use crate::types::AgentId;
+
+/// Precedes the Base64 of the nonce and the ciphertext. An unencrypted secret has no colon.
+const PREFIX: &str = "aes:";
+
+/// The cipher of one account.
+pub struct SecretCipher<'a> {
+    center: Arc<Center>,
+    agent: &'a AgentId,
+    runtime: &'a dyn Runtime,
+}
+
+impl<'a> SecretCipher<'a> {
+    /// With the keys of the active configuration.
+    pub fn new(shared: &'a ApiState, agent: &'a AgentId) -> Self {
+        Self { center: shared.center(), agent, runtime: &*shared.runtime }
+    }
+
+    /// The stored form of a secret. It is unencrypted only if no key is configured.
+    pub fn encrypt(&self, secret: &str) -> Result<String, Problem> {
+        let [Some(key), _] = self.keys() else { return Ok(secret.to_owned()) };
+        self.seal(key, secret).ok_or_else(|| self.unavailable())
+    }
+
+    /// The secret in Base32.
+    pub fn decrypt(&self, stored: &str) -> Result<String, Problem> {
+        let Some(encoded) = stored.strip_prefix(PREFIX) else { return Ok(stored.to_owned()) };
+        self.keys()
+            .into_iter()
+            .flatten()
+            .find_map(|key| self.open(key, encoded))
+            .ok_or_else(|| self.unavailable())
+    }
+
+    /// The current and the previous key.
+    fn keys(&self) -> [Option<&str>; 2] {
+        let Some(rules) = &self.center.accounts else { return [None, None] };
+        [rules.encryption_key.as_deref(), rules.previous_encryption_key.as_deref()]
+    }
+
+    /// A key is empty while its file is unavailable.
+    fn account_key(&self, key: &str) -> Option<LessSafeKey> {
+        if key.is_empty() {
+            return None;
+        }
+        let label = format!("holdfast authenticator {}", self.agent.0);
+        let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_bytes()), label.as_bytes());
+        UnboundKey::new(&AES_256_GCM, derived.as_ref()).ok().map(LessSafeKey::new)
+    }
+
+    fn seal(&self, key: &str, secret: &str) -> Option<String> {
+        let nonce = *self.runtime.random().to_be_bytes().first_chunk::<NONCE_LEN>()?;
+        let (key, mut bytes) = (self.account_key(key)?, secret.as_bytes().to_vec());
+        key.seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut bytes).ok()?;
+        Some(format!("{PREFIX}{}", STANDARD.encode([&nonce[..], &bytes[..]].concat())))
+    }
+
+    fn open(&self, key: &str, encoded: &str) -> Option<String> {
+        let (key, mut bytes) = (self.account_key(key)?, STANDARD.decode(encoded).ok()?);
+        let (nonce, sealed) = bytes.split_first_chunk_mut::<NONCE_LEN>()?;
+        let secret = key.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), sealed).ok()?;
+        String::from_utf8(secret.to_vec()).ok()
+    }
+
+    fn unavailable(&self) -> Problem {
+        tracing::error!(
+            agent = self.agent.0,
+            "accounts.encryption_key is unavailable or does not fit this account"
+        );
+        let detail =
+            "The encryption key for authenticator apps is missing. Use a recovery code, or ask an admin.";
+        Problem::field(Code::Internal, "code", detail)
+    }
+}
