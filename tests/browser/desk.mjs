@@ -150,7 +150,7 @@ const TESTS = {
   /** Rocket.Chat#23563, #23551 */
   async "a second tab changes what the agent is"({ agent, node, context }) {
     const second = new Agent(await context.newPage(), "the second tab");
-    await second.page.goto(node.staff);
+    await second.signIn(node.staff, "ann", "holdfast-demo", { ready: false });
     await second.sees("said meanwhile", "Leyla");
     await agent.page.locator('#ready[aria-pressed="true"]').waitFor();
     await second.page.close();

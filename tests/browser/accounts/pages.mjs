@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import jsQR from "jsqr";
-import { Admin } from "../admin/support.mjs";
+import { Admin, PASSWORD } from "../admin/support.mjs";
 import { look } from "../support/browser.mjs";
 import { test } from "../support/fixtures.mjs";
 import { mailServer } from "../support/mail.mjs";
@@ -14,11 +14,11 @@ const DESKTOP = { width: 1366, height: 768 };
 const EMAIL = "kim.o'neil+desk@example.com";
 const [FIRST, SECOND] = ["my first password", "my second password"];
 
-/** With ALL_SIZES=1, checks every view, and also at the width of a phone. */
+/** With INSPECT_ALL=1, checks every view, and also at the width of a phone. */
 async function review(page, name) {
-  if (!process.env.ALL_SIZES && !["invite", "scan", "menu", "code"].includes(name)) return;
+  if (!process.env.INSPECT_ALL && !["invite", "scan", "menu", "code"].includes(name)) return;
   await look(page, `account-${name}`);
-  if (!process.env.ALL_SIZES) return;
+  if (!process.env.INSPECT_ALL) return;
   await page.setViewportSize({ width: 390, height: 768 });
   await look(page, `account-${name}-phone`);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} overflows`);
@@ -72,6 +72,7 @@ async function invite({ staff, mail, sue, kim, page }) {
   assert.equal(page.url(), `${staff}/`);
   await page.goto(link);
   await heading(page, "This link no longer works");
+  await review(page, "expired");
   await activate(page, "Back to sign-in");
   await kim.connected();
 }
@@ -146,15 +147,36 @@ async function losePhone({ cluster, staff, sue, kim, page }) {
   await enter(page, "6-stelliger Code", app());
   await activate(page, "Ich habe sie gesichert");
   await kim.connected();
+  await page.waitForFunction(() => !sessionStorage.getItem("holdfast.desk.me"));
+  const { token } = await page.evaluate(() => JSON.parse(localStorage.getItem("holdfast.desk.me")));
+  await assert.rejects(cluster.ask("staff", "/v1/agents/me", { token: encodeURI(token) }), { status: 401 }, "a token is left on disk");
   // A browser drops its session cookies when it closes.
   await page.context().clearCookies();
   await page.reload();
   await heading(page, "Bei Holdfast anmelden");
 }
 
+async function shareComputer({ cluster, staff, sue, page }) {
+  await sue.page.goto(`${staff}/admin?section=accounts`);
+  await sue.page.getByText("One sign-in for all tabs").waitFor();
+  await review(sue.page, "settings");
+  const body = { edits: [{ section: "accounts", set: { second_factor: "optional", share_sign_in: false } }] };
+  await cluster.ask("staff", "/v1/admin/config/changes", { body, headers: { "If-Match": "3" } });
+  // This request makes each node read the configuration.
+  await Promise.all(cluster.nodes.map(() => cluster.ask("staff", "/v1/admin/agents/ann/account")));
+  await page.getByLabel("Name oder E-Mail").focus();
+  await enter(page, "Name oder E-Mail", "ann", PASSWORD);
+  // The page turns English when it has read the account.
+  await page.getByRole("link", { name: "History" }).waitFor();
+  const tab = await page.context().newPage();
+  await tab.goto(staff);
+  await heading(tab, "Sign in");
+  assert.deepEqual(await page.context().cookies(), []);
+}
+
 test("an agent is invited, adds an app, forgets the password and loses the phone", async ({ startCluster, person }) => {
   const mail = await mailServer();
-  const cluster = await startCluster(center(mail.url));
+  const cluster = await startCluster(center(mail.url, "share_sign_in = true"));
   const sue = await Admin.open(await person(DESKTOP), cluster.staff, "sue");
   const computer = async () => {
     const page = await person(DESKTOP);
@@ -166,5 +188,6 @@ test("an agent is invited, adds an app, forgets the password and loses the phone
   const home = await computer();
   await forget(home, app);
   await losePhone(home);
+  await shareComputer(home);
   assert.deepEqual([...sue.errors, ...office.kim.errors, ...home.kim.errors], []);
 });

@@ -226,7 +226,7 @@ async function entryActions(ann, cy, cluster) {
   await ann.press("Sign out now");
   await cy.page.getByRole("button", { name: "Sign in" }).waitFor();
   await ann.press("Close");
-  await ann.press("Reset password");
+  await ann.press("Set temporary password");
   await ann.press("Reset now");
   const password = await ann.page.getByRole("dialog").locator("code").textContent();
   await cluster.ask("staff", "/v1/sign-in", { token: null, body: { agent: "cy", password, device: "test" } });

@@ -91,7 +91,7 @@ async function shift(node, provider, person) {
   await sean.say("It ships today.");
   await customer.sees("It ships today.");
 
-  const { token, agent } = await page.evaluate(() => JSON.parse(localStorage.getItem("holdfast.desk.me")));
+  const { token, agent } = await page.evaluate(() => JSON.parse(sessionStorage.getItem("holdfast.desk.me")));
   assert.equal(agent, USERS.sean.email);
   const status = async () =>
     (await fetch(`${node.staff}/v1/agents/me`, { headers: { Authorization: `Bearer ${token}` } })).status;

@@ -4,25 +4,35 @@ import type { StaffLanguage } from "../api/index.ts";
 import { STAFF_LANGUAGES } from "../i18n/staff.ts";
 import { preferredLanguage, setLanguage } from "../i18n/translate.ts";
 import { Problem } from "../transport/index.ts";
-import { callStaff } from "./me.ts";
-import { browserStore, onOtherTab, signInStore } from "./storage.ts";
+import { callStaff, me, retryStaff } from "./me.ts";
+import { browserStore, onOtherTab, sharedStore, shareSignIn, signInStore } from "./storage.ts";
 
-async function apply(language: string | null): Promise<void> {
+/** Kept beside the sign-in, because other tabs may belong to other accounts. */
+const stored = () => signInStore().get<{ language: string | null }>("preferences");
+const storedLanguage = () => (stored() ?? { language: browserStore.get<string>("language") }).language;
+
+async function show(language: string | null): Promise<void> {
   if (language === preferredLanguage.peek()) return;
   preferredLanguage.value = language;
-  browserStore.set("language", language);
   await setLanguage(navigator.languages, STAFF_LANGUAGES);
 }
 
-preferredLanguage.value = browserStore.get("language");
-onOtherTab(browserStore, "language", () => void apply(browserStore.get("language")));
+function apply(language: string | null): Promise<void> {
+  signInStore().set("preferences", { language });
+  browserStore.set("language", language);
+  return show(language);
+}
 
-/** Reads the preference once per sign-in. After a failure, the next page tries again. */
-export async function readLanguage(): Promise<void> {
-  if (signInStore.get("hasLanguage")) return;
-  const account = await callStaff("GET /v1/agents/me/account", {}).catch(() => null);
-  if (!account) return;
-  signInStore.set("hasLanguage", true);
+preferredLanguage.value = storedLanguage();
+onOtherTab(sharedStore, "preferences", () => void show(storedLanguage()));
+
+/** Once per sign-in, reads the language and whether other tabs get the sign-in. */
+export async function readPreferences(): Promise<void> {
+  if (stored()) return;
+  const agent = me.peek()?.agent;
+  const account = await retryStaff("GET /v1/agents/me/account", {}).catch(() => null);
+  if (!account || me.peek()?.agent !== agent) return;
+  if (account.share_sign_in) shareSignIn();
   await apply(account.language);
 }
 

@@ -1,10 +1,19 @@
-/** Who is signed in. All tabs of a browser share one sign-in. */
+/** Who is signed in. */
 
 import { computed, signal } from "@preact/signals";
 import type { Call, ErrorCode, SignedIn } from "../api/index.ts";
 import { backoff, Problem, type RequestOptions, request, uid, wait, withRetry } from "../transport/index.ts";
 import { isReturning, signInStep } from "./steps.ts";
-import { browserStore, type Me, onOtherTab, signInStore, storedSignIn, TOKEN_MARK } from "./storage.ts";
+import {
+  browserStore,
+  forgetToken,
+  type Me,
+  onOtherTab,
+  sharedStore,
+  signInStore,
+  storedSignIn,
+  storeSignIn,
+} from "./storage.ts";
 
 export { browserStore, type Me, staffStore } from "./storage.ts";
 
@@ -79,13 +88,12 @@ function followOtherTabs(): void {
   me.value = stored;
 }
 
-onOtherTab(signInStore, "me", followOtherTabs);
+onOtherTab(sharedStore, "me", followOtherTabs);
 
-/** Stores a sign-in for other tabs and for the next page. */
+/** Stores a sign-in for the next page. */
 export function persist({ token, agent, nick, roles, expires_at }: Me): Me {
   const kept = JSON.parse(JSON.stringify({ token, agent, nick, roles, expires_at })) as Me;
-  if (me.peek()?.agent !== agent) signInStore.remove("hasLanguage");
-  signInStore.set("me", kept);
+  storeSignIn(kept, me.peek()?.agent !== agent);
   return kept;
 }
 
@@ -98,8 +106,8 @@ export function remember(next: Me): void {
 
 /** The token is good no more. Conversations and drafts stay for the next sign-in. */
 export function signedOut(why?: ErrorCode): void {
-  // Removing the stored sign-in could remove a newer one, which another tab is just storing.
-  if (me.peek()) signInStore.set("rejected", me.peek()?.token.slice(-TOKEN_MARK));
+  const who = me.peek();
+  if (who) forgetToken(who.token);
   signedOutBy.value = why;
   me.value = null;
 }
@@ -110,8 +118,9 @@ const SIGN_OUT_ATTEMPTS = 6;
 
 export async function signOut(): Promise<void> {
   const { value } = me;
+  const store = signInStore();
   signedOut();
-  signInStore.remove("me");
+  store.remove("me");
   browserStore.set("signedOut", true);
   if (!value) return;
   // A retry after the next sign-in would revoke that one too.

@@ -66,6 +66,9 @@ function AccountDialog({ agent, onClose }: { agent: string; onClose: () => void 
           )}
         </div>
       )}
+      {account?.password === "set" && !account.password_reset && !link.value && (
+        <p class="soft">{t(account.email ? "password.noResets" : "password.noEmail")}</p>
+      )}
       {busy.value ? <p role="status">{t("link.sending")}</p> : link.value && <LinkResult link={link.value} />}
       {account && account.password !== "none" && (
         <div class="admin-account">

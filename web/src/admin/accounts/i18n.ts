@@ -21,6 +21,11 @@ const en = {
   "password.none": "Signs in with a company account",
   "password.temporary": "Not chosen yet",
   "password.set": "Set",
+  "password.noEmail": "Without an email address, this colleague cannot use “Forgot password?”.",
+  "password.noResets":
+    "“Forgot password?” needs a mail server under Channels, and the address of the staff pages under Account security.",
+  "link.local":
+    "This link opens only on this computer. For other computers, enter the address of the staff pages under Account security, and create a new link.",
   "link.invite": "Send invitation",
   "link.reset": "Send reset link",
   "link.sending": "Creating the link…",
@@ -57,6 +62,11 @@ const de: Texts<typeof en> = {
   "password.none": "Meldet sich mit dem Firmenkonto an",
   "password.temporary": "Noch nicht gewählt",
   "password.set": "Festgelegt",
+  "password.noEmail": "Ohne E-Mail-Adresse kann diese Person „Passwort vergessen?“ nicht nutzen.",
+  "password.noResets":
+    "„Passwort vergessen?“ braucht einen Mailserver unter „Kanäle“ und die Adresse der Teamseiten unter „Kontosicherheit“.",
+  "link.local":
+    "Dieser Link funktioniert nur auf diesem Computer. Tragen Sie für andere die Adresse der Teamseiten unter „Kontosicherheit“ ein und erstellen Sie einen neuen Link.",
   "link.invite": "Einladung senden",
   "link.reset": "Link zum Zurücksetzen",
   "link.sending": "Der Link wird erstellt…",

@@ -10,6 +10,8 @@ import type { Values } from "../model/values.ts";
 /** The storage level of links and second factors. */
 export const ACCOUNTS_LEVEL = 4;
 
+export const isLoopback = ({ hostname }: URL): boolean => /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(hostname);
+
 /** Ends the agent's earlier links, and emails the new one if the server can. */
 export const createLink = (agent: string): Promise<AccountLink> =>
   callStaff("POST /v1/admin/agents/{agent}/link", {
@@ -24,8 +26,7 @@ export async function createAgent(name: string, values: Values): Promise<void> {
   const set = { ...values, temporary_password: true } as NonNullable<ConfigEdit["set"]>;
   const edits: ConfigEdit[] = [{ section: "agent", name, create: true, set, password: uid() + uid() }];
   // This enables "Forgot password". A loopback address would be useless to colleagues.
-  const isLocal = /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(base.hostname);
-  if (!isLocal && !(entries[0]?.values as Values | undefined)?.["staff_url"]) {
+  if (!isLoopback(base) && !(entries[0]?.values as Values | undefined)?.["staff_url"]) {
     edits.push({ section: "accounts", set: { staff_url: base.href } });
   }
   const header = { "If-Match": String(version), "Idempotency-Key": uid() };

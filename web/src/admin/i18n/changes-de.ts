@@ -86,7 +86,7 @@ export default {
   "retention.review": "Frist ändern",
   "retention.paused": "Die Löschung nach Frist ist angehalten, weil die Serveruhr gesprungen ist. Bestätigen Sie das Datum unter",
 
-  "agent.reset": { one: "Passwort zurücksetzen", other: "{count} Passwörter zurücksetzen" },
+  "agent.reset": { one: "Vorläufiges Passwort vergeben", other: "{count} vorläufige Passwörter vergeben" },
   "agent.resetExplain": {
     one: "{name} wird abgemeldet und erhält ein vorläufiges Passwort, das bei der nächsten Anmeldung zu ändern ist. Dies gilt sofort.",
     other:

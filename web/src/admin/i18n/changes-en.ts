@@ -84,7 +84,7 @@ export default {
   "retention.review": "Change the period",
   "retention.paused": "Retention is paused because the server's clock jumped. Confirm the date under",
 
-  "agent.reset": { one: "Reset password", other: "Reset {count} passwords" },
+  "agent.reset": { one: "Set temporary password", other: "Set {count} temporary passwords" },
   "agent.resetExplain": {
     one: "{name} is signed out and gets a temporary password, to be changed at the next sign-in. This is applied at once.",
     other:

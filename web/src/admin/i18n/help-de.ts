@@ -120,6 +120,11 @@ export default {
   accounts: "Zweistufige Anmeldung und vergessene Passwörter der Mitarbeitenden.",
   "accounts.second_factor":
     "Wer ab der nächsten Anmeldung neben dem Passwort eine Authenticator-App braucht. Gilt nicht für Bots, API-Schlüssel und Single Sign-on.",
+  "accounts.share_sign_in":
+    "Eine Anmeldung gilt für alle Tabs, bis der Browser geschlossen wird. Sonst endet sie mit ihrem Tab; das ist an gemeinsam genutzten Computern sicherer.",
+  "accounts.encryption_key":
+    "Verschlüsselt die gespeicherten Geheimnisse der Authenticator-Apps. Mindestens 32 zufällige Zeichen in einer Geheimnisdatei, damit Sicherungen den Schlüssel nicht enthalten.",
+  "accounts.previous_encryption_key": "Der Schlüssel, der ersetzt wird. Ein Konto wechselt beim nächsten App-Code zum neuen.",
   "accounts.staff_url":
     "Wo Mitarbeitende Holdfast öffnen, etwa `https://desk.example.com`. Damit und mit einem Mailserver können sie ihr Passwort selbst zurücksetzen.",
   "sign_in.issuer": "Die Aussteller-URL, genau wie im Discovery-Dokument des Anbieters.",

@@ -9,7 +9,7 @@ import { Field } from "../../ui/index.tsx";
 import { pageLanguage } from "../language.ts";
 import { callStaff, cancelSignIn, signIn } from "../me.ts";
 import { useAction, useResource } from "../requests.ts";
-import { storedSignIn } from "../storage.ts";
+import { sharedSignIn } from "../storage.ts";
 import { explain, t } from "./i18n.ts";
 import { NewPasswordFields, newPasswordError } from "./Password.tsx";
 import { PageForm, textOf } from "./parts.tsx";
@@ -92,7 +92,7 @@ export function LinkForm({ link }: { link: AccountLinkKey }) {
       </PageForm>
     );
   }
-  const other = storedSignIn();
+  const other = sharedSignIn();
   return (
     <PageForm
       title={owner.invitation ? t("link.welcome", { name: isolate(owner.nick) }) : t("forgot.title")}

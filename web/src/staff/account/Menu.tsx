@@ -6,7 +6,7 @@ import type { StaffLanguage } from "../../api/index.ts";
 import { STAFF_LANGUAGES, tStaff } from "../../i18n/staff.ts";
 import { preferredLanguage } from "../../i18n/translate.ts";
 import { Avatar, Button, Field } from "../../ui/index.tsx";
-import { readLanguage, saveLanguage } from "../language.ts";
+import { readPreferences, saveLanguage } from "../language.ts";
 import { me, signOut } from "../me.ts";
 import { ErrorLine } from "../parts/FormDialog.tsx";
 import { problemText } from "../requests.ts";
@@ -17,7 +17,7 @@ export function AccountMenu() {
   const isOpen = useSignal(false);
   const dialog = useSignal<"password" | "secondFactor" | null>(null);
   const close = () => (dialog.value = null);
-  useEffect(() => void readLanguage(), []);
+  useEffect(() => void readPreferences(), []);
   return (
     <div class="self">
       <button type="button" popovertarget="self" aria-label={tStaff("self.menu", { name })} title={name}>

@@ -25,6 +25,7 @@ const en = {
   "code.enter": "Enter the code from your authenticator app, or a recovery code.",
   "code.lost": "Lost both? An admin can reset two-step verification for you.",
   "code.verify": "Verify",
+  "code.noKey": "The server cannot check codes from apps at the moment. Use a recovery code, or ask an admin.",
   "code.wrong": "The code is incorrect or was already used. Try the next one.",
   "factor.title": "Two-step verification",
   "factor.off": "Two-step verification is off. With it, signing in also takes a code from an app on your phone.",
@@ -80,6 +81,8 @@ const de: Texts<typeof en> = {
   "code.enter": "Geben Sie den Code aus Ihrer Authenticator-App oder einen Wiederherstellungscode ein.",
   "code.lost": "Beides verloren? Ein Administrator kann die zweistufige Anmeldung zurücksetzen.",
   "code.verify": "Bestätigen",
+  "code.noKey":
+    "Der Server kann App-Codes zurzeit nicht prüfen. Nutzen Sie einen Wiederherstellungscode oder fragen Sie einen Administrator.",
   "code.wrong": "Der Code ist falsch oder wurde schon verwendet. Versuchen Sie den nächsten.",
   "factor.title": "Zweistufige Anmeldung",
   "factor.off":
@@ -114,6 +117,7 @@ export const t = createTranslator(en, { de: async () => ({ default: de }) });
 
 export function explain(problem: ProblemDetails): string {
   if (problem.code === "too_many_attempts") return t("wait", { count: Math.ceil((problem.retry_ms || 1) / 60_000) });
+  if (problem.code === "internal" && problem.field === "code") return t("code.noKey");
   if (problem.code === "link_invalid") return t("link.invalid");
   return problem.code === "wrong_code" ? t("code.wrong") : staffErrorText(problem);
 }

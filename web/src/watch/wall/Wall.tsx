@@ -10,6 +10,7 @@ import { duration } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { choices, learnChoices, queueTitle } from "../../staff/choices.ts";
 import { AsOf, isCurrent, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
+import { readPreferences } from "../../staff/language.ts";
 import { keepTime } from "../../staff/time.ts";
 import { Store, uid } from "../../transport/index.ts";
 import { worstFirst } from "../board/board.ts";
@@ -32,6 +33,7 @@ export function Wall() {
 
 function Screen({ who }: { who: Me }) {
   const board = useSignal<Board | null>(null);
+  useEffect(() => void readPreferences(), []);
   const socket = useMemo(() => {
     const made: StaffSocket = new StaffSocket(who, {
       store: new Store("sessionStorage", "holdfast.wall."),
