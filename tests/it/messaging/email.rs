@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use holdfast::session::event::{
     Actor, AttachmentPending, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryTarget,
-    DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, StepState, TargetId, TargetKind,
+    DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, ResendRequested, StepState,
+    TargetId, TargetKind,
 };
 use holdfast::session::{Session, email};
 use holdfast::store::codec::{decode_event, decode_session, encode_session};
@@ -33,8 +34,13 @@ fn a_stored_email_keeps_its_fold_and_its_threading_headers() {
     assert_eq!(stored, [email::UNATTENDED, "b@example.com", "a@example.com"]);
 }
 
-#[test]
-fn a_checkpoint_keeps_every_field_of_the_email_state() {
+fn apply(session: &mut Session, audience: Audience, what: EventKind) {
+    let seq = Seq(session.seq().0 + 1);
+    session.apply(&Event { seq, at: Time(1_000), by: Actor::System, audience, id: None, masked: 0, what });
+}
+
+/// A conversation whose messages 4 and 3 wait, after the send delay.
+fn sending() -> Session {
     let (party, id, all) = (PartyId(1), TargetId(1), Audience::All);
     let customer = Party {
         id: party,
@@ -59,20 +65,30 @@ fn a_checkpoint_keeps_every_field_of_the_email_state() {
         (all, EventKind::AttachmentPending(Box::new(picture))),
         (all, message("Hello", skipped)),
         (all, EventKind::Step { step: "ask".into(), state: StepState::Done("handed_over".into()) }),
+        (all, EventKind::ResendRequested(ResendRequested { target: id, seq: Seq(4) })),
+        (all, EventKind::ResendRequested(ResendRequested { target: id, seq: Seq(3) })),
         (Audience::Nobody, EventKind::DeliveryRecorded(started)),
     ];
-    let (mut session, mut row) = (Session::new(SessionId([1; 16])), Vec::new());
-    for (seq, (audience, what)) in (1..).map(Seq).zip(events) {
-        session.apply(&Event {
-            seq,
-            at: Time(1_000),
-            by: Actor::System,
-            audience,
-            id: None,
-            masked: 0,
-            what,
-        });
+    let mut session = Session::new(SessionId([1; 16]));
+    for (audience, what) in events {
+        apply(&mut session, audience, what);
     }
+    session
+}
+
+#[test]
+fn canceling_one_message_leaves_the_outcome_of_its_email_unknown() {
+    let mut session = sending();
+    for outcome in [DeliveryOutcome::Unknown, DeliveryOutcome::Skipped] {
+        let record = DeliveryRecorded::new(TargetId(1), Seq(4), outcome);
+        apply(&mut session, Audience::Staff, EventKind::DeliveryRecorded(record));
+    }
+    assert!(session.next_send().is_some_and(|next| next.message == Seq(3) && next.is_unknown));
+}
+
+#[test]
+fn a_checkpoint_keeps_every_field_of_the_email_state() {
+    let (session, mut row) = (sending(), Vec::new());
     encode_session(&session, &mut row);
     assert!(decode_session(&golden("checkpoint")).is_ok_and(|stored| stored == session), "{row:02x?}");
 }

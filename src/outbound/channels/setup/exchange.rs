@@ -136,6 +136,8 @@ impl TestProgress {
                 DeliveryOutcome::Sent => (self.sent, self.failure) = (self.sent || record.seq == reply, None),
                 DeliveryOutcome::Failed | DeliveryOutcome::Skipped if record.seq < reply => {}
                 DeliveryOutcome::Unknown => {}
+                // An email's send delay has ended (rule D7).
+                DeliveryOutcome::Retrying if record.reason.is_none() => {}
                 DeliveryOutcome::Retrying | DeliveryOutcome::Failed | DeliveryOutcome::Skipped => {
                     self.fail(record.reason, record.code.as_deref());
                 }
