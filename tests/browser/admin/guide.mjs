@@ -116,6 +116,13 @@ async function visit(page, node, snippet) {
     await expect(widget.getByRole("button", { name: "Start chat" })).toHaveCSS("background-color", color);
     await page.evaluate(() => window.Holdfast.close());
   }
+  if (!process.env.INSPECT_ALL) return;
+  // Axe does not enter frames of another origin.
+  for (const accent of ["7a1fa2", "ffcc00"]) {
+    await page.goto(`${node.public}/chat?accent=${accent}`);
+    await page.getByRole("heading", { name: "Ride on!" }).waitFor();
+    await look(page, `widget-${accent}`);
+  }
 }
 
 async function report(page) {
@@ -158,7 +165,9 @@ test("the getting-started guide", async ({ folder, startNode, person }) => {
   for (const printed of ["holdfast serve --center center.toml", "http://127.0.0.1:7081/admin"]) {
     assert.ok(stdout.includes(printed) && GUIDE.includes(printed), `init and the guide must both say ${printed}`);
   }
-  const node = await startNode(await readFile(file("center.toml"), "utf8"), {}, ["--config", file("holdfast.toml")]);
+  // The path in holdfast.toml is relative to the working directory.
+  const settings = { HOLDFAST_DECISION_LOG__URL: file("holdfast-decisions") };
+  const node = await startNode(await readFile(file("center.toml"), "utf8"), settings, ["--config", file("holdfast.toml")]);
   const ann = new Admin(await person(LAPTOP, { timezoneId: "Europe/Berlin" }), "Ann");
   ann.page.on("response", (response) => response.status() >= 400 && ann.errors.push(`${response.status()} ${response.url()}`));
   await ann.page.goto(`${node.staff}/admin`);
