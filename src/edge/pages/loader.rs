@@ -8,7 +8,7 @@ use super::files::File;
 use crate::center::{Center, Side};
 
 /// The text in the built script that the styles replace.
-const PLACEHOLDER: &str = "window.HOLDFAST_BUTTON_STYLES";
+const PLACEHOLDER: &str = "window.holdfastButtonStyles";
 
 /// The script for the last styles, so that it is compressed only once.
 #[derive(Default)]

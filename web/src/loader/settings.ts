@@ -15,7 +15,7 @@ export interface Settings {
 }
 
 /** The server replaces this expression with the stored style of each service, by the hash of its name. */
-const STYLES = (window as { HOLDFAST_BUTTON_STYLES?: Record<number, [accent: string, side: string]> }).HOLDFAST_BUTTON_STYLES;
+const STYLES = (window as { holdfastButtonStyles?: Record<number, [accent: string, side: string]> }).holdfastButtonStyles;
 
 const fnv1a = (name: string): number =>
   [...name].reduce((hash, char) => Math.imul(hash ^ char.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5);
