@@ -34,7 +34,7 @@ async fn a_relative_log_is_beside_the_store_and_never_prevents_a_start() {
     fs::remove_dir_all(node.scratch().join(LOG)).unwrap();
     fs::write(node.scratch().join(LOG), "not a directory").unwrap();
     node.start_again().await;
-    assert_eq!(get(&node, "admin/store").await.good()["decision_log"], false);
+    assert_eq!(node.admin("GET", "/v1/admin/store").send().await.good()["decision_log"], false);
 }
 
 #[tokio::test]
