@@ -309,7 +309,8 @@ impl ActiveList {
 
     /// A mark that is worth writing now; `next` is where the next row would lie.
     pub fn advance(&mut self, next: ListPosition) -> Option<ListPosition> {
-        if !self.whole || self.deaths < CHUNK {
+        // An empty list gets no further deletes, so it does not wait for a full chunk of them.
+        if !self.whole || (self.deaths < CHUNK && !self.rows.is_empty()) {
             return None;
         }
         self.deaths = 0;

@@ -148,6 +148,18 @@ fn many_who_live_long_cost_less_than_a_row_for_each_end() {
 }
 
 #[test]
+fn the_mark_advances_when_the_oldest_journal_ends_last() {
+    let mut owner = Owner::new(&[]);
+    for n in 0..300 {
+        owner.list(&id(n));
+    }
+    for n in (0..300).rev() {
+        owner.end(&id(n));
+        assert_eq!(owner.listing.advance(owner.stamps.next()).is_some(), n == 0);
+    }
+}
+
+#[test]
 fn marks_come_back_as_they_were() {
     let place = ListPosition { epoch: Epoch::new(7, 9), k: 70_000 };
     let Mutation::Put { value, clustering, .. } = mark_active(3, place, 5) else { panic!("a put") };
