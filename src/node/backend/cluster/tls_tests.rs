@@ -100,6 +100,11 @@ impl Half {
         self.cluster.propose(command, PATIENCE).await.expect("a majority answers");
     }
 
+    fn has_finished_handshakes(&self) -> bool {
+        let it = self.wires.dialer.counters().figures();
+        it.accepted == it.welcomed + it.broken_hellos + it.refused_named + it.refused_tls
+    }
+
     async fn stop(self) {
         self.wires.detector.stop();
         self.wires.links.stop().await;
@@ -141,6 +146,8 @@ async fn members_agree_over_tls_and_their_certificates_are_replaced_meanwhile() 
     nodes[0].agrees(1).await;
     // As an operator does it: first all believe both authorities, then each shows what the new one signed, then the old goes.
     for (issuer, believed) in [(&old, vec![&old, &new]), (&new, vec![&old, &new]), (&new, vec![&new])] {
+        // Raft connects in the background, and a handshake that spans two steps is rightly rejected.
+        until("no handshake is in progress", || nodes.iter().all(Half::has_finished_handshakes)).await;
         for node in &nodes {
             issuer.issue(node.folder.path(), &believed);
             assert!(node.mutual.as_ref().expect("TLS").reload().expect("good files"));
