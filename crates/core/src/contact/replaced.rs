@@ -1,4 +1,4 @@
-//! Identifiers that a customer typed and then replaced. One may be a stranger's, so it never selects the contact
+//! Identifiers that a customer typed and then replaced. One may not be theirs, so it never selects the contact
 //! and is not shown as its own. It may also be the customer's, so a privacy request still finds the contact.
 
 use super::provenance::Supplied;
