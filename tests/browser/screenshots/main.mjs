@@ -124,6 +124,11 @@ async function adminConsole(page, node) {
   await brand();
   await sue.checked();
   await shoot(page, "console", { width: 1366, height: 768 });
+  await sue.create("Flows", "Menu", "Route by topic");
+  await sue.press("Start the trial");
+  await sue.press(await sue.field("Answer 2").inputValue());
+  await page.getByText("Waiting in the queue").waitFor();
+  await shoot(page, "flow-editor", { width: 1366, height: 768 });
 }
 
 async function referencePages(page, node, token) {

@@ -29,7 +29,7 @@ export function Consequences({ outcome, entries = [] }: { outcome: Outcome; entr
             keep: valueText({ "x-kind": "duration" }, keep),
             time: fullTime(effective_at),
           })}{" "}
-          {t(capped ? "retention.capped" : "retention.estimate", { count })}
+          {t(capped ? "retention.capped" : count > 0 ? "retention.estimate" : "retention.none", { count })}
         </Notice>
       ))}
       {regained_access.length > 0 && (

@@ -77,6 +77,7 @@ export default {
   "retention.deletes.agent_days": "Ab {time} werden Arbeitstage der Agenten endgültig gelöscht. Frist: {keep}.",
   "retention.deletes.audit": "Ab {time} werden Audit-Einträge endgültig gelöscht. Frist: {keep}.",
   "retention.estimate": "Derzeit betroffen (Schätzung): bis zu {count}.",
+  "retention.none": "Noch ist nichts so alt.",
   "retention.capped": "Die Schätzung hat bei {count} aufgehört zu zählen; es können mehr betroffen sein.",
   "retention.conversations": "Ab {time} werden Gespräche von {service} gelöscht. Frist: {keep}.",
   "retention.contacts": "Ab {time} werden Kontakte ohne Gespräche gelöscht. Frist: {keep}.",

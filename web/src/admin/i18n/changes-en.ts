@@ -75,6 +75,7 @@ export default {
   "retention.deletes.agent_days": "From {time}, agents' working days older than {keep} are permanently deleted.",
   "retention.deletes.audit": "From {time}, audit entries older than {keep} are permanently deleted.",
   "retention.estimate": "Estimated number affected now: up to {count}.",
+  "retention.none": "Nothing is that old yet.",
   "retention.capped": "The estimate stopped counting at {count}; more may be affected.",
   "retention.conversations": "From {time}, conversations of {service} are deleted after {keep}.",
   "retention.contacts": "From {time}, contacts without conversations are deleted after {keep}.",
