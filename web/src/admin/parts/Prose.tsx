@@ -46,7 +46,9 @@ export function Prose({ text, lang = "en", section = "", path = [], name, plain 
 
 /** The console's own description, where its control differs from the file, or else the translated one. */
 export function localHelp(section: string, path: Path): string | undefined {
-  const [key, parent = section === "service_defaults" ? "service" : section] = path.filter((part) => !/^\d+$/.test(part)).reverse();
+  const [key, parent = section === "service_defaults" ? "service" : section] = path
+    .filter((part) => !/^\d+$/.test(part))
+    .reverse();
   const id = key === undefined ? section : `${parent}.${key}`;
   const candidates = [hasOneUnit.value && `oneUnit:${key ?? section}`, id].map((one) => `help.${one}`);
   const own = candidates.find((one): one is keyof typeof help => Object.hasOwn(help, one));
