@@ -10,6 +10,8 @@ pub enum Link {
     Resume(SessionId, PartyId),
     /// Stop the resume emails of one conversation.
     Unsubscribe(SessionId, PartyId),
+    /// Like `Resume`, while the conversation's email address has this hash. Requires level 4.
+    Emailed(SessionId, PartyId, u64),
 }
 
 /// Signs a link's token with the cluster's secret, valid until the given time.

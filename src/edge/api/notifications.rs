@@ -7,6 +7,7 @@ use axum::http::request::Parts;
 use axum::response::{IntoResponse, Redirect, Response};
 
 use crate::edge::ApiState;
+use crate::edge::auth::links::check_recipient;
 use crate::edge::auth::token::Claim;
 use crate::edge::auth::{Customer, Session};
 use crate::edge::http::{Body, Params};
@@ -111,14 +112,15 @@ async fn resume(
     Session(addressed): Session,
     Body(body): Body<ResumeLink>,
 ) -> Result<Response, Problem> {
-    let Claim::Resume { session, party } = shared.signer.open(&body.token, shared.runtime.patient())?.0
+    let (claim, _) = shared.signer.open(&body.token, shared.runtime.patient())?;
+    let (Claim::Resume { session, party } | Claim::Emailed { session, party, is_link: true, .. }) = claim
     else {
         return Err(Code::TokenInvalid.into());
     };
     if session != addressed {
         return Err(Code::WrongSession.into());
     }
-    resumed(&shared, session, party).await
+    resumed(&shared, session, party, &claim).await
 }
 
 /// A token that opens only this conversation, because a resume link may reach an unverified address.
@@ -126,13 +128,20 @@ pub(super) async fn resumed(
     shared: &ApiState,
     session: SessionId,
     party: PartyId,
+    presented: &Claim,
 ) -> Result<Response, Problem> {
     let summary = shared.sessions().summary(customer(party), session).await?;
+    let claim = if let Claim::Emailed { address, .. } = *presented {
+        check_recipient(&summary, address)?;
+        Claim::Emailed { session, party, address, is_link: false }
+    } else {
+        Claim::Resumed { session, party }
+    };
     let expires = shared.runtime.now().plus(RESUMED_TOKEN);
     let entered = Entered {
         session: session.to_string(),
         party: party.0,
-        token: shared.signer.seal(&Claim::Resumed { session, party }, expires),
+        token: shared.signer.seal(&claim, expires),
         seq: summary.seq.0,
         expires_at: Moment(expires),
         repeated: true,

@@ -255,9 +255,15 @@ async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem
 /// Conversations can last for weeks. Renew the token before it expires.
 #[utoipa::path(post, path = "/v1/sessions/{session}/token", tag = "sessions",
     responses((status = 201, body = Entered)))]
-async fn renew(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
+async fn renew(
+    shared: SharedState,
+    caller: Customer,
+    headers: axum::http::HeaderMap,
+) -> Result<Response, Problem> {
     if caller.is_resumed {
-        return super::notifications::resumed(&shared, caller.session, caller.party).await;
+        let token = crate::edge::auth::bearer::token(&headers).ok_or(Code::TokenMissing)?;
+        let (claim, _) = shared.signer.open(token, shared.runtime.patient())?;
+        return super::notifications::resumed(&shared, caller.session, caller.party, &claim).await;
     }
     let summary = shared.sessions().summary(caller.who(), caller.session).await?;
     let receipt = Receipt {

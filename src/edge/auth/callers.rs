@@ -56,14 +56,24 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
         let path = session_of(parts, shared).await?;
         let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
         let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
-        let is_resumed = matches!(claim, Claim::Resumed { .. });
-        let (Claim::Customer { session, party } | Claim::Resumed { session, party }) = claim else {
+        let is_resumed = matches!(claim, Claim::Resumed { .. } | Claim::Emailed { .. });
+        let (Claim::Customer { session, party }
+        | Claim::Resumed { session, party }
+        | Claim::Emailed { session, party, is_link: false, .. }) = claim
+        else {
             return Err(Code::TokenInvalid.into());
         };
         if session != path {
             return Err(Code::WrongSession.into());
         }
-        Ok(Self { session, party, expires, is_resumed })
+        let customer = Self { session, party, expires, is_resumed };
+        if let Claim::Emailed { address, .. } = claim {
+            super::links::check_recipient(
+                &shared.sessions().summary(customer.who(), session).await?,
+                address,
+            )?;
+        }
+        Ok(customer)
     }
 }
 

@@ -28,6 +28,7 @@ const FILE: u8 = b'f';
 const RESUME: u8 = b'r';
 const RESUMED: u8 = b'm';
 const UNSUBSCRIBE: u8 = b'u';
+const EMAILED: u8 = b'e';
 
 /// What a token says.
 #[derive(Clone, PartialEq, Eq)]
@@ -65,6 +66,8 @@ pub enum Claim {
     Resumed { session: SessionId, party: PartyId },
     /// The right to stop a conversation's resume emails.
     Unsubscribe { session: SessionId, party: PartyId },
+    /// An emailed resume link, or a token obtained from one. `address` is the hash of the email's recipient.
+    Emailed { session: SessionId, party: PartyId, address: u64, is_link: bool },
 }
 
 /// A file, as a link to it says.
@@ -94,6 +97,7 @@ impl std::fmt::Debug for Claim {
             Self::Invitation { .. } => "Invitation",
             Self::File(_) => "File",
             Self::Resume { .. } => "Resume",
+            Self::Emailed { .. } => "Emailed",
             Self::Resumed { .. } => "Resumed",
             Self::Unsubscribe { .. } => "Unsubscribe",
         })
@@ -261,6 +265,7 @@ fn write(claim: &Claim, expires: Time) -> Vec<u8> {
         Claim::Resume { .. } => RESUME,
         Claim::Resumed { .. } => RESUMED,
         Claim::Unsubscribe { .. } => UNSUBSCRIBE,
+        Claim::Emailed { .. } => EMAILED,
     });
     out.extend_from_slice(&expires.0.to_be_bytes());
     match claim {
@@ -270,6 +275,12 @@ fn write(claim: &Claim, expires: Time) -> Vec<u8> {
         | Claim::Unsubscribe { session, party } => {
             out.extend_from_slice(&session.0);
             out.extend_from_slice(&party.0.to_be_bytes());
+        }
+        Claim::Emailed { session, party, address, is_link } => {
+            out.extend_from_slice(&session.0);
+            out.extend_from_slice(&party.0.to_be_bytes());
+            out.extend_from_slice(&address.to_be_bytes());
+            out.push(u8::from(*is_link));
         }
         Claim::Staff { agent, device, password, until } => {
             out.extend_from_slice(&password.to_be_bytes());
@@ -348,6 +359,12 @@ fn read(body: &[u8]) -> Option<(Claim, Time)> {
                 _ => Claim::Customer { session, party },
             }
         }
+        EMAILED => Claim::Emailed {
+            session: SessionId(take(&mut rest)?),
+            party: PartyId(u32::from_be_bytes(take(&mut rest)?)),
+            address: u64::from_be_bytes(take(&mut rest)?),
+            is_link: take::<1>(&mut rest)? == [1],
+        },
         STAFF => Claim::Staff {
             password: u64::from_be_bytes(take(&mut rest)?),
             agent: AgentId(take_text(&mut rest)?),

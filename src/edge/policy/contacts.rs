@@ -27,9 +27,9 @@ use crate::edge::staff::search::contact_entries;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, Identified};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Head, RecordState, Refusal};
+use crate::session::{RecordState, Refusal};
 use crate::shard::api::background::supplied::supplied_by;
-use crate::shard::api::{Principal, RequestError, StaffRouter};
+use crate::shard::api::{Principal, RequestError, StaffRouter, Summary};
 use crate::store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
 use crate::types::{ContactId, MessageId, Seq, SessionId};
 
@@ -57,12 +57,12 @@ impl Deref for OpenContact {
 }
 
 /// A conversation that the caller may link to a contact.
-pub struct Linkable(Head);
+pub struct Linkable(Summary);
 
 impl Linkable {
     /// The name of the unit.
     pub const fn unit(&self) -> &String {
-        &self.0.unit
+        &self.0.head.unit
     }
 }
 
@@ -340,28 +340,33 @@ impl ContactUser {
             held_summary(&self.shared, &self.staff, session).await?
         };
         self.staff.rights().require(Permission::UseContact)?;
-        Ok(Linkable(summary.head))
+        Ok(Linkable(summary))
     }
 
     /// Links a conversation to a visible contact, or else to the one that the identifiers select.
     pub async fn relink(
         &self,
         id: MessageId,
-        Linkable(head): &Linkable,
+        Linkable(summary): &Linkable,
         contact: Option<ContactId>,
         identifiers: Vec<Identifier>,
     ) -> Result<Written, Problem> {
-        let contact = match contact {
-            Some(requested) => Some(stable_id(&self.visible(requested).await?, requested)),
-            None => None,
+        let (contact, held) = match contact {
+            Some(requested) => {
+                let found = self.visible(requested).await?;
+                (Some(stable_id(&found, requested)), found.usable_identifiers())
+            }
+            None => (None, Vec::new()),
         };
+        let (head, address) = (&summary.head, self.staff.address_after_link(summary, &identifiers, &held));
         let conversation = supplied_by(&*self.router.journals(), &self.router.contacts(), head)
             .await
             .map_err(|_| Code::Unknown)?;
-        let written = self.change(id, Change::Relink { conversation, contact, identifiers }).await?;
+        let written = self.change(id.clone(), Change::Relink { conversation, contact, identifiers }).await?;
         if let Some(link) = written.link.clone().filter(|_| head.state != RecordState::Closed) {
             notify_session(&self.shared, head.id, link).await?;
         }
+        self.staff.redirect_replies(&id, address).await;
         Ok(written)
     }
 }

@@ -107,7 +107,7 @@ impl Caller {
         };
         let found: Result<Summary, Problem> = found.await;
         self.shared.audit_hourly(&self.event("record_read").object(session), outcome(&found));
-        Ok(ListedConversation { caller: self, summary: found? })
+        Ok(ListedConversation { caller: self, summary: self.with_corrected_address(found?).await? })
     }
 
     /// A closed conversation that the caller served or supervises, whether or not it was listed.
@@ -120,7 +120,7 @@ impl Caller {
         if summary.head.ended.is_none() {
             return Err(Code::SessionOpen.into());
         }
-        Ok(ListedConversation { caller: self, summary })
+        Ok(ListedConversation { caller: self, summary: self.with_corrected_address(summary).await? })
     }
 
     /// A blocked customer gets no follow-up. The caller has checked the right to block.

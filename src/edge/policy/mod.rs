@@ -18,6 +18,7 @@ mod inbox;
 mod lists;
 mod orphans;
 mod records;
+mod reply_address;
 mod reports;
 mod roster;
 pub mod rules;

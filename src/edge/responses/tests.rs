@@ -77,6 +77,7 @@ fn summary() -> Summary {
         asks: false,
         reply: None,
         recipient: None,
+        address_hash: None,
     }
 }
 

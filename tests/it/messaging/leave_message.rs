@@ -12,7 +12,7 @@ use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
 
-const TABLES: &str = r#"
+pub(super) const TABLES: &str = r#"
 [service_defaults]
 leave_message = true
 ask_rating = true
@@ -85,7 +85,7 @@ async fn a_message_left_at_night_is_answered_by_email_and_rated() {
     .await;
 }
 
-const PUBLIC_URL: &str = "[messaging]\npublic_url = 'https://chat.example.com'\n";
+pub(super) const PUBLIC_URL: &str = "[messaging]\npublic_url = 'https://chat.example.com'\n";
 
 /// A left message whose customer is away, and which an agent has answered.
 struct Answered {

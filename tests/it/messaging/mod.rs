@@ -11,6 +11,7 @@ mod inbound;
 mod leave_message;
 mod moderation;
 mod push;
+mod reply_address;
 mod resume;
 mod sending;
 mod setup;

@@ -7,6 +7,9 @@ use super::normalize::is_invisible;
 
 const NFKC: ComposingNormalizerBorrowed<'static> = ComposingNormalizerBorrowed::new_nfkc();
 
+/// Adjacent characters by which a mistyped address differs from the right one.
+const TYPO_CHARS_MAX: usize = 2;
+
 /// The limits of RFC 5321.
 const LOCAL_BYTES_MAX: usize = 64;
 const ADDRESS_BYTES_MAX: usize = 254;
@@ -78,6 +81,14 @@ pub fn is_recipient(text: &str) -> bool {
     };
     text.len() <= ADDRESS_BYTES_MAX
         && text.split_once('@').is_some_and(|(local, domain)| is_part(local) && is_part(domain))
+}
+
+/// Whether two lowercase addresses differ by at most a typo.
+#[must_use]
+pub fn is_typo_of(one: &str, other: &str) -> bool {
+    let prefix = one.chars().zip(other.chars()).take_while(|(a, b)| a == b).count();
+    let suffix = one.chars().rev().zip(other.chars().rev()).take_while(|(a, b)| a == b).count();
+    one.chars().count().max(other.chars().count()) <= prefix + suffix + TYPO_CHARS_MAX
 }
 
 /// Whether the text on both sides cannot be the rest of the address, as it is in `cora,lee@example.co,uk`.

@@ -5,13 +5,11 @@ use std::sync::LazyLock;
 
 use super::courtesy::{consists_of, vocabulary};
 use super::cues::{contains_any, keys};
-use super::email::find_address;
+use super::email::{find_address, is_typo_of};
 use super::matching::{COURTESIES, search_key};
 
 /// A longer message is not searched.
 const BYTES_MAX: usize = 400;
-/// Adjacent characters by which a mistyped address differs from the right one.
-const TYPO_CHARS_MAX: usize = 2;
 
 const OWN_ADDRESSES: &str = "my email,my e-mail,my mail,my address,email me,mail me,reach me,contact me,\
     write to me,reply to,meine e-mail,meine email,meine mail,meine adresse,erreichen mich,mon adresse,mon e-mail,\
@@ -28,6 +26,30 @@ const FILLERS: &str = "it,it's,its,that,that's,is,here,here's,the,my,mine,email,
     sie,unter,oui,c'est,est,voici,courriel,sí,correo,electrónico,è,la,il,ecco,sim,o,het,adres,tak,to jest,\
     mój e-mail to,mój adres to,evet,e-posta,نعم,هو,الإلكتروني,是,邮箱,地址,はい,私の,メール,アドレス,は,です";
 
+/// Stands for the saved address in the phrases below.
+const SAVED: &str = "savedaddress";
+/// Phrases that reject the saved address by name.
+const REJECTIONS: &str = "not savedaddress,not to savedaddress,instead of savedaddress,nicht savedaddress,\
+    nicht an savedaddress,statt savedaddress,anstatt savedaddress,pas savedaddress,niet savedaddress";
+/// These may describe either address, so one of [`REPLACEMENTS`] must follow.
+const MISTAKES: &str = "wrong,incorrect,mistyped,mistake,falsch,falsche,vertippt,verschrieben";
+const REPLACEMENTS: &str =
+    "correct,right,please use,should be,i meant,richtig,richtige,korrekt,korrekte,ich meinte";
+const CONNECTIVES: &str = "but,one,was,i,sondern,war,ich,habe,mich,an,mais,maar,savedaddress is wrong,\
+    savedaddress was wrong,savedaddress ist falsch,savedaddress war falsch";
+/// These question the saved address even in a message without an address.
+const DOUBTS: &str =
+    "wrong email,wrong e-mail,email is wrong,email address is wrong,falsche e-mail,falsche email";
+
+static REJECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REJECTIONS));
+static MISTAKE_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(MISTAKES));
+static REPLACEMENT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REPLACEMENTS));
+static DOUBT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(DOUBTS));
+static CORRECTING: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
+    let lists =
+        [OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES, REJECTIONS, MISTAKES, REPLACEMENTS, CONNECTIVES];
+    vocabulary(&lists.join(","))
+});
 static OWN_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(OWN_ADDRESSES));
 static CORRECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(CORRECTIONS));
 static NEUTRAL: LazyLock<Vec<(String, bool)>> =
@@ -65,11 +87,55 @@ impl<'a> Mention<'a> {
     }
 
     /// Whether the message replaces the `known` address: it says so, or fixes a typo.
-    pub(crate) fn corrects(&self, known: &str) -> bool {
+    fn corrects(&self, known: &str) -> bool {
         let has_cue = |text: &str| contains_any(text, &CORRECTION_KEYS) || contains_any(text, &OWN_KEYS);
         self.address != known
             && self.is_alone()
             && (has_cue(self.before) || has_cue(self.after) || is_similar(&self.address, known))
+    }
+
+    /// Whether the message only rejects the saved address and gives this one.
+    fn replaces_saved(&self) -> bool {
+        let sides = [self.before, self.after];
+        let before = format!(" {} ", search_key(self.before));
+        let last = |cues: &[String]| cues.iter().filter_map(|cue| before.rfind(cue.as_str())).max();
+        let (mistake, replacement) = (last(&MISTAKE_KEYS), last(&REPLACEMENT_KEYS));
+        let is_rejected = sides.iter().any(|side| contains_any(side, &REJECTION_KEYS));
+        sides.iter().all(|side| consists_of(&CORRECTING, side, []))
+            && !contains_any(self.after, &MISTAKE_KEYS)
+            && (replacement > mistake || is_rejected && mistake.is_none())
+    }
+}
+
+/// What a message says about the saved address.
+pub(crate) enum Correction {
+    Clear(String),
+    Unclear,
+}
+
+impl Correction {
+    pub(crate) fn find(text: &str, saved: &str) -> Option<Self> {
+        if text.len() > BYTES_MAX {
+            return None;
+        }
+        let is_saved =
+            |word: &str| word.trim_matches(|c: char| !c.is_alphanumeric()).eq_ignore_ascii_case(saved);
+        let words: Vec<&str> =
+            text.split_whitespace().map(|word| if is_saved(word) { SAVED } else { word }).collect();
+        let rest = words.join(" ");
+        let has = |cues: &[String]| contains_any(&rest, cues);
+        let (names_saved, names_other) = (words.contains(&SAVED), rest.contains(['@', '＠']));
+        let is_doubted = has(&DOUBT_KEYS)
+            || has(&REJECTION_KEYS)
+            || (names_saved || names_other) && has(&MISTAKE_KEYS)
+            || names_other && (names_saved || has(&CORRECTION_KEYS) || has(&OWN_KEYS));
+        match Mention::find(&rest) {
+            Some(mention) if mention.corrects(saved) || mention.replaces_saved() => {
+                Some(Self::Clear(mention.address))
+            }
+            Some(mention) if is_similar(&mention.address, saved) => Some(Self::Unclear),
+            Some(_) | None => is_doubted.then_some(Self::Unclear),
+        }
     }
 }
 
@@ -79,8 +145,5 @@ fn is_neutral(text: &str) -> bool {
 
 fn is_similar(one: &str, other: &str) -> bool {
     let (one, other) = (one.to_lowercase(), other.to_lowercase());
-    let prefix = one.chars().zip(other.chars()).take_while(|(a, b)| a == b).count();
-    let suffix = one.chars().rev().zip(other.chars().rev()).take_while(|(a, b)| a == b).count();
-    one.split('@').next() == other.split('@').next()
-        || one.chars().count().max(other.chars().count()) <= prefix + suffix + TYPO_CHARS_MAX
+    one.split('@').next() == other.split('@').next() || is_typo_of(&one, &other)
 }

@@ -9,11 +9,13 @@ use crate::center::{AtClosing, ServiceText};
 use crate::flow;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{DEFERRED, Decision, DecisionContext, Deferral, Draft, Phase, Session};
-use crate::text::own_address::Mention;
+use crate::text::own_address::{Correction, Mention};
 use crate::types::{Audience, Role, Seq, Time};
 
 /// Milliseconds by which the longest wait is extended for a customer who was asked for a message.
 const WRITING_TIME: u64 = 5 * 60_000;
+/// The userdata key that is set from an unclear correction of the address until the customer's next message.
+const ADDRESS_ASKED: &str = "system.address_asked";
 
 impl Session {
     /// Why the reply must be deferred now, if it must.
@@ -114,8 +116,8 @@ impl Session {
             }
             builder.push(by, audience, what);
         }
-        if let Some(mention) = typed.as_deref().and_then(Mention::find) {
-            builder.take_address(mention);
+        if let Some(text) = typed {
+            builder.take_address(&text);
         }
         builder.finish()
     }
@@ -123,18 +125,34 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// Saves the customer's own address, or asks for it again if this one may be someone else's.
-    fn take_address(&mut self, mention: Mention<'_>) {
-        let is_asked = self.state.asks_email(self.rules.center);
-        let known = self.state.correctable_address(self.rules);
-        if is_asked && mention.is_own() || known.is_some_and(|known| mention.corrects(known)) {
-            self.keep(BTreeMap::from([("customer.email".to_owned(), mention.address)]));
-            if self.state.needs_message() {
-                self.say_service_text(ServiceText::LeaveMessage);
-            } else if self.state.email_address().is_some() {
-                self.say_service_text(ServiceText::EmailSaved);
+    fn take_address(&mut self, text: &str) {
+        let mention = Mention::find(text);
+        if let Some(saved) = self.state.correctable_address(self.rules) {
+            let answer = mention.filter(|it| it.is_alone() && self.state.data.contains_key(ADDRESS_ASKED));
+            let correction =
+                answer.map(|it| Correction::Clear(it.address)).or_else(|| Correction::find(text, saved));
+            let asked = if matches!(correction, Some(Correction::Unclear)) { "true" } else { "" };
+            self.keep(BTreeMap::from([(ADDRESS_ASKED.to_owned(), asked.to_owned())]));
+            match correction {
+                Some(Correction::Clear(address)) => self.save_address(address),
+                Some(Correction::Unclear) => self.say_service_text(ServiceText::AskEmail),
+                None => {}
             }
-        } else if is_asked && !self.state.served_but(None) {
-            self.say_service_text(ServiceText::AskEmail);
+        } else if let Some(mention) = mention.filter(|_| self.state.asks_email(self.rules.center)) {
+            if mention.is_own() {
+                self.save_address(mention.address);
+            } else if !self.state.served_but(None) {
+                self.say_service_text(ServiceText::AskEmail);
+            }
+        }
+    }
+
+    fn save_address(&mut self, address: String) {
+        self.keep(BTreeMap::from([("customer.email".to_owned(), address)]));
+        if self.state.needs_message() {
+            self.say_service_text(ServiceText::LeaveMessage);
+        } else if self.state.email_address().is_some() {
+            self.say_service_text(ServiceText::EmailSaved);
         }
     }
 

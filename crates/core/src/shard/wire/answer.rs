@@ -97,6 +97,7 @@ fn encode_summary(summary: &Summary) -> Vec<u8> {
         head.put(24, &summary.asks);
         head.put(110, &summary.reply);
         head.put(111, &summary.recipient);
+        head.put(112, &summary.address_hash);
     });
     chunk(&mut out, |out| out.extend(encode_head(&summary.head)));
     out
@@ -115,5 +116,6 @@ fn decode_summary(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<Summary>
         asks: head.get(24)?,
         reply: head.get(110)?,
         recipient: head.get(111)?,
+        address_hash: head.get(112)?,
     })
 }

@@ -1,5 +1,7 @@
 //! Decides which devices and which email address are notified, and what a customer who goes away has seen.
 
+use std::collections::BTreeMap;
+
 use crate::contact::is_placeholder;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
@@ -99,10 +101,21 @@ impl Session {
         roles.filter(|role| *role == Role::Customer).count() > 1
     }
 
-    /// The first usable address, preferring userdata because it is newer than the contact attributes.
     pub(in crate::session) fn email_address(&self) -> Option<&str> {
-        let contact = &self.birth.as_ref().filter(|_| !self.has_email_bounced())?.contact;
-        let data = &self.data;
+        self.given_address().filter(|_| !self.has_email_bounced())
+    }
+
+    /// The customer's email address, even if it has bounced.
+    pub(crate) fn given_address(&self) -> Option<&str> {
+        Self::reply_address(&self.data, &self.birth.as_ref()?.contact)
+    }
+
+    /// The first usable address, preferring userdata because it is newer than the contact attributes.
+    #[must_use]
+    pub fn reply_address<'a>(
+        data: &'a BTreeMap<String, String>,
+        contact: &'a BTreeMap<String, String>,
+    ) -> Option<&'a str> {
         let given = [
             data.get("customer.email"),
             data.get("customer.mail"),

@@ -117,7 +117,7 @@ impl PeerRights {
         if self == Self::Node {
             return summary;
         }
-        let Summary { head, parties, seq, position, files, asks, reply, .. } = summary;
+        let Summary { head, parties, seq, position, files, asks, reply, address_hash, .. } = summary;
         let head = Head {
             unit: String::new(),
             contact: BTreeMap::new(),
@@ -148,6 +148,7 @@ impl PeerRights {
             asks,
             reply,
             recipient: None,
+            address_hash,
         }
     }
 

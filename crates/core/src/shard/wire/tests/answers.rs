@@ -78,6 +78,7 @@ fn summary() -> impl Strategy<Value = Summary> {
             files,
             asks,
             recipient: None,
+            address_hash: None,
             reply: asks.then(|| crate::session::ReplyOutlook { leave_after: Some(9), ..Default::default() }),
         },
     )
@@ -200,6 +201,7 @@ fn a_summary() -> Summary {
         asks: false,
         reply: None,
         recipient: None,
+        address_hash: None,
     }
 }
 

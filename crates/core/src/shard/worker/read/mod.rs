@@ -25,7 +25,7 @@ use crate::session::{Level, Phase, Reader, Refusal, Session};
 use crate::shard::api::messages::{Query, ToSession};
 use crate::shard::api::staffing::Staffing;
 use crate::shard::api::{
-    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary,
+    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary, address_hash,
 };
 use crate::store::rows::ReadError;
 use crate::types::{JournalId, Seq};
@@ -334,6 +334,7 @@ impl Worker {
                             asks: false,
                             reply: None,
                             recipient: session.recipient(&reader),
+                            address_hash: session.given_address().map(|it| address_hash(session.id(), it)),
                         };
                         let _ = reply.send(Ok(summary));
                     }
@@ -472,6 +473,7 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
         asks: session.asks(center),
         reply: session.reply_outlook(center),
         recipient: session.recipient(reader),
+        address_hash: session.given_address().map(|it| address_hash(session.id(), it)),
     })
 }
 

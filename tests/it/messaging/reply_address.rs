@@ -1,0 +1,126 @@
+//! Corrections of a mistyped email address, against a mock SMTP server.
+
+use serde_json::{Value, json};
+
+use super::leave_message::{PUBLIC_URL, TABLES};
+use super::push::{reply, wait_for};
+use super::resume::{Email, resume};
+use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
+use crate::support::customer::texts;
+use crate::support::node::{Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node};
+
+const RIGHT: &str = "alice@example.com";
+const TYPO: &str = "alise@example.com";
+
+async fn start() -> (Node, SmtpServer, Agent) {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let mail =
+        format!("[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n", smtp.port);
+    let node = Plan::new().center(&format!("{}{TABLES}{mail}{PUBLIC_URL}", center())).start().await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    (node, smtp, sue)
+}
+
+async fn leave_message(node: &Node, address: &str) -> Customer {
+    let body = json!({"service": "night", "text": "Where is it?", "contact": {"email": address}});
+    let customer = Customer::create_with(node, &body).await;
+    wait_for(node, &customer.session, "identified", 1).await;
+    customer
+}
+
+fn identifiers(address: &str) -> Value {
+    json!([{"kind": "email", "value": address}])
+}
+
+async fn post(agent: &Agent, customer: &Customer, act: &str, body: Value) -> Value {
+    agent.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await.good()
+}
+
+async fn corrected(node: &Node, customer: &Customer) -> Option<String> {
+    let events = wait_for(node, &customer.session, "created", 1).await;
+    events.iter().rev().find_map(|event| event["set"]["customer.email"].as_str().map(str::to_owned))
+}
+
+#[tokio::test]
+async fn identifying_redirects_replies_and_revokes_emailed_links() {
+    let (node, smtp, sue) = start().await;
+    let customer = leave_message(&node, TYPO).await;
+    let session = &customer.session;
+    wait_for(&node, session, "away", 1).await;
+    reply(&node, session, json!({"text": "First answer"})).await;
+    let first = Email::parse(&smtp.first_message().await);
+    wait_for(&node, session, "delivery_recorded", 1).await;
+    let holder = |entered: Value| {
+        Customer::known(&node, session, customer.party, entered["token"].as_str().expect("a token"))
+    };
+    let stranger = holder(resume(&node, session, first.token("resume")).await.good());
+    let renewed = holder(stranger.ask("POST", "/token").send().await.good());
+
+    post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    assert_eq!(resume(&node, session, first.token("resume")).await.code(), "token_expired");
+    for revoked in [stranger, renewed] {
+        assert_eq!(revoked.ask("GET", "/events?from=1").send().await.code(), "token_expired");
+    }
+    reply(&node, session, json!({"text": "Second answer"})).await;
+    post(&sue, &customer, "close", json!({})).await;
+    let second = until("an email", || std::future::ready(smtp.record.lock().messages.get(1).cloned())).await;
+    let second = Email::parse(&second);
+    assert_eq!(second.header("To"), RIGHT);
+    resume(&node, session, second.token("resume")).await.good();
+    customer.ask("GET", "").send().await.good();
+}
+
+#[tokio::test]
+async fn editing_or_choosing_the_contact_corrects_a_typo_but_not_a_second_address() {
+    let (node, _smtp, sue) = start().await;
+    let customer = leave_message(&node, TYPO).await;
+    let path = format!("/v1/contacts/{0}?through={0}", customer.session);
+    let version = sue.ask("GET", &path).send().await.good()["version"].to_string();
+    let edit = json!({"add_identifiers": identifiers(RIGHT), "remove_identifiers": identifiers(TYPO)});
+    let written = sue.ask("PATCH", &path).header("If-Match", &version).json(&edit).send().await.good();
+    assert_eq!(corrected(&node, &customer).await.as_deref(), Some(RIGHT));
+    for (given, expected) in [("alcie@example.com", Some(RIGHT)), ("alice@work.example.org", None)] {
+        let other = leave_message(&node, given).await;
+        post(&sue, &other, "identify", json!({"contact_id": written["contact_id"]})).await;
+        assert_eq!(corrected(&node, &other).await.as_deref(), expected);
+    }
+}
+
+#[tokio::test]
+async fn a_follow_up_goes_to_the_address_that_was_corrected_after_the_close() {
+    let (node, smtp, sue) = start().await;
+    let customer = leave_message(&node, TYPO).await;
+    post(&sue, &customer, "close", json!({})).await;
+    wait_for(&node, &customer.session, "stopped", 1).await;
+    post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let _desk = ann.ready().await;
+    super::follow_ups::reply(&ann, &customer.session, "k1", json!({"text": "Tomorrow"})).await.good();
+    assert_eq!(Email::parse(&smtp.first_message().await).header("To"), RIGHT);
+}
+
+#[tokio::test]
+async fn a_clear_correction_is_saved_and_an_unclear_one_gets_a_question() {
+    let (node, _smtp, _) = start().await;
+    for (text, is_clear) in [
+        ("Wrong address, the correct one is NEW", true),
+        ("Not OLD but NEW", true),
+        ("NEW instead of OLD", true),
+        ("Nicht OLD, sondern NEW", true),
+        ("Falsche Adresse, die richtige ist NEW", true),
+        ("Not NEW but OLD", false),
+        ("The wrong address is NEW", false),
+        ("I gave you the wrong email", false),
+    ] {
+        let customer = leave_message(&node, "bob@example.org").await;
+        customer.send("m1", &text.replace("OLD", "bob@example.org").replace("NEW", RIGHT)).await.good();
+        if !is_clear {
+            assert_eq!(corrected(&node, &customer).await, None, "{text}");
+            assert!(texts(&customer.events().await).concat().ends_with("your email address."), "{text}");
+            customer.send("m2", RIGHT).await.good();
+        }
+        assert_eq!(corrected(&node, &customer).await.as_deref(), Some(RIGHT), "{text}");
+    }
+}
