@@ -155,7 +155,7 @@ async fn race(
 ) -> Vec<SessionId> {
     let (privacy, mut protected) =
         (Privacy::new(Arc::new(flaky.clone()), &world.router.secret()), Vec::new());
-    flaky.pause(400).await;
+    flaky.pause(800).await;
     let key = format!("{hold:?}");
     let Ok(placed) = retry(async || privacy.place_hold(by(&key), &hold).await).await else {
         return protected;
