@@ -1,7 +1,7 @@
 //! Identifiers that a customer typed and then replaced. One may not be theirs, so it never selects the contact
 //! and is not shown as its own. It may also be the customer's, so a privacy request still finds the contact.
 
-use super::provenance::Supplied;
+use super::provenance::{Source, Supplied, Value, Visit};
 use super::{Contact, Identifier, Profile, limits};
 use crate::codec::{Redacted, Row};
 use crate::types::SessionId;
@@ -13,6 +13,9 @@ pub struct Replaced {
     pub identifier: Identifier,
     #[store(2)]
     pub conversation: SessionId,
+    /// Set if the conversation's agent removed it from the profile, to which it returns when the conversation leaves.
+    #[store(3)]
+    pub source: Option<Source>,
 }
 
 impl Supplied {
@@ -30,9 +33,40 @@ impl Profile {
     /// Records a conversation's replaced identifiers, as far as there is room.
     pub(crate) fn add_replaced(&mut self, conversation: SessionId, identifiers: &[Identifier]) {
         for identifier in identifiers {
-            let entry = Replaced { identifier: identifier.clone(), conversation };
+            let entry = Replaced { identifier: identifier.clone(), conversation, source: None };
             if !self.replaced.contains(&entry) && self.replaced.len() < limits::IDENTIFIERS {
                 self.replaced.push(entry);
+            }
+        }
+    }
+
+    /// Records which identifiers of an unverified conversation its agent removed from the profile, which was `before`.
+    pub(crate) fn record_removals(&mut self, visit: &Visit, before: &Self) {
+        for held in before.identifiers.iter().filter(|held| held.scope.is_empty()) {
+            let value = Value::Identifier(held.clone());
+            let is_removed = !self.identifiers.iter().any(|kept| kept.is_same(held));
+            if is_removed && visit.supplied.has(&value) && self.replaced.len() < limits::IDENTIFIERS {
+                let known = before.source(&value).cloned();
+                let source = known.or(Some(Source { value, conversation: None, is_shared: false }));
+                self.replaced.push(Replaced {
+                    identifier: held.clone(),
+                    conversation: visit.session,
+                    source,
+                });
+            }
+        }
+    }
+
+    /// Undoes the matching removals of a conversation's agent.
+    pub(super) fn restore_removals(&mut self, conversation: SessionId, matches: impl Fn(&Value) -> bool) {
+        let is_restored = |it: &mut Replaced| {
+            it.conversation == conversation && it.source.as_ref().is_some_and(|source| matches(&source.value))
+        };
+        for Replaced { identifier, source, .. } in self.replaced.extract_if(.., is_restored) {
+            let is_missing = !self.identifiers.iter().any(|held| held.is_same(&identifier));
+            if is_missing && self.identifiers.len() < limits::IDENTIFIERS {
+                self.identifiers.push(identifier);
+                self.sources.extend(source);
             }
         }
     }
@@ -49,7 +83,8 @@ impl Profile {
 }
 
 impl Contact {
-    pub(crate) fn replaced(&self) -> impl Iterator<Item = &Replaced> {
+    /// The replaced identifiers of all profiles.
+    pub fn replaced(&self) -> impl Iterator<Item = &Replaced> {
         self.profiles().iter().flat_map(|profile| &profile.replaced)
     }
 

@@ -36,6 +36,7 @@ impl Profile {
     /// Whether the profile has values that depend on this conversation, unless another one supplies them too.
     pub(crate) fn depends_on(&self, departure: &Departure) -> bool {
         self.values().iter().any(|value| self.is_from(value, departure))
+            || self.replaced.iter().any(|it| it.conversation == departure.visit.session)
             || self.identifiers.iter().any(|held| self.is_only_proven(held, &departure.visit))
     }
 
@@ -80,6 +81,7 @@ impl Profile {
     /// Removes what a conversation added. A value that one of the `remaining` conversations also supplied stays,
     /// and gets the first of them as its source.
     pub(crate) fn withdraw(&mut self, departure: &Departure, remaining: &[Visit]) -> Withdrawn {
+        self.restore_removals(departure.visit.session, |_| true);
         let attributes = self.take_attributes(departure.visit.session);
         let mut added = self.values();
         added.retain(|value| self.is_from(value, departure));
@@ -101,6 +103,7 @@ impl Profile {
 
     /// Like [`Self::withdraw`], for only the `redacted` values of a conversation that stays.
     pub(crate) fn redact(&mut self, redacted: &Supplied, departure: &Departure, remaining: &[Visit]) {
+        self.restore_removals(departure.visit.session, |value| redacted.has(value));
         let mut added = self.values();
         added.retain(|value| redacted.has(value) && self.is_from(value, departure));
         self.release(added, remaining);
@@ -124,10 +127,21 @@ impl Profile {
         identifiers
     }
 
-    /// Adds what a conversation brings along when staff link it to this profile.
+    /// Adds what a conversation brings along when staff link it to this profile. An identifier that the
+    /// customer typed may be a mistake if the profile has only others of its kind, so those replace it.
     pub(crate) fn receive(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
         let as_supplied = |moved: Identifier| Identifier { verified: visit.supplied.proves(&moved), ..moved };
-        let identifiers = withdrawn.identifiers.drain(..).map(as_supplied).collect();
+        let is_supplied = |one: &Identifier| visit.supplied.has(&Value::Identifier(one.clone()));
+        withdrawn.identifiers.extend(withdrawn.replaced.extract_if(.., |one| is_supplied(one)));
+        let is_replaced = |one: &Identifier| {
+            !one.verified
+                && is_supplied(one)
+                && self.identifiers.iter().any(|held| held.is_comparable(one))
+                && !self.identifiers.iter().any(|held| one.finds(held))
+        };
+        let (replaced, identifiers): (Vec<_>, Vec<_>) =
+            withdrawn.identifiers.drain(..).map(as_supplied).partition(is_replaced);
+        withdrawn.replaced.extend(replaced);
         let supplied = Supplied { identifiers, name: visit.supplied.name.clone() };
         self.contribute(&Visit { session: visit.session, verified: true, supplied });
         self.add_replaced(visit.session, &withdrawn.replaced);

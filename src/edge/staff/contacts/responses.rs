@@ -28,6 +28,10 @@ pub struct ContactSummary {
     pub contact_id: String,
     pub names: Vec<String>,
     pub identifiers: Vec<ContactIdentifier>,
+    /// Values that the customer typed and that were then corrected. They may be another person's.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub replaced_identifiers: Vec<ContactIdentifier>,
     /// The attributes that staff set. Absent from an agent's search results and duplicates.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -181,6 +185,12 @@ impl ContactSummary {
             contact_id: contact.id().to_string(),
             names: contact.names(),
             identifiers: contact.identifiers().iter().map(Into::into).collect(),
+            replaced_identifiers: contact
+                .replaced()
+                .map(|it| &it.identifier)
+                .filter(|it| !contact.holds(it))
+                .map(Into::into)
+                .collect(),
             attributes: with_attributes.then(|| contact.attributes()),
         }
     }

@@ -228,3 +228,32 @@ async fn a_replaced_address_finds_the_contact_but_never_selects_it() {
         assert_eq!(find(&node, &format!("email={address}")).await, NOBODY);
     }
 }
+
+#[tokio::test]
+async fn a_correction_by_staff_leaves_the_mistyped_address_to_its_owner() {
+    let node = super::plan().start().await;
+    let visit = async |name| chat(&node, name, Value::Null, json!({"email": "vera@example.com"})).await;
+    let emails = |name: &str| json!([{"kind": "email", "value": format!("{name}@example.com")}]);
+    let first = visit("Alice").await;
+    post(&node, &format!("/v1/sessions/{}/identify", first.session), json!({"identifiers": emails("alice")}))
+        .await;
+    let found = get(&node, "/v1/contacts?email=vera@example.com").await;
+    assert_eq!(found["contacts"][0]["replaced_identifiers"][0]["value"], "vera@example.com");
+    let vera = visit("Vera").await;
+    assert_eq!(history(&node, &vera.contact).await, [vera.session.as_str()]);
+
+    let (second, path) = (visit("Bea").await, format!("/v1/contacts/{}", vera.contact));
+    let version = get(&node, &path).await["version"].to_string();
+    let edit =
+        admin(&node, "PATCH", &format!("{path}?through={}", second.session)).header("if-match", &version);
+    edit.json(&json!({"add_identifiers": emails("bea"), "remove_identifiers": emails("vera")}))
+        .send()
+        .await
+        .good();
+    until("the move", || async {
+        (history(&node, &vera.contact).await == [vera.session.as_str()]).then_some(())
+    })
+    .await;
+    assert_eq!(find(&node, "email=vera@example.com").await, [vera.contact.as_str()]);
+    assert!(!exported(&node, &vera.contact, &[]).await.contains("bea@"));
+}

@@ -48,7 +48,10 @@ impl Directory {
         if let Some((profile, visit)) = through {
             change.add_tags.iter().for_each(|tag| after.add_tag(profile, TagSource::of_visit(tag, &visit)));
             if let Some(stored) = before.profile(profile).filter(|_| is_unverified) {
-                after.update(profile, |profile| profile.attribute_to(visit.session, &change.set, stored));
+                after.update(profile, |profile| {
+                    profile.attribute_to(visit.session, &change.set, stored);
+                    profile.record_removals(&visit, stored);
+                });
             }
             let told = Visit { supplied: Supplied { identifiers: told, name: None }, ..visit };
             after.update(profile, |profile| profile.contribute(&told));
