@@ -15,13 +15,14 @@ export function labelOf(key: string): string {
   return words.charAt(0).toLocaleUpperCase() + words.slice(1);
 }
 
-type Named = Pick<ContactSummary, "names" | "identifiers">;
+type Named = Pick<ContactSummary, "names" | "identifiers" | "replaced_identifiers">;
 
 export const contactName = ({ names, identifiers }: Named): string => names[0] ?? identifiers[0]?.value ?? tContact("unnamed");
 
 /** The identifiers that distinguish contacts of the same name. */
-export const contactDetail = ({ names, identifiers }: Named): string =>
+export const contactDetail = ({ names, identifiers, replaced_identifiers: replaced = [] }: Named): string =>
   identifiers
     .slice(names.length ? 0 : 1, 3)
     .map(({ value }) => isolate(value))
+    .concat(replaced.map(({ value }) => tContact("replaced", { value })))
     .join(", ");

@@ -111,6 +111,7 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
         timeout(limits::APPEND_STALL, self.first()).await.map_err(stalled)?
     }
 
+    #[expect(clippy::disallowed_methods, reason = "Raft runs on the clock of Tokio")]
     async fn first(&mut self) -> Result<Event, Broken> {
         let (owed, waiting, ended) = (self.client.owed, self.waiting, self.ended);
         let overdue = self.deadline.filter(|_| ended && self.has_late_reply);

@@ -60,6 +60,7 @@ const de: ContactTexts = {
   "link.go": "Zuordnen",
   "link.named": "Gespräch mit {name} zuordnen",
 
+  replaced: "korrigiert von {value}",
   "duplicates.title": "Mögliche Dubletten",
   "members.title": "Zusammengeführte Kontakte",
   "members.split": "Trennen",

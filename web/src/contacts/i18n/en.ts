@@ -58,6 +58,7 @@ const en = {
   "link.go": "Link",
   "link.named": "Link the conversation with {name}",
 
+  replaced: "corrected from {value}",
   "duplicates.title": "Possible duplicates",
   "members.title": "Merged contacts",
   "members.split": "Split",

@@ -33,7 +33,7 @@ export default {
   "preview.none": "Es gibt keine Gespräche.",
   "preview.merged": "Das umfasst {count} Profile dieser Person.",
   "preview.duplicates":
-    "Diese Kontakte könnten dieselbe Person sein und sind nicht enthalten. Führen Sie sie zuerst zusammen, oder bearbeiten Sie jeden einzeln.",
+    "Diese Kontakte könnten dieselbe Person sein und sind nicht enthalten. Falls ja, führen Sie sie zuerst zusammen, oder bearbeiten Sie jeden einzeln.",
   "preview.include": "Einbeziehen",
   "preview.includeOne": "Gespräch vom {time} einbeziehen",
   "preview.started": "Beginn",

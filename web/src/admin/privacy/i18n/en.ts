@@ -29,7 +29,7 @@ export default {
   "preview.none": "There are no conversations.",
   "preview.merged": "This covers {count} profiles of this person.",
   "preview.duplicates":
-    "These contacts may be the same person, and are not included. Merge them first, or make a request for each.",
+    "These contacts may be the same person, and are not included. If they are, merge them first or make a request for each.",
   "preview.include": "Include",
   "preview.includeOne": "Include the conversation of {time}",
   "preview.started": "Started",
