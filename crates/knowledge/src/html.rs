@@ -72,7 +72,7 @@ fn check_tags(html: &str) -> Result<(), HtmlError> {
             close(&mut open, name);
         } else if matches!(name, "script" | "style") {
             rest = skip_to(rest, &format!("</{name}"));
-        } else if !is_listed(VOID, name) && !(inside.ends_with('/') && open.contains(&"svg")) {
+        } else if !(is_listed(VOID, name) || inside.ends_with('/') && open.contains(&"svg")) {
             if name == "tr" {
                 open.pop_if(|last| matches!(*last, "td" | "th"));
             }
