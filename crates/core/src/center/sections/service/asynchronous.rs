@@ -37,8 +37,8 @@ pub struct Asynchronous {
     /// `async`, `[mail]` and a public URL.
     #[key(Flag, group = Asynchronous)]
     pub resume_email: bool,
-    /// The email channel that receives replies to the emails of `resume_email` and `leave_message`. Such a reply
-    /// continues the web conversation. By default the one with the address that sends them.
+    /// The channel whose mailbox receives replies to the emails of `resume_email` and `leave_message`. By default
+    /// the one with the address that sends them.
     #[key(Reference("channel"), group = Asynchronous)]
     pub email_channel: Option<String>,
 }
