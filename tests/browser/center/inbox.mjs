@@ -12,7 +12,6 @@ import { until } from "../support/node.mjs";
 import { DeskUser } from "./setup.mjs";
 
 const LAPTOP = { width: 1366, height: 768 };
-const PHONE = { width: 390, height: 780 };
 const COMMENT = "Quick and friendly. The <new> lid fits.";
 const NAMES = ["Hannah Weber", "Diego Álvarez", "Mei Chen", "Sean Murphy", "Priya Nair", "Tom Becker"];
 
@@ -40,17 +39,7 @@ url = "${url}"
 secret = "${SECRET}"
 `;
 
-async function lookAtBothSizes(page, name) {
-  for (const [suffix, size] of [
-    ["-phone", PHONE],
-    ["", LAPTOP],
-  ]) {
-    await page.setViewportSize(size);
-    await look(page, `${name}${suffix}`);
-  }
-}
-
-const inspect = (page, name) => process.env.INSPECT_ALL && lookAtBothSizes(page, name);
+const inspect = (page, name) => process.env.INSPECT_ALL && look(page, name);
 
 /** Uses only the keyboard. */
 class InboxUser extends DeskUser {
@@ -127,7 +116,7 @@ const STEPS = {
     await sue.act("Take", "Sean Murphy", "Mei Chen");
     await sue.results(/Mei Chen: You do not have enough free capacity/, "Sean Murphy: Taken");
     await expect(sue.list().getByRole("row", { name: "Sean Murphy" })).toContainText(/Active\s*Sue/);
-    await lookAtBothSizes(sue.page, "inbox");
+    await look(sue.page, "inbox", { phone: true });
     await sue.press("Close");
     await sue.dialog().getByLabel("Disposition").selectOption("solved");
     await sue.press("Close", sue.dialog());
@@ -210,7 +199,7 @@ const STEPS = {
 
     await sue.go("Contacts");
     await expect(sue.list().locator("tbody button")).toContainText(NAMES.toSorted());
-    await lookAtBothSizes(sue.page, "contacts");
+    await look(sue.page, "contacts");
     await ann.go("Contacts");
     await ann.list().getByLabel("Search").fill("Murph");
     await ann.lists(["Sean Murphy"]);
@@ -228,7 +217,7 @@ const STEPS = {
     const comment = sue.page.locator(".survey-comments li");
     await expect(comment).toContainText(`Score 5${COMMENT}Ann`);
     await comment.scrollIntoViewIfNeeded();
-    await (inspect(sue.page, "reports-comments") || look(sue.page, "reports-comments"));
+    await look(sue.page, "reports-comments");
   },
 
   async "a closed web chat is reopened from the history, in the same tab"({ sue, api, customers }) {
@@ -249,15 +238,16 @@ const STEPS = {
   },
 
   async "a conversation that is assigned to an absent agent waits in their workbin"({ sue, node }) {
+    await Caller.come(node, "Ravi Rao", "Do you ship to India?", { service: "sales" });
     await sue.go("Inbox");
     await sue.go("All");
     await sue.assign("Diego Álvarez", "Ben");
     await sue.results(/Moved to the workbin of \W?Ben/);
-    await sue.assign("Yuki Sato", "Ben");
+    await sue.assign("Ravi Rao", "Ben");
     await sue.results(/Queued for \W?Ben/);
     if (!process.env.INSPECT_ALL) return;
     await sue.page.goto(`${node.staff}/watch`);
-    await sue.page.getByText("Yuki Sato").waitFor();
+    await sue.page.getByText("Ravi Rao").waitFor();
     await inspect(sue.page, "inbox-monitor");
   },
 };
