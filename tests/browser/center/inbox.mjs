@@ -228,12 +228,12 @@ const STEPS = {
     await sue.go("Open in inbox");
     await sue.press("Reopen", sue.page);
     await expect(sue.page.getByLabel("Your reply")).toBeFocused();
-    await expect(sue.page.getByRole("link", { name: "Monitor" })).not.toHaveAttribute("target");
+    await expect(sue.page.getByRole("link", { name: "Monitor" })).toHaveJSProperty("target", "");
     await sue.page.keyboard.insertText("Glad to hear it.");
     await inspect(sue.page, "inbox-reopen");
     await sue.press("Send reply", sue.page);
     await sue.phase("open");
-    await expect(sue.page.getByRole("link", { name: "Monitor" })).toHaveAttribute("target");
+    await expect(sue.page.getByRole("link", { name: "Monitor" })).toHaveJSProperty("target", "holdfast-beside");
     await inspect(sue.page, "inbox-desk");
   },
 
