@@ -135,7 +135,9 @@ impl DecisionBuilder<'_> {
             self.keep(BTreeMap::from([(ADDRESS_ASKED.to_owned(), asked.to_owned())]));
             match correction {
                 Some(Correction::Clear(address)) => self.save_address(address),
-                Some(Correction::Unclear) => self.say_service_text(ServiceText::AskEmail),
+                Some(Correction::Unclear) => {
+                    self.say_service_text(ServiceText::AskEmail);
+                }
                 None => {}
             }
         } else if let Some(mention) = mention.filter(|_| self.state.asks_email(self.rules.center)) {
