@@ -95,12 +95,16 @@ test("a flow with a question and two branches", async ({ startNode, person }) =>
   const customer = await Caller.come(node, "Kim", "A bill");
   await until("a real customer is asked", 15_000, async () => String(await customer.texts()).includes("What is it about?"));
   await ann.press("Text");
-  assert.match(await ann.field("Steps as TOML").inputValue(), /^# Approved by marketing\n.*\n.*\nsay = "Welcome, {{ nick }}" # keep it short/);
+  assert.match(
+    await ann.field("Steps as TOML").inputValue(),
+    /^# Approved by marketing\n.*\n.*\nsay = "Welcome, {{ nick }}" # keep it short/,
+  );
 
   await ann.go("Flows");
   await ann.page.getByRole("button", { name: "Bot first", disabled: true }).waitFor();
   await view(ann, "flow-templates");
-  for (const template of ["Closed notice", "Email address first", "Custom survey", "Route by topic"]) await ann.create("Flows", template, template);
+  for (const template of ["Closed notice", "Email address first", "Custom survey", "Route by topic"])
+    await ann.create("Flows", template, template);
   await enter(ann, "Add a step at the start");
   await view(ann, "flow-add");
   await enter(ann, "Condition");

@@ -36,7 +36,9 @@ export async function withBrowser(name, story) {
     return await story(() => openPage(browser));
   } catch (error) {
     const pages = browser.contexts().flatMap((context) => context.pages());
-    await Promise.all(pages.map((page, at) => page.screenshot({ path: `${PICTURES}/${name}-failed-${at}.png` }).catch(() => null)));
+    await Promise.all(
+      pages.map((page, at) => page.screenshot({ path: `${PICTURES}/${name}-failed-${at}.png` }).catch(() => null)),
+    );
     throw error;
   } finally {
     await browser.close();
