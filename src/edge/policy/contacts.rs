@@ -354,11 +354,12 @@ impl ContactUser {
         let (contact, held) = match contact {
             Some(requested) => {
                 let found = self.visible(requested).await?;
-                (Some(stable_id(&found, requested)), found.usable_identifiers())
+                (Some(stable_id(&found, requested)), Some(found))
             }
-            None => (None, Vec::new()),
+            None => (None, None),
         };
-        let (head, address) = (&summary.head, self.staff.address_after_link(summary, &identifiers, &held));
+        let (head, address) =
+            (&summary.head, self.staff.address_after_link(summary, &identifiers, held.as_ref()));
         let conversation = supplied_by(&*self.router.journals(), &self.router.contacts(), head)
             .await
             .map_err(|_| Code::Unknown)?;

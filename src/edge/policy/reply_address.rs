@@ -3,6 +3,7 @@
 use super::contacts::{contact_id_of, find_contact};
 use super::conversation::own_summary;
 use super::{Caller, Permission};
+use crate::contact::provenance::{Source, Value};
 use crate::contact::{Contact, Edit, Identifier, IdentifierKind};
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::Problem;
@@ -26,6 +27,18 @@ fn emails(identifiers: &[Identifier]) -> Vec<String> {
     emails.map(|one| one.value.to_lowercase()).collect()
 }
 
+/// A contact's addresses. One that a customer only typed may itself be the typo, so it counts only if it is `current`.
+fn held_emails(contact: &Contact, current: &str) -> Vec<String> {
+    let is_entered = |one: &Identifier| {
+        let is_source = |it: &Source| matches!(&it.value, Value::Identifier(held) if held.value == one.value);
+        let mut sources = contact.profiles().iter().flat_map(|profile| &profile.sources);
+        sources.any(|source| source.conversation.is_none() && is_source(source))
+    };
+    let mut held = contact.usable_identifiers();
+    held.retain(|one| one.verified || one.value == current || is_entered(one));
+    emails(&held)
+}
+
 /// The address that staff `stated`, or else the only `held` one of which `current` is a typo. Any other
 /// current address may be the customer's second one.
 fn replacement(current: &str, stated: &[String], held: &[String]) -> Option<String> {
@@ -46,14 +59,16 @@ impl Caller {
             .map(str::to_lowercase)
     }
 
-    /// What follows from linking a conversation by `stated` identifiers, or to a contact with `held` ones.
+    /// What follows from linking a conversation by `stated` identifiers, or to a contact.
     pub(super) fn address_after_link(
         &self,
         summary: &Summary,
         stated: &[Identifier],
-        held: &[Identifier],
+        contact: Option<&Contact>,
     ) -> Option<AddressChange> {
-        let address = replacement(&self.emailed_address(summary)?, &emails(stated), &emails(held))?;
+        let current = self.emailed_address(summary)?;
+        let held = contact.map(|contact| held_emails(contact, &current)).unwrap_or_default();
+        let address = replacement(&current, &emails(stated), &held)?;
         (summary.head.state != RecordState::Closed)
             .then_some(AddressChange { session: summary.head.id, address })
     }
@@ -66,7 +81,7 @@ impl Caller {
         let current = self.emailed_address(&summary)?;
         let linked = contact_id_of(&*self.router, session).await.ok()?;
         contact.profile(linked)?;
-        let mut held = emails(&contact.usable_identifiers());
+        let mut held = held_emails(contact, &current);
         held.retain(|address| !removed.contains(address));
         held.extend_from_slice(&added);
         let stated = if removed.contains(&current) { added } else { Vec::new() };
@@ -95,7 +110,7 @@ impl Caller {
         let link = self.router.contacts().link(summary.head.id).await.map_err(unavailable)?;
         let Some(link) = link.filter(|link| link.verified) else { return Ok(summary) };
         let contact = find_contact(&*self.router, link.contact).await?;
-        let held = contact.map(|contact| emails(&contact.usable_identifiers())).unwrap_or_default();
+        let held = contact.map(|contact| held_emails(&contact, &current)).unwrap_or_default();
         if let Some(address) = replacement(&current, &[], &held) {
             summary.data.insert(ADDRESS_KEY.to_owned(), address);
         }
